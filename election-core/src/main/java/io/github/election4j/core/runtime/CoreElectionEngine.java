@@ -153,7 +153,9 @@ public final class CoreElectionEngine implements ElectionEngine {
   private static ElectionMachine machine(
       ElectionPlan plan, Duration yieldAfter, Optional<VoteRecord> loaded) {
     return new ElectionMachine(
-        loaded.isPresent() ? new NodeIdentity(plan.self(), 1, 0) : newIdentity(plan),
+        loaded.isPresent()
+            ? new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY)
+            : newIdentity(plan),
         MachineSettings.of(beatingEarly(plan.settings()), yieldAfter),
         loaded,
         Members.founding(plan.founders()),
