@@ -49,8 +49,6 @@ class ElectionCostTest {
     Watched network = new Watched();
     try (Election election = network.member().rehearse(false).start()) {
       assertTrue(network.lead());
-      // It may still be at the member's first steps, and would take the next ones, too.
-      Await.until("the start is over", ElectionCostTest::isStepThreadIdle, () -> "");
       sent.clear();
 
       network.die();
@@ -61,12 +59,6 @@ class ElectionCostTest {
       others.removeAll(NEEDED);
       assertEquals(Set.of(), others, sent::toString);
     }
-  }
-
-  private static boolean isStepThreadIdle() {
-    return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().equals("election-steps"))
-        .allMatch(thread -> thread.getState() == Thread.State.WAITING);
   }
 
   private boolean hasSentHeartbeats() {
