@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * The commands of the golden scenarios, each a line of words.
@@ -68,10 +69,10 @@ final class ScenarioCommands {
       case "yield-after" -> yieldMillis = Long.parseLong(rest.getFirst());
       case "cluster" -> {
         narrator.beBrief(true);
-        prepared(rest).found(MachineDriver.membersOf(rest.toArray(String[]::new)));
+        begin(rest, VirtualCluster::found);
         narrator.beBrief(false);
       }
-      case "meet" -> prepared(rest).meet(MachineDriver.membersOf(rest.toArray(String[]::new)));
+      case "meet" -> begin(rest, VirtualCluster::meet);
       case "status" -> cluster().nodes().forEach(node -> shown.add(status(node)));
       default -> {
         if (!runOnTime(words.getFirst(), rest)
@@ -94,7 +95,7 @@ final class ScenarioCommands {
     timeouts.put(words.substring(0, equals), Long.parseLong(words.substring(equals + 1)));
   }
 
-  private VirtualCluster prepared(List<String> words) {
+  private void begin(List<String> words, BiConsumer<VirtualCluster, List<Member>> founding) {
     List<Member> members = MachineDriver.membersOf(words.toArray(String[]::new));
     for (int i = 0; i < members.size(); i++) {
       timeouts.putIfAbsent(members.get(i).id(), FIRST_TIMEOUT + i * NEXT_TIMEOUT);
@@ -105,7 +106,7 @@ final class ScenarioCommands {
             id -> new FixedTimeout(() -> timeouts.getOrDefault(id, MachineDriver.MAX_ELECTION)),
             narrator);
     founded = Optional.of(cluster);
-    return cluster;
+    founding.accept(cluster, members);
   }
 
   private VirtualCluster cluster() {

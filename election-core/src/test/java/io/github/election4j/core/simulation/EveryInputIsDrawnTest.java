@@ -9,10 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
-import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -49,30 +47,12 @@ class EveryInputIsDrawnTest {
   private final Set<Verdict> verdicts = new TreeSet<>();
 
   private MachineUnderTest watched(MachineUnderTest machine) {
-    return new MachineUnderTest() {
-      @Override
-      public List<Effect> step(Input input, long nowNanos) {
-        see(input);
-        List<Effect> effects = machine.step(input, nowNanos);
-        effects.forEach(effect -> seen.add(effect.getClass()));
-        return effects;
-      }
-
-      @Override
-      public NodeView view() {
-        return machine.view();
-      }
-
-      @Override
-      public Sender sender() {
-        return machine.sender();
-      }
-
-      @Override
-      public boolean counts(String peer, long round) {
-        return machine.counts(peer, round);
-      }
-    };
+    return machine.through(
+        (input, effects) -> {
+          see(input);
+          effects.forEach(effect -> seen.add(effect.getClass()));
+          return effects;
+        });
   }
 
   private void see(Input input) {

@@ -14,6 +14,7 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /** The real machine, or one with a deliberate fault, whose class loader needs this public. */
@@ -26,6 +27,32 @@ public interface MachineUnderTest {
   Sender sender();
 
   boolean counts(String peer, long round);
+
+  /** The same machine; each input and its effects pass through a function of a test's. */
+  default MachineUnderTest through(BiFunction<Input, List<Effect>, List<Effect>> filter) {
+    MachineUnderTest machine = this;
+    return new MachineUnderTest() {
+      @Override
+      public List<Effect> step(Input input, long nowNanos) {
+        return filter.apply(input, machine.step(input, nowNanos));
+      }
+
+      @Override
+      public NodeView view() {
+        return machine.view();
+      }
+
+      @Override
+      public Sender sender() {
+        return machine.sender();
+      }
+
+      @Override
+      public boolean counts(String peer, long round) {
+        return machine.counts(peer, round);
+      }
+    };
+  }
 
   @FunctionalInterface
   interface Factory {

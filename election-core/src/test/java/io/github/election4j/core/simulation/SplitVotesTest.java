@@ -13,7 +13,6 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.wire.Sender;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -34,30 +33,11 @@ class SplitVotesTest {
   /** By the number of nodes, with whose square the cost of a start grows. */
   private static final Map<Integer, Integer> STARTS = Map.of(3, 288, 5, 84, 9, 24, 25, 3);
 
-  /** Says nothing at its start, so that the nodes meet when their timeouts end. */
-  private record Unacquainted(RealMachine machine) implements MachineUnderTest {
-
-    @Override
-    public List<Effect> step(Input input, long nowNanos) {
-      return machine.step(input, nowNanos).stream()
-          .filter(effect -> !(input instanceof Input.Started && effect instanceof Effect.Call))
-          .toList();
-    }
-
-    @Override
-    public NodeView view() {
-      return machine.view();
-    }
-
-    @Override
-    public Sender sender() {
-      return machine.sender();
-    }
-
-    @Override
-    public boolean counts(String peer, long round) {
-      return machine.counts(peer, round);
-    }
+  /** A node that says nothing at its start meets the others when a timeout ends. */
+  private static List<Effect> unacquainted(Input input, List<Effect> effects) {
+    return effects.stream()
+        .filter(effect -> !(input instanceof Input.Started && effect instanceof Effect.Call))
+        .toList();
   }
 
   /** An election among nodes that have never heard of a leader, with disks that take no time. */
@@ -70,13 +50,13 @@ class SplitVotesTest {
           plan(nodes, roundTripNanos / 2),
           (identity, settings, loaded, founders, own) -> {
             AtomicBoolean first = new AtomicBoolean(alike);
-            return new Unacquainted(
-                new RealMachine(
+            return new RealMachine(
                     identity,
                     settings,
                     loaded,
                     founders,
-                    () -> first.getAndSet(false) ? 0 : own.nextLong()));
+                    () -> first.getAndSet(false) ? 0 : own.nextLong())
+                .through(SplitVotesTest::unacquainted);
           },
           random,
           false,
