@@ -6,6 +6,7 @@ package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.Evidence;
+import io.github.election4j.transport.socket.ProtocolException.Fault;
 import io.github.election4j.transport.socket.Way.Call;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -201,11 +202,14 @@ final class Peer {
     if (isClosed()) {
       return;
     }
-    if (!(reason instanceof ConnectException)) {
+    boolean refused = reason instanceof ConnectException;
+    // The attempts of others are older than the refusal, and there may be a thousand of them.
+    if (!refused && equals(endpoint.port.trying.get(member.address()))) {
       endpoint.port.reached(member.address());
     }
-    boolean momentary = momentsLeft > 0 && !(reason instanceof ConnectException);
-    pause(reason, pauseAfterFailure(momentary));
+    boolean absent = reason instanceof ProtocolException wrong && wrong.fault == Fault.GROUP;
+    boolean momentary = momentsLeft > 0 && !refused && !absent;
+    pause(reason, pauseAfterFailure(momentary, absent));
     // The next attempt follows in a moment, and says more.
     if (!kept || !momentary || momentsLeft == 0) {
       contact.missed(reason, tried);
@@ -215,16 +219,17 @@ final class Peer {
 
   /**
    * From the shortest to the longest pause, twice as long each time, each shortened at random by up
-   * to a half so that those that failed together do not come back together.
+   * to a half so that those that failed together do not come back together. A member that is absent
+   * from a running process gets the longest pause, because it greets when it starts.
    */
-  private long pauseAfterFailure(boolean momentary) {
+  private long pauseAfterFailure(boolean momentary, boolean absent) {
     if (momentary) {
       return FIRST_MOMENT_NANOS << (MOMENTS - momentsLeft--);
     }
     momentsLeft = 0;
     long longest = endpoint.port.options.patience().longestPause().toNanos();
     long shortest = endpoint.port.options.patience().shortestPause().toNanos();
-    long pause = failures < 20 ? Math.min(longest, shortest << failures) : longest;
+    long pause = failures < 20 && !absent ? Math.min(longest, shortest << failures) : longest;
     failures++;
     return pause - ThreadLocalRandom.current().nextLong(pause / 2 + 1);
   }
@@ -233,7 +238,7 @@ final class Peer {
     if (state == way) {
       if (way.lastedNanos() < endpoint.port.options.patience().longestPause().toNanos()) {
         // It counts as a failed attempt, or two that disagree would connect without end.
-        pause(reason, pauseAfterFailure(false));
+        pause(reason, pauseAfterFailure(false, false));
       } else {
         // A call may try again at once: the peer may be back already.
         failures = 0;

@@ -12,10 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.WireCodec;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -182,6 +187,52 @@ class SharedPortTest {
     serve(second);
     assertEquals(2, here.getFirst().callUntilAnswered(second, 2));
     assertEquals(Map.of(), port.trying);
+  }
+
+  @Test
+  @DisplayName("do not all try a lost process again when an older attempt of one of them ends")
+  void olderAttempt() throws Exception {
+    List<Node> here = serve(first);
+    for (Node node : here) {
+      node.transport.peersChanged(List.of(second));
+      Node.awaitThat("it is refused", () -> node.suspicions.contains("b CONNECT_REFUSED"));
+    }
+    Port port = here.getFirst().transport.port;
+    CompletableFuture<Boolean> triedByOne = new CompletableFuture<>();
+    port.loop.execute(
+        () -> {
+          Peer trying = port.trying.get(second.address());
+          here.stream()
+              .flatMap(node -> node.transport.peers.stream())
+              .filter(peer -> !peer.equals(trying))
+              .findFirst()
+              .orElseThrow()
+              .notMade(new EOFException("it was cut off"), Set.of());
+          triedByOne.complete(trying.equals(port.trying.get(second.address())));
+        });
+    assertTrue(triedByOne.get(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+  }
+
+  @Test
+  @DisplayName("greet a member that is absent from its process once in the longest pause")
+  void absentMember() throws Exception {
+    SocketTransport patient =
+        SocketTransport.builder().reconnectPause(Duration.ofMillis(1), Duration.ofHours(1)).build();
+    Node there = Node.serve(new SocketTransport(), "x", second, 1);
+    Node here = Node.serve(patient, "y", first, 1);
+    opened.addAll(List.of(there, here));
+    here.transport.peersChanged(List.of(second));
+    Node.awaitThat("it is refused", () -> there.provider.statistics().turnedAway() > 0);
+    CountDownLatch later = new CountDownLatch(1);
+    var unused =
+        here.transport.port.loop.at(Deadline.after(Duration.ofMillis(50)), later::countDown);
+    assertTrue(later.await(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    assertEquals(1, there.provider.statistics().turnedAway());
+
+    Node started = Node.serve(new SocketTransport(), "y", second, 1);
+    opened.add(started);
+    started.transport.peersChanged(List.of(first));
+    Node.awaitThat("its greeting ends the pause", here.transport.peers.getFirst()::isUp);
   }
 
   @Test
