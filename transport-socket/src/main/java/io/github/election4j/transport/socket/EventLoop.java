@@ -101,6 +101,9 @@ final class EventLoop {
 
   private volatile boolean closing;
 
+  /** When the present turn began. Used by the thread alone. */
+  private long turnNanos;
+
   /** Why the thread gives up; empty while it does not. Used by the thread alone. */
   private String hopeless = "";
 
@@ -263,7 +266,13 @@ final class EventLoop {
     }
   }
 
+  /** Whether the sockets have had their part of this turn. On the loop's thread. */
+  boolean isBusy() {
+    return System.nanoTime() - turnNanos > TASKS_NANOS;
+  }
+
   private void serveMembers() {
+    turnNanos = System.nanoTime();
     for (int next = 0; next < members.size() && !closing; next++) {
       tell(members.get(next));
       // A beat that leaves late costs a lease.

@@ -109,8 +109,10 @@ final class Incoming extends Link {
 
   /** The handlers first: when the answer leaves, all of them have heard. */
   private void answerBeat(Frame beat) {
-    for (Runnable again : standing.values()) {
-      again.run();
+    for (Map.Entry<Long, Runnable> each : standing.entrySet()) {
+      if (!backlog.ends(each.getKey())) {
+        each.getValue().run();
+      }
     }
     requireReader(sendNow(beat));
   }

@@ -75,12 +75,14 @@ abstract class Link implements EventLoop.Ready {
 
   final Quota.Share requests;
   private final Frame.Reader reader;
+  final Backlog backlog;
 
   /** Made before they are needed: an election waits for the first time that a connection ends. */
   private final Runnable tellingEnd = this::tellEnd;
 
   private final Runnable tellingMembers = this::tellMembers;
 
+  private final Runnable takingNext = this::takeNext;
   private final Runnable flushing = this::flush;
 
   private volatile State state = State.CONNECTING;
@@ -124,6 +126,7 @@ abstract class Link implements EventLoop.Ready {
     this.bytes = port.bytes.new Share();
     this.requests = port.requests.new Share();
     this.reader = new Frame.Reader(bytes);
+    this.backlog = new Backlog(port);
     if (dialled.isPresent()) {
       // Bytes that wait there are this side's own.
       member = true;
@@ -260,17 +263,26 @@ abstract class Link implements EventLoop.Ready {
 
   /** Takes a frame that could not be taken when it came. On the loop's thread. */
   void takeAgain(Frame frame) {
-    if (state != State.ENDED) {
-      EventLoop.step(this, () -> take(frame));
+    try {
+      if (state != State.ENDED) {
+        take(frame);
+      }
+    } catch (IOException | RuntimeException | Error fault) {
+      failed(fault);
     }
   }
 
   private void read() throws IOException {
+    if (!backlog.isEmpty() && !backlog.hasRoom()) {
+      return;
+    }
     ByteBuffer input = loop.input();
+    int most = backlog.isEmpty() ? TURN_BYTES : 4 * TURN_BYTES;
     // A record of TLS is taken whole, and its sender has proved to be no stranger.
-    int count = tls.isPresent() ? tls.get().read(input) : channel.read(input.limit(TURN_BYTES));
+    int count = tls.isPresent() ? tls.get().read(input) : channel.read(input.limit(most));
     becomeSecured();
-    if (count < 0) {
+    // The end is read again when the frames before it are taken.
+    if (count < 0 && backlog.isEmpty()) {
       throw new EOFException("the other side ended the connection");
     }
     if (state == State.OPEN) {
@@ -280,12 +292,34 @@ abstract class Link implements EventLoop.Ready {
     while (input.hasRemaining() && state != State.ENDED) {
       Optional<Frame> frame = reader.next(input);
       if (frame.isPresent()) {
-        take(frame.get());
+        takeOrKeep(frame.get());
       }
     }
     if (reader.isHalf() && state == State.OPEN) {
       look();
     }
+  }
+
+  private void takeOrKeep(Frame frame) throws IOException {
+    boolean first = backlog.isEmpty();
+    boolean waits = !first || (member && hasGreeted() && loop.isBusy() && backlog.hasRoom());
+    if (!waits || frame.kind == Frame.Kind.BEAT) {
+      take(frame);
+      return;
+    }
+    backlog.add(frame);
+    if (first) {
+      loop.execute(takingNext);
+    }
+  }
+
+  /** One frame at a time, so that connections take turns. */
+  private void takeNext() {
+    Frame next = backlog.remove();
+    if (!backlog.isEmpty()) {
+      loop.execute(takingNext);
+    }
+    takeAgain(next);
   }
 
   /**

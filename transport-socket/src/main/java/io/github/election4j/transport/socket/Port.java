@@ -92,6 +92,9 @@ final class Port implements EventLoop.Ready {
   /** By the address that refuses: the peer whose member goes on trying it, for all members here. */
   final Map<String, Peer> trying = new ConcurrentHashMap<>();
 
+  /** The memory that the backlogs of all connections take. */
+  long backlogBytes;
+
   private boolean listening;
 
   /** A process that has now a descriptor left and now none would fill a log. */

@@ -39,7 +39,7 @@ final class Trunk extends Link {
   private static final int MOST_UNANSWERED = 20;
 
   /** The lower part of a correlation id; all of it says in a refusal that a member leaves. */
-  private static final long LEAVES = (1L << NUMBER_SHIFT) - 1;
+  static final long LEAVES = (1L << NUMBER_SHIFT) - 1;
 
   private final InetSocketAddress where;
 
@@ -211,8 +211,10 @@ final class Trunk extends Link {
       throw new ProtocolException("it answers a beat that was not sent");
     }
     answeredNanos = System.nanoTime();
-    for (Way.Call call : standing.values()) {
-      call.repliedAgain(sentNanos);
+    for (Map.Entry<Long, Way.Call> each : standing.entrySet()) {
+      if (!backlog.ends(each.getKey())) {
+        each.getValue().repliedAgain(sentNanos);
+      }
     }
   }
 

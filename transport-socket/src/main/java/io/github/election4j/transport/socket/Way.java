@@ -117,7 +117,10 @@ final class Way implements Peer.State {
       return;
     }
     if (candidates.isEmpty()) {
-      fail(failure.orElse(new IOException("no address stands behind the name")));
+      fail(
+          failure.isPresent()
+              ? failure.get()
+              : new IOException("no address stands behind the name"));
     } else {
       Trunk.connect(endpoint.port, this, deadline.share(candidates.size()));
     }
@@ -335,7 +338,8 @@ final class Way implements Peer.State {
     }
 
     private void limit() {
-      timeout = loop.at(deadline, this);
+      // As a task, since a thousand calls may run out together, and a beat would wait behind them.
+      timeout = loop.at(deadline, () -> loop.execute(this));
     }
 
     boolean isOver() {

@@ -20,13 +20,17 @@ final class Stranger implements AutoCloseable {
 
   private final Socket socket;
 
-  private Stranger(Socket socket) throws IOException {
+  Stranger(Socket socket) throws IOException {
     this.socket = socket;
     socket.setSoTimeout((int) Node.PATIENCE.toMillis());
   }
 
   static Stranger connect(Node node) throws IOException {
-    int port = node.transport.port.where.getPort();
+    return connect(node.transport);
+  }
+
+  static Stranger connect(Endpoint endpoint) throws IOException {
+    int port = endpoint.port.where.getPort();
     return new Stranger(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 
@@ -70,6 +74,10 @@ final class Stranger implements AutoCloseable {
     Optional<String> unused = readToTheEnd();
     socket.close();
     dripping.join();
+  }
+
+  void endOutput() throws IOException {
+    socket.shutdownOutput();
   }
 
   Frame read() throws IOException {

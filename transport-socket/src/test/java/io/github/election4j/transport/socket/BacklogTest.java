@@ -1,0 +1,284 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import io.github.election4j.wire.WireCodec;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("At a busy port")
+class BacklogTest {
+
+  private static final int SLOW = 10;
+  private static final long STANDS = 1;
+  private static final WireCodec CODEC = new WireCodec(Node.GROUP);
+
+  /** The calls of the handler and the receivers, in their order. */
+  private final List<String> order = new CopyOnWriteArrayList<>();
+
+  private final AtomicLong mostBytes = new AtomicLong();
+  private Endpoint endpoint;
+  private ServerSocket played;
+  private Member peer;
+
+  /** Takes longer than the loop gives to one turn. */
+  private void work() {
+    order.add("work");
+    long begun = System.nanoTime();
+    while (System.nanoTime() - begun < 3_000_000) {
+      Thread.onSpinWait();
+    }
+  }
+
+  private final class Slow implements RequestHandler, ReplyReceiver {
+
+    @Override
+    public Reply handle(Request request, Origin origin) {
+      return Node.granted((Heartbeat) request);
+    }
+
+    @Override
+    public void receive(Request request, Origin origin, Answer answer) {
+      mostBytes.accumulateAndGet(endpoint.port.backlogBytes, Math::max);
+      if (answer.isRepeated()) {
+        var unused = answer.replyAgain(handle(request, origin), () -> order.add("beat"));
+      } else {
+        work();
+        answer.reply(handle(request, origin));
+      }
+    }
+
+    @Override
+    public void replied(Reply reply) {
+      work();
+    }
+
+    @Override
+    public void failed(IOException reason) {
+      work();
+    }
+  }
+
+  private final class Repeating implements ReplyReceiver {
+
+    @Override
+    public Duration repeatEvery() {
+      return Duration.ofMillis(200);
+    }
+
+    @Override
+    public void replied(Reply reply, Runnable end) {}
+
+    @Override
+    public void replied(Reply reply) {}
+
+    @Override
+    public void failed(IOException reason) {}
+
+    @Override
+    public void repliedAgain(long sentNanos) {
+      order.add("beat");
+    }
+
+    @Override
+    public void repliesNoMore() {
+      order.add("no more");
+    }
+  }
+
+  @BeforeEach
+  void open() throws IOException {
+    played = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    peer = Member.of("b", "127.0.0.1:" + played.getLocalPort());
+    Member self = Member.of("a", Ports.freeAddress());
+    endpoint = (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, self, 1));
+    endpoint.peersChanged(List.of(peer));
+    endpoint.serve(new Slow());
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    endpoint.close();
+    played.close();
+  }
+
+  private static Frame request(Frame.Kind kind, long correlation) {
+    return new Frame(kind, correlation, CODEC.encode(Node.heartbeat(1)));
+  }
+
+  private static Frame reply(Frame.Kind kind, Frame request) {
+    return new Frame(kind, request.correlation, CODEC.encode(Node.granted(Node.heartbeat(1))));
+  }
+
+  private static Frame[] with(List<Frame> first, Frame... last) {
+    return Stream.concat(first.stream(), Stream.of(last)).toArray(Frame[]::new);
+  }
+
+  private static List<Frame> slowRequests() {
+    return Collections.nCopies(SLOW, request(Frame.Kind.REQUEST, 2));
+  }
+
+  private void awaitWork() throws TimeoutException {
+    Node.awaitThat("all is done", () -> Collections.frequency(order, "work") == SLOW);
+  }
+
+  private void assertBeatPassed() throws TimeoutException {
+    awaitWork();
+    assertTrue(order.subList(0, order.lastIndexOf("work")).contains("beat"), order::toString);
+  }
+
+  /** A played leader, whose heartbeat stands. */
+  private Stranger leader() throws IOException {
+    Stranger leader = Stranger.connect(endpoint);
+    leader.send(new Hello(Node.GROUP, "b", 1).toFrame(Trunk.TAKES_MORE)).read();
+    assertEquals(
+        Frame.Kind.STANDING, leader.send(request(Frame.Kind.STANDING, STANDS)).read().kind);
+    return leader;
+  }
+
+  /** A played follower, whose reply stands. */
+  private Stranger follower() throws IOException {
+    Stranger follower = new Stranger(played.accept());
+    follower.read();
+    follower.send(new Hello(Node.GROUP, "b", 1).toFrame(Trunk.TAKES_MORE));
+    endpoint.send(peer, Node.heartbeat(1), Node.PATIENCE, new Repeating());
+    return follower.send(reply(Frame.Kind.STANDING, follower.read()));
+  }
+
+  /** Replies to slow receivers, sends further frames, and answers a beat, all in one piece. */
+  private void answerBehindReplies(Stranger follower, Frame... between) throws IOException {
+    Frame beat = follower.read();
+    List<Frame> frames = new ArrayList<>();
+    for (int call = 0; call < SLOW; call++) {
+      endpoint.send(peer, Node.heartbeat(1), Node.PATIENCE, new Slow());
+    }
+    while (frames.size() < SLOW) {
+      Frame next = follower.read();
+      if (next.kind == Frame.Kind.REQUEST) {
+        frames.add(reply(Frame.Kind.REPLY, next));
+      }
+    }
+    frames.addAll(List.of(between));
+    follower.send(with(frames, beat));
+  }
+
+  @Test
+  @DisplayName("a beat passes requests")
+  void passesRequests() throws Exception {
+    try (Stranger leader = leader()) {
+      leader.send(with(slowRequests(), Frame.beat(7)));
+      assertBeatPassed();
+    }
+  }
+
+  @Test
+  @DisplayName("the answer to a beat passes replies")
+  void passesReplies() throws Exception {
+    try (Stranger follower = follower()) {
+      answerBehindReplies(follower);
+      assertBeatPassed();
+    }
+  }
+
+  @Test
+  @DisplayName("the answer to a beat passes calls whose time is up")
+  void passesTimeouts() throws Exception {
+    try (Stranger follower = follower()) {
+      Frame beat = follower.read();
+      endpoint.port.loop.execute(
+          () -> {
+            for (int call = 0; call < SLOW; call++) {
+              endpoint.send(peer, Node.heartbeat(1), Duration.ofNanos(1), new Slow());
+            }
+            try {
+              follower.send(beat);
+            } catch (IOException broken) {
+              order.add(broken.toString());
+            }
+          });
+      assertBeatPassed();
+    }
+  }
+
+  @Test
+  @DisplayName("a follower hears no beat that has passed the end of its repetition")
+  void endedByLeader() throws Exception {
+    try (Stranger leader = leader()) {
+      leader.send(with(slowRequests(), Frame.refused(STANDS, "taken back"), Frame.beat(7)));
+      awaitWork();
+      assertEquals(Collections.nCopies(SLOW, "work"), order);
+    }
+  }
+
+  @Test
+  @DisplayName("a leader counts no answer that has passed the end of its repetition")
+  void endedByFollower() throws Exception {
+    assertNotCountedAfter(Frame.refused(STANDS, "not given again"));
+  }
+
+  @Test
+  @DisplayName("a leader counts no answer that has passed the leaving of its follower")
+  void followerLeft() throws Exception {
+    assertNotCountedAfter(Trunk.leaving(0, "closed"));
+  }
+
+  private void assertNotCountedAfter(Frame end) throws Exception {
+    try (Stranger follower = follower()) {
+      answerBehindReplies(follower, end);
+      awaitWork();
+      Node.awaitThat("it is told", () -> order.contains("no more"));
+      assertEquals(0, Collections.frequency(order, "beat"), order::toString);
+    }
+  }
+
+  @Test
+  @DisplayName("the end of a connection passes none of its frames")
+  void endComesLast() throws Exception {
+    try (Stranger leader = leader()) {
+      leader.send(with(slowRequests())).endOutput();
+      awaitWork();
+    }
+  }
+
+  @Test
+  @DisplayName("frames that wait take a bounded amount of memory")
+  void bounded() throws Exception {
+    List<Frame> flood = new ArrayList<>();
+    for (int part = 0; part < 100; part++) {
+      flood.addAll(Collections.nCopies(300, Frame.refused(2, "")));
+      flood.add(request(Frame.Kind.REQUEST, 2));
+    }
+    try (Stranger leader = leader()) {
+      leader.send(with(flood, request(Frame.Kind.STANDING, 3)));
+      while (leader.read().correlation != 3) {
+        assertTrue(mostBytes.get() < 2 * Backlog.MOST_BYTES, mostBytes::toString);
+      }
+      assertEquals(0, endpoint.port.backlogBytes);
+    }
+  }
+}
