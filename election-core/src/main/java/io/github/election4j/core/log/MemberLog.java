@@ -151,6 +151,11 @@ public final class MemberLog {
 
     private static final long IDLE_SECONDS = 10;
 
+    /**
+     * An unwanted line asks the logger again after this time, since each question wakes a thread.
+     */
+    static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Supplier<Logger> loggers;
 
     /** One that takes no lock. */
@@ -159,8 +164,10 @@ public final class MemberLog {
     private final AtomicLong leftOut = new AtomicLong();
     private final AtomicBoolean alive = new AtomicBoolean();
 
-    /** Whether the logger takes chatter, as far as the latest line has shown. */
-    private volatile boolean chats = true;
+    /** The lowest severity that the logger takes, as the latest line has shown, and when. */
+    private volatile int wanted = Level.ALL.getSeverity();
+
+    private volatile long askedNanos;
 
     private final Repetitions repetitions = new Repetitions();
 
@@ -170,12 +177,12 @@ public final class MemberLog {
 
     /** Takes a line, or counts it; returns at once. The text is made by the thread that writes. */
     void add(Level level, Supplier<String> text, Optional<Throwable> cause) {
-      boolean chatter = level.getSeverity() < Level.INFO.getSeverity();
-      int waiting = lines.size();
-      if (chatter && !chats && waiting > 0) {
+      if (level.getSeverity() < wanted
+          && (System.nanoTime() - askedNanos < ASK_NANOS || !lines.isEmpty())) {
         return;
       }
-      if (waiting < (chatter ? MOST_CHATTER : MOST_LINES)) {
+      boolean chatter = level.getSeverity() < Level.INFO.getSeverity();
+      if (lines.size() < (chatter ? MOST_CHATTER : MOST_LINES)) {
         take(() -> write(level, text, cause));
       } else {
         leftOut.incrementAndGet();
@@ -255,7 +262,9 @@ public final class MemberLog {
 
     private void write(Level level, Supplier<String> text, Optional<Throwable> cause) {
       Logger logger = loggers.get();
-      chats = logger.isLoggable(Level.DEBUG);
+      askedNanos = System.nanoTime();
+      Level least = logger.isLoggable(Level.INFO) ? Level.INFO : Level.WARNING;
+      wanted = (logger.isLoggable(Level.DEBUG) ? Level.DEBUG : least).getSeverity();
       long lost = leftOut.getAndSet(0);
       if (lost > 0) {
         logger.log(

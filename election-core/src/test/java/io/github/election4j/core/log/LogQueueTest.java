@@ -18,6 +18,7 @@ import java.util.ResourceBundle;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,7 @@ class LogQueueTest {
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final CountDownLatch blocking = new CountDownLatch(1);
     private volatile CountDownLatch read = new CountDownLatch(0);
+    private final AtomicInteger askedForDebug = new AtomicInteger();
     private volatile boolean broken;
     private volatile Level least = Level.DEBUG;
 
@@ -58,6 +60,7 @@ class LogQueueTest {
 
     @Override
     public boolean isLoggable(Level level) {
+      askedForDebug.addAndGet(level == Level.DEBUG ? 1 : 0);
       return level.getSeverity() >= least.getSeverity();
     }
 
@@ -137,6 +140,34 @@ class LogQueueTest {
     add(Level.INFO, "last");
     assertTrue(queue.flush(PATIENCE));
     assertEquals(List.of("INFO first", "INFO last"), pipe.lines);
+  }
+
+  @Test
+  @DisplayName("is written when the log has come to want its level")
+  void wantedLater() {
+    pipe.least = Level.WARNING;
+    add(Level.INFO, "unwanted");
+    assertTrue(queue.flush(PATIENCE));
+    pipe.least = Level.DEBUG;
+    long begun = System.nanoTime();
+    while (pipe.lines.isEmpty() && System.nanoTime() - begun < PATIENCE.toNanos()) {
+      add(Level.DEBUG, "wanted");
+      assertTrue(queue.flush(PATIENCE));
+    }
+    assertEquals(List.of("DEBUG wanted"), pipe.lines);
+  }
+
+  @Test
+  @DisplayName("seldom reaches the logger if that does not want its level")
+  void seldomAsked() {
+    pipe.least = Level.WARNING;
+    long begun = System.nanoTime();
+    for (int line = 0; line < 200; line++) {
+      add(line % 2 == 0 ? Level.INFO : Level.DEBUG, "unwanted");
+      assertTrue(queue.flush(PATIENCE));
+    }
+    long most = 1 + (System.nanoTime() - begun) / LogQueue.ASK_NANOS;
+    assertTrue(pipe.askedForDebug.get() <= 2 * most, pipe.askedForDebug::toString);
   }
 
   @Test
