@@ -22,6 +22,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -43,8 +44,11 @@ final class Host {
 
   private static final String IDLE_WORKER = "election-worker";
 
-  /** To start more threads than this takes longer than to end that many elections. */
-  private static final int MOST_CLOSERS = 64;
+  /** With more ends at a time, the other processes answer too late for the hand-overs. */
+  private static final int MOST_CLOSERS = 16;
+
+  /** So many ends begin in this time even if the earlier ones wait for code of the user. */
+  private static final long CLOSERS_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final AtomicInteger users = new AtomicInteger(1);
   private final Queue<Runnable> looks = new ConcurrentLinkedQueue<>();
@@ -89,6 +93,8 @@ final class Host {
   private final Queue<Runnable> closing = new ConcurrentLinkedQueue<>();
 
   private final AtomicInteger closers = new AtomicInteger();
+  private final AtomicInteger closed = new AtomicInteger();
+  private final AtomicBoolean hurrying = new AtomicBoolean();
 
   /** A host of its own, with one user. */
   Host() {
@@ -162,10 +168,28 @@ final class Host {
         () -> {
           Thread.currentThread().setContextClassLoader(loader);
           end.run();
+          closed.incrementAndGet();
         });
-    if (closers.get() < MOST_CLOSERS && !startCloser()) {
+    if (closers.get() >= MOST_CLOSERS) {
+      hurryLater();
+    } else if (!startCloser()) {
       endWaiting();
     }
+  }
+
+  private void hurryLater() {
+    if (!closing.isEmpty() && hurrying.compareAndSet(false, true)) {
+      closed.set(0);
+      after(CLOSERS_NANOS, this::hurry);
+    }
+  }
+
+  private void hurry() {
+    for (int more = Math.min(closing.size(), MOST_CLOSERS - closed.get()); more > 0; more--) {
+      boolean unused = startCloser();
+    }
+    hurrying.set(false);
+    hurryLater();
   }
 
   /** Returns false if no thread can be had. */
@@ -309,10 +333,6 @@ final class Host {
   }
 
   private void look() {
-    // The threads may all wait for code of the user.
-    for (int more = Math.min(closing.size(), MOST_CLOSERS); more > 0; more--) {
-      boolean unused = startCloser();
-    }
     for (Runnable look : looks) {
       try {
         look.run();
