@@ -6,7 +6,6 @@ package io.github.election4j.core.runtime;
 
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Role;
 import io.github.election4j.core.log.MemberLog;
@@ -26,7 +25,6 @@ import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.wire.PeerRequest;
-import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
 import java.time.Duration;
@@ -127,9 +125,6 @@ final class Group {
 
   private boolean released;
 
-  /** When the latest event of a step happened. */
-  private Instant latest = Instant.EPOCH;
-
   private record Asked(
       PeerRequest request, String origin, RequestHandler.Answer answer, long cameNanos) {}
 
@@ -172,7 +167,8 @@ final class Group {
     subscribers = new Subscribers(threads);
     tasks = new Tasks(threads, steps, settings.handOver().taskGrace(), this::step, this::announce);
     Duration heartbeatInterval = settings.timing().heartbeatInterval();
-    observations = new Observations(views, tasks, subscribers, log, heartbeatInterval, delays);
+    observations =
+        new Observations(views, tasks, subscribers, log, heartbeatInterval, delays, clocks);
     long longSilenceNanos = LONG_SILENCE * settings.timing().maxElectionTimeout().toNanos();
     peers = new Peers(this, longSilenceNanos);
     health = new Health(this, longSilenceNanos);
@@ -330,10 +326,17 @@ final class Group {
 
   private void wakeUp() {
     postponed = peers.areQuestionsPending();
-    if (postponed) {
-      alarm.set(clocks.nanoTime() + settings.timing().minElectionTimeout().toNanos());
-    } else {
+    if (!postponed) {
       run(new Input.TimerFired());
+    } else if (!peers.areQuestionsWaiting()) {
+      awaitAnswers();
+    }
+  }
+
+  /** A postponed timer waits so long for answers. It needs no alarm before the questions leave. */
+  void awaitAnswers() {
+    if (postponed && !released) {
+      alarm.set(clocks.nanoTime() + settings.timing().minElectionTimeout().toNanos());
     }
   }
 
@@ -380,8 +383,7 @@ final class Group {
     List<Effect> effects = machine.step(input, now);
     for (Effect effect : effects) {
       if (effect instanceof Effect.Announce announce) {
-        observations.announce(
-            momentOf(announce.event(), before, now), announce.event(), announce.cause());
+        observations.announce(announce, before, now);
       } else {
         begin(effect);
       }
@@ -423,6 +425,7 @@ final class Group {
       return;
     }
     Verdict verdict = respond.reply().header().verdict();
+    Optional<Peers.Contact> peer = peers.find(waiting.request().header().sender().id());
     // Only the answer to the latest input can be given again.
     if (verdict == Verdict.GRANTED
         && waiting.answer().isRepeated()
@@ -431,17 +434,17 @@ final class Group {
       toldNanos = clocks.nanoTime();
       heardNanos = toldNanos;
       repetition =
-          Optional.of(waiting.answer().replyAgain(respond.reply(), () -> hearAgain(waiting)));
+          Optional.of(waiting.answer().replyAgain(respond.reply(), () -> hearAgain(waiting, peer)));
     } else {
       waiting.answer().reply(respond.reply());
     }
-    noteAnswer(waiting, verdict, waiting.cameNanos());
+    noteAnswer(waiting, peer, verdict, waiting.cameNanos());
   }
 
   /** On the thread that reads all requests. */
-  private void hearAgain(Asked heartbeat) {
+  private void hearAgain(Asked heartbeat, Optional<Peers.Contact> leader) {
     heardNanos = clocks.nanoTime();
-    noteAnswer(heartbeat, Verdict.GRANTED, System.nanoTime());
+    noteAnswer(heartbeat, leader, Verdict.GRANTED, System.nanoTime());
   }
 
   /**
@@ -470,11 +473,13 @@ final class Group {
     return answers.isPresent();
   }
 
-  private void noteAnswer(Asked answered, Verdict verdict, long cameNanos) {
+  private void noteAnswer(
+      Asked answered, Optional<Peers.Contact> peer, Verdict verdict, long cameNanos) {
     PeerRequest request = answered.request();
-    Sender sender = request.header().sender();
     long now = System.nanoTime();
-    peers.find(sender.id()).ifPresent(peer -> peer.asked(sender, answered.origin(), verdict, now));
+    if (peer.isPresent()) {
+      peer.get().asked(request.header().sender(), answered.origin(), verdict, now);
+    }
     if (request instanceof PeerRequest.Heartbeat && verdict == Verdict.GRANTED) {
       health.heard(now);
     }
@@ -500,22 +505,6 @@ final class Group {
   }
 
   // ---- events
-
-  /**
-   * When something happened that a step tells: at the step, however late it is told, so that no
-   * gain looks later than its loss. A lease ends by itself: a process that stood still meanwhile
-   * notices it later.
-   */
-  private Instant momentOf(ElectionEvent event, Lease before, long stepNanos) {
-    boolean endedBefore =
-        event instanceof LeadershipLost && before.held() && before.untilNanos() - stepNanos < 0;
-    Instant moment = clocks.instantOf(endedBefore ? before.untilNanos() : stepNanos);
-    // Readings differ by microseconds; events that are told one after the other keep their order.
-    boolean imprecise =
-        moment.isBefore(latest) && moment.plusNanos(Clocks.LONGEST_READING_NANOS).isAfter(latest);
-    latest = imprecise ? latest : moment;
-    return latest;
-  }
 
   /** Tells an event that happens now, and not in the machine; within steps. */
   private void announce(ElectionEvent event) {

@@ -24,6 +24,7 @@ import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
+import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
@@ -61,6 +62,7 @@ final class Observations {
   private final MemberLog log;
   private final long intervalNanos;
   private final Delays delays;
+  private final Clocks clocks;
 
   // The counters. Maps without locks, in the order of the kinds.
 
@@ -87,6 +89,9 @@ final class Observations {
   /** The term of the leadership whose gain was told and whose loss was not. */
   private OptionalLong gained = OptionalLong.empty();
 
+  /** When the latest event of a step happened. */
+  private Instant latest = Instant.EPOCH;
+
   private boolean stopped;
   private OptionalLong campaignSince = OptionalLong.empty();
   private OptionalLong handOverSince = OptionalLong.empty();
@@ -107,7 +112,9 @@ final class Observations {
       Subscribers observers,
       MemberLog log,
       Duration heartbeatInterval,
-      Delays delays) {
+      Delays delays,
+      Clocks clocks) {
+    this.clocks = clocks;
     this.views = views;
     this.tasks = tasks;
     this.observers = observers;
@@ -126,6 +133,29 @@ final class Observations {
     if (views.publish(view) && gained.isPresent() && !Views.isTenure(view, gained.getAsLong())) {
       tasks.interrupt();
     }
+  }
+
+  /** Tells an event of a step, which found this lease at this moment. */
+  void announce(Effect.Announce told, Lease before, long stepNanos) {
+    announce(momentOf(told.event(), before, stepNanos), told.event(), told.cause());
+  }
+
+  /**
+   * When something happened that a step tells: at the step, however late it is told, so that no
+   * gain looks later than its loss. A lease ends by itself: a process that stood still meanwhile
+   * notices it later.
+   */
+  private Instant momentOf(ElectionEvent event, Lease before, long stepNanos) {
+    boolean endedBefore =
+        event instanceof ElectionEvent.LeadershipLost
+            && before.held()
+            && before.untilNanos() - stepNanos < 0;
+    Instant moment = clocks.instantOf(endedBefore ? before.untilNanos() : stepNanos);
+    // Readings differ by microseconds; events that are told one after the other keep their order.
+    boolean imprecise =
+        moment.isBefore(latest) && moment.plusNanos(Clocks.LONGEST_READING_NANOS).isAfter(latest);
+    latest = imprecise ? latest : moment;
+    return latest;
   }
 
   /**

@@ -149,7 +149,16 @@ final class Peers {
 
   /** Whether questions wait for the turn of this election, or for their answers. */
   boolean areQuestionsPending() {
-    return turn.isPending() && isAnyAsked();
+    return areQuestionsWaiting() || (turn.isTaken() && turn.isPending() && isAnyAsked());
+  }
+
+  boolean areQuestionsWaiting() {
+    for (Contact contact : contacts.values()) {
+      if (contact.question.isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Without a lambda, which would be linked after the loss of a leader. */
@@ -163,6 +172,7 @@ final class Peers {
   }
 
   private boolean ask() {
+    group.awaitAnswers();
     boolean any = false;
     for (Contact contact : contacts.values()) {
       Optional<Attempt> question = contact.question;

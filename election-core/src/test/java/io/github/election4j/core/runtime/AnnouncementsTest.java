@@ -50,7 +50,8 @@ class AnnouncementsTest {
           subscribers,
           threads.log,
           Duration.ofHours(1),
-          new Delays(ElectionSettings.DEFAULTS, System::nanoTime, warning -> {}));
+          new Delays(ElectionSettings.DEFAULTS, System::nanoTime, warning -> {}),
+          Clocks.SYSTEM);
 
   @BeforeEach
   void listen() {

@@ -9,12 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionSettings;
+import io.github.election4j.Role;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -140,6 +143,27 @@ class CampaignsTest {
 
     first.heartbeatAnswered();
     assertEquals(Campaigns.MOST + 1, asked.get());
+  }
+
+  @Test
+  @DisplayName("keep no timer from a member that was elected while it waited for its turn")
+  void electedMeanwhile() {
+    try (HandDrivenGroup member = new HandDrivenGroup(new NonBlockingVoteStore.Volatile())) {
+      Group group = member.host();
+      for (int other = 0; other < Campaigns.MOST; other++) {
+        Steps steps = new Steps(host, MemberLog.ofNobody());
+        group.threads.host.campaigns.new Turn(steps, PATIENT, () -> true).await();
+      }
+      member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
+      assertTrue(group.peers.areQuestionsPending());
+
+      member.ask(member.heartbeat("b", 1));
+      member.ask(member.timeoutNow("b", 1));
+      member.awaitRole(Role.CANDIDATE);
+      member.answer("c", PeerRequest.VoteRequest.class, Verdict.GRANTED);
+      member.awaitRole(Role.LEADER);
+      assertFalse(group.peers.areQuestionsPending());
+    }
   }
 
   @Test

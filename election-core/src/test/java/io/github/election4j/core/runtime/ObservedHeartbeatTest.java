@@ -78,7 +78,8 @@ class ObservedHeartbeatTest {
     Delays delays = new Delays(ElectionSettings.DEFAULTS, System::nanoTime, warning -> {});
     Steps steps = new Steps(threads.host, threads.log);
     Tasks tasks = new Tasks(threads, steps, Duration.ZERO, input -> {}, event -> {});
-    return new Observations(new Views(LED), tasks, observers, threads.log, interval, delays);
+    return new Observations(
+        new Views(LED), tasks, observers, threads.log, interval, delays, Clocks.SYSTEM);
   }
 
   private ElectionCounters counted() {
