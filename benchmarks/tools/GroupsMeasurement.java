@@ -6,9 +6,9 @@ package io.github.election4j.cli.cluster;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.Timing;
-import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetAddress;
@@ -23,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
 /**
  * Measures what many elections cost in three processes on loopback, with vote files. Run it by
  * {@code benchmarks/tool groups}, on a machine that does nothing else. {@code 1000:shared} means a
- * thousand elections with the timing for shared machines; likewise {@code wide}.
+ * thousand elections with the timing for shared machines; likewise {@code wide}. Words that begin
+ * with a dash are options of the three JVMs.
  */
 final class GroupsMeasurement {
 
@@ -51,61 +53,93 @@ final class GroupsMeasurement {
       serve(words);
       return;
     }
+    List<String> options = Stream.of(words).filter(word -> word.startsWith("-")).toList();
+    List<String> counts = Stream.of(words).filter(word -> !word.startsWith("-")).toList();
     System.out.println(
-        "  elections  led after  CPU per process  packets/s  threads  files  heap  elections since"
-            + "  led after kill  closed in");
-    for (String count : words.length == 0 ? new String[] {"1", "100", "1000"} : words) {
-      measure(count);
+        "  elections  led after  lost  CPU per process  packets/s  threads  files  lost at rest"
+            + "  led after kill  lost at return  closed in  lost at close           heap");
+    for (String count : counts.isEmpty() ? List.of("1", "100", "1000") : counts) {
+      measure(count, options);
     }
   }
 
-  private static void measure(String count) throws Exception {
+  private static void measure(String count, List<String> options) throws Exception {
     Path folder = Files.createTempDirectory("election-groups-");
     List<Served> processes = new ArrayList<>();
     try {
       String[] ports = freePorts();
       long begun = System.nanoTime();
       for (String id : IDS) {
-        processes.add(new Served(id, count, folder, ports));
+        processes.add(new Served(id, count, options, folder, ports));
       }
       long groups = numberOf(count);
       awaitLeaders(processes, groups);
       long ledMillis = (System.nanoTime() - begun) / 1_000_000;
-      pause(15_000);
-      long[] before = sum(processes, "use");
-      long packets = packets();
-      long since = System.nanoTime();
-      pause(20_000);
-      double seconds = (System.nanoTime() - since) / 1e9;
-      long sent = packets() - packets;
-      long[] after = sum(processes, "use");
-      long[] sizes = sum(processes, "size");
-      System.out.printf(
-          "%11s %7d ms %14.2f%% %10.0f %8d %6d %4d MiB %15d",
-          count,
-          ledMillis,
-          (after[0] - before[0]) / seconds / 10 / IDS.size(),
-          sent / seconds,
-          sizes[0] / IDS.size(),
-          sizes[1] / IDS.size(),
-          sizes[2] / IDS.size() >> 20,
-          after[1] - before[1]);
+      pause(10_000);
+      System.out.printf("%11s %7d ms %5d", count, ledMillis, losses(processes));
+      measureRest(processes, groups > 1_000 ? 60_000 : 20_000);
       Served lost = typical(processes, groups);
       processes.remove(lost);
       long killed = System.nanoTime();
       lost.end();
       awaitLeaders(processes, groups);
       long againMillis = (System.nanoTime() - killed) / 1_000_000;
-      processes.add(new Served(lost.id, count, folder, ports));
+      long before = losses(processes);
+      processes.add(new Served(lost.id, count, options, folder, ports));
       pause(10_000);
-      long closedMillis = typical(processes, groups).ask("close")[0];
-      System.out.printf(" %13d ms %7d ms%n", againMillis, closedMillis);
+      awaitLeaders(processes, groups);
+      System.out.printf(" %12d ms %15d", againMillis, losses(processes) - before);
+      List<Served> others = measureClose(processes, groups);
+      // Last, since it collects the heap, which takes longer than a lease.
+      System.out.printf(" %9d KiB%n", others.getFirst().ask("heap")[0] >> 10);
     } finally {
       processes.forEach(Served::end);
       try (Stream<Path> files = Files.walk(folder)) {
         files.sorted((one, other) -> other.compareTo(one)).forEach(file -> file.toFile().delete());
       }
     }
+  }
+
+  private static void measureRest(List<Served> processes, long millis) throws Exception {
+    long lost = losses(processes);
+    pause(5_000);
+    long used = sum(processes, "use")[0];
+    long packets = packets();
+    long since = System.nanoTime();
+    pause(millis);
+    double seconds = (System.nanoTime() - since) / 1e9;
+    long sent = packets() - packets;
+    double percent = (sum(processes, "use")[0] - used) / seconds / 10 / IDS.size();
+    long[] sizes = sum(processes, "size");
+    System.out.printf(
+        " %15.2f%% %10.0f %8d %6d %13d",
+        percent,
+        sent / seconds,
+        sizes[0] / IDS.size(),
+        sizes[1] / IDS.size(),
+        losses(processes) - lost);
+  }
+
+  /** Counts the leaderships that the other processes lose meanwhile, and returns these. */
+  private static List<Served> measureClose(List<Served> processes, long groups) throws Exception {
+    Served closing = typical(processes, groups);
+    List<Served> others = processes.stream().filter(other -> !other.equals(closing)).toList();
+    long before = losses(others);
+    long closedMillis = closing.ask("close")[0];
+    awaitLeaders(others, groups);
+    System.out.printf(" %7d ms %14d", closedMillis, losses(others) - before);
+    return others;
+  }
+
+  private static long losses(List<Served> processes) throws IOException {
+    return sum(processes, "lost")[0];
+  }
+
+  /** Without the modules for JFR and JMX, whose observers have a thread for each election. */
+  private static String classPath() {
+    return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+        .filter(part -> part.matches(".*(/tools|-(api|core|socket)/target/classes)"))
+        .collect(Collectors.joining(File.pathSeparator));
   }
 
   /** The process that leads, and whose share is next to a third. */
@@ -186,7 +220,8 @@ final class GroupsMeasurement {
     private final PrintWriter questions;
     private final BufferedReader answers;
 
-    Served(String id, String count, Path folder, String[] ports) throws IOException {
+    Served(String id, String count, List<String> options, Path folder, String[] ports)
+        throws IOException {
       this.id = id;
       List<String> command =
           new ArrayList<>(
@@ -194,11 +229,11 @@ final class GroupsMeasurement {
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "-XX:+UseSerialGC",
                   "-Xmx512m"));
-      command.addAll(List.of(System.getProperty("election.jvm", "-Dx").split(" ")));
+      command.addAll(options);
       command.addAll(
           List.of(
               "-cp",
-              System.getProperty("java.class.path"),
+              classPath(),
               GroupsMeasurement.class.getName(),
               id,
               count,
@@ -253,9 +288,14 @@ final class GroupsMeasurement {
     return switch (question) {
       case "leads" -> LongStream.of(elections.stream().filter(Election::isLeader).count());
       case "use" ->
+          LongStream.of(ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis());
+      case "lost" ->
           LongStream.of(
-              ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis(),
-              elections.stream().map(Election::status).mapToLong(ElectionStatus::term).sum());
+              elections.stream()
+                  .flatMap(each -> each.status().counters().leaderships().lost().values().stream())
+                  .mapToLong(Long::longValue)
+                  .sum());
+      case "size" -> LongStream.of(entries("/proc/self/task"), entries("/proc/self/fd"));
       case "close" -> {
         long begun = System.nanoTime();
         Election.closeAll(elections);
@@ -264,10 +304,7 @@ final class GroupsMeasurement {
       default -> {
         System.gc();
         Runtime runtime = Runtime.getRuntime();
-        yield LongStream.of(
-            entries("/proc/self/task"),
-            entries("/proc/self/fd"),
-            runtime.totalMemory() - runtime.freeMemory());
+        yield LongStream.of(runtime.totalMemory() - runtime.freeMemory());
       }
     };
   }
