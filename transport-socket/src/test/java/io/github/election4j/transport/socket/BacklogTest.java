@@ -276,7 +276,7 @@ class BacklogTest {
     try (Stranger leader = leader()) {
       leader.send(with(flood, request(Frame.Kind.STANDING, 3)));
       while (leader.read().correlation != 3) {
-        assertTrue(mostBytes.get() < 2 * Backlog.MOST_BYTES, mostBytes::toString);
+        assertTrue(mostBytes.get() < Backlog.MOST_BYTES * 5 / 4, mostBytes::toString);
       }
       assertEquals(0, endpoint.port.backlogBytes);
     }
