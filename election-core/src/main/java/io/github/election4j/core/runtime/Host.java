@@ -47,8 +47,8 @@ final class Host {
   /** With more ends at a time, the other processes answer too late for the hand-overs. */
   private static final int MOST_CLOSERS = 16;
 
-  /** So many ends begin in this time even if the earlier ones wait for code of the user. */
-  private static final long CLOSERS_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+  /** If no election ends for so long, the threads wait for code of the user, and more begin. */
+  private static final long CLOSERS_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
   private final AtomicInteger users = new AtomicInteger(1);
   private final Queue<Runnable> looks = new ConcurrentLinkedQueue<>();
@@ -93,7 +93,7 @@ final class Host {
   private final Queue<Runnable> closing = new ConcurrentLinkedQueue<>();
 
   private final AtomicInteger closers = new AtomicInteger();
-  private final AtomicInteger closed = new AtomicInteger();
+  private volatile boolean anyClosed;
   private final AtomicBoolean hurrying = new AtomicBoolean();
 
   /** A host of its own, with one user. */
@@ -168,7 +168,7 @@ final class Host {
         () -> {
           Thread.currentThread().setContextClassLoader(loader);
           end.run();
-          closed.incrementAndGet();
+          anyClosed = true;
         });
     if (closers.get() >= MOST_CLOSERS) {
       hurryLater();
@@ -179,13 +179,13 @@ final class Host {
 
   private void hurryLater() {
     if (!closing.isEmpty() && hurrying.compareAndSet(false, true)) {
-      closed.set(0);
+      anyClosed = false;
       after(CLOSERS_NANOS, this::hurry);
     }
   }
 
   private void hurry() {
-    for (int more = Math.min(closing.size(), MOST_CLOSERS - closed.get()); more > 0; more--) {
+    for (int more = anyClosed ? 0 : Math.min(closing.size(), MOST_CLOSERS); more > 0; more--) {
       boolean unused = startCloser();
     }
     hurrying.set(false);
