@@ -178,7 +178,8 @@ final class GroupsMeasurement {
       if (System.nanoTime() - begun > PATIENCE_NANOS) {
         throw new IllegalStateException("leaders are missing: " + sum(processes, "leads")[0]);
       }
-      pause(5);
+      // The question itself takes a millisecond for a thousand elections.
+      pause(groups < 100 ? 5 : 20);
     }
   }
 
