@@ -59,11 +59,13 @@ final class GroupsMeasurement {
         "  elections  led after  lost  CPU per process  packets/s  threads  files  lost at rest"
             + "  led after kill  lost at return  closed in  lost at close           heap");
     for (String count : counts.isEmpty() ? List.of("1", "100", "1000") : counts) {
-      measure(count, options);
+      measure(count, options, false);
+      measure(count, options, true);
     }
   }
 
-  private static void measure(String count, List<String> options) throws Exception {
+  /** The close has processes of its own, because after a kill none leads a third. */
+  private static void measure(String count, List<String> options, boolean closes) throws Exception {
     Path folder = Files.createTempDirectory("election-groups-");
     List<Served> processes = new ArrayList<>();
     try {
@@ -76,6 +78,10 @@ final class GroupsMeasurement {
       awaitLeaders(processes, groups);
       long ledMillis = (System.nanoTime() - begun) / 1_000_000;
       pause(10_000);
+      if (closes) {
+        measureClose(processes, groups);
+        return;
+      }
       System.out.printf("%11s %7d ms %5d", count, ledMillis, losses(processes));
       measureRest(processes, groups > 1_000 ? 60_000 : 20_000);
       Served lost = typical(processes, groups);
@@ -86,12 +92,9 @@ final class GroupsMeasurement {
       long againMillis = (System.nanoTime() - killed) / 1_000_000;
       long before = losses(processes);
       processes.add(new Served(lost.id, count, options, folder, ports));
-      pause(10_000);
+      pause(5_000);
       awaitLeaders(processes, groups);
       System.out.printf(" %12d ms %15d", againMillis, losses(processes) - before);
-      List<Served> others = measureClose(processes, groups);
-      // Last, since it collects the heap, which takes longer than a lease.
-      System.out.printf(" %9d KiB%n", others.getFirst().ask("heap")[0] >> 10);
     } finally {
       processes.forEach(Served::end);
       try (Stream<Path> files = Files.walk(folder)) {
@@ -120,15 +123,16 @@ final class GroupsMeasurement {
         losses(processes) - lost);
   }
 
-  /** Counts the leaderships that the other processes lose meanwhile, and returns these. */
-  private static List<Served> measureClose(List<Served> processes, long groups) throws Exception {
+  /** Counts the leaderships that the other processes lose meanwhile. */
+  private static void measureClose(List<Served> processes, long groups) throws Exception {
     Served closing = typical(processes, groups);
     List<Served> others = processes.stream().filter(other -> !other.equals(closing)).toList();
     long before = losses(others);
     long closedMillis = closing.ask("close")[0];
     awaitLeaders(others, groups);
     System.out.printf(" %7d ms %14d", closedMillis, losses(others) - before);
-    return others;
+    // Last, since it collects the heap, which can take longer than a lease.
+    System.out.printf(" %9d KiB%n", others.getFirst().ask("heap")[0] >> 10);
   }
 
   private static long losses(List<Served> processes) throws IOException {
