@@ -132,9 +132,7 @@ final class Node {
     return firstStart;
   }
 
-  /**
-   * Whether this node votes: it is a voter, and has the state directory of its first confirmation.
-   */
+  /** Whether this node is a voter, and has the state directory of its first confirmation. */
   boolean isVoter() {
     return isVoterIn(configuration());
   }
