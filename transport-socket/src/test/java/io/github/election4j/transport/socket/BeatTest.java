@@ -181,7 +181,8 @@ class BeatTest {
     int count = heard.getLast().get();
     awaitRepetitions(second, second.sentNanos.size() + 3);
     assertEquals(List.of("stands"), second.news);
-    assertTrue(heard.getLast().get() - count >= 3);
+    // An answer that was under way belongs to a beat that was heard before the count.
+    Node.awaitThat("it is still heard", () -> heard.getLast().get() - count >= 3);
   }
 
   @Test
