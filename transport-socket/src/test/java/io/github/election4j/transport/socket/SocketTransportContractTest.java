@@ -41,13 +41,18 @@ class SocketTransportContractTest extends NonBlockingTransportContract {
         public Transport open(TransportContext context) throws IOException {
           Endpoint endpoint = (Endpoint) transportFor(context).open(context);
           opened.add(endpoint);
-          return endpoint;
+          return inProcess(endpoint, context);
         }
       };
 
   /** The transport that a member is to have. */
   SocketTransport transportFor(TransportContext context) throws IOException {
     return plain;
+  }
+
+  /** The endpoint as the contract sees it, with the other elections of its process. */
+  Transport inProcess(Endpoint endpoint, TransportContext context) throws IOException {
+    return endpoint;
   }
 
   @Override
