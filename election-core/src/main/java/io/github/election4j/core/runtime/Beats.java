@@ -4,8 +4,10 @@
  */
 package io.github.election4j.core.runtime;
 
+import io.github.election4j.ElectionEvent.MembersChanged;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
+import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input.AnsweredAgain;
 import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
 import io.github.election4j.core.machine.Lease;
@@ -122,6 +124,18 @@ final class Beats {
 
   private void remove(Repetition ended) {
     repetitions = repetitions.stream().filter(each -> !each.equals(ended)).toList();
+  }
+
+  /**
+   * Before the first of these effects begins. Until the last one shows the new members, answers
+   * would renew the lease by the quorum of the old ones alone (design, section 5 rule 6).
+   */
+  void endIfMembersChange(List<Effect> effects) {
+    for (Effect effect : effects) {
+      if (effect instanceof Effect.Announce told && told.event() instanceof MembersChanged) {
+        endAll();
+      }
+    }
   }
 
   void endAll() {

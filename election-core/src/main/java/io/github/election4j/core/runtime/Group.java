@@ -381,6 +381,9 @@ final class Group {
   private void take(Input input, long now) {
     Lease before = views.current().lease();
     List<Effect> effects = machine.step(input, now);
+    if (input instanceof Input.RecordDurable) {
+      peers.beats.endIfMembersChange(effects);
+    }
     for (Effect effect : effects) {
       if (effect instanceof Effect.Announce announce) {
         observations.announce(announce, before, now);

@@ -382,9 +382,19 @@ final class NodeProcess {
           "the step of %s with %s threw %s".formatted(node.id(), input, thrown),
           thrown);
     }
+    if (input instanceof Input.RecordDurable
+        && effects.stream().anyMatch(NodeProcess::changesMembers)) {
+      repeated.values().forEach(Repetition::endByLeader);
+      repeated.clear();
+    }
     nextEffect = 0;
     shown = false;
     watch.stepped(node.index(), input, effects, node.store().load());
+  }
+
+  private static boolean changesMembers(Effect effect) {
+    return effect instanceof Effect.Announce told
+        && told.event() instanceof ElectionEvent.MembersChanged;
   }
 
   private Asked asked(Input.RequestReceived received, OutgoingCall call) {

@@ -48,6 +48,16 @@ class SimulationTest {
   }
 
   @Test
+  @DisplayName(
+      "renews no lease by the old quorum when its leader pauses within a change of members")
+  void pausedWithinChange() {
+    RunId run = RunId.parse("1798228634862070::PAUSE_IN_STEP+GROW_OR_SHRINK");
+    Campaigns campaigns = new Campaigns(RealMachine::new);
+    campaigns.run(run);
+    assertTrue(campaigns.runs() > 0, "no seed was run");
+  }
+
+  @Test
   @DisplayName("keeps all promises where several elections share processes and vote files")
   void sharedDisks() {
     for (long seed = 1; seed <= SHARED_RUNS; seed++) {
