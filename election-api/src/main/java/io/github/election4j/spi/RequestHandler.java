@@ -68,6 +68,15 @@ public interface RequestHandler {
   default void suspect(String memberId, Evidence evidence) {}
 
   /**
+   * Takes back the evidence about a peer, because there is a connection with it again. Returns at
+   * once. A transport that {@linkplain ReplyReceiver repeats requests} must call it: a leader sends
+   * few heartbeats to a suspected peer while its others are repeated.
+   *
+   * @param memberId the id of the peer; not null
+   */
+  default void acquit(String memberId) {}
+
+  /**
    * Reports that a peer's own host refuses connections, so no process listens there. Returns at
    * once. Call it before {@link Evidence#CONNECT_REFUSED}, and only under these conditions: every
    * address of the peer's name has refused; one of them is the address at which this transport

@@ -35,10 +35,9 @@ public sealed interface Effect {
 
   /**
    * Asks for {@link Input.TimerFired} at a moment. This replaces the earlier moment, because each
-   * node has one timer. A moment that {@code movesWithBeats} is as much later as the transport has
-   * repeated heartbeats since.
+   * node has one timer.
    */
-  record ArmTimer(long atNanos, boolean movesWithBeats) implements Effect {}
+  record ArmTimer(long atNanos) implements Effect {}
 
   /** Shows the node's state to readers that take no lock. */
   record Publish(NodeView view) implements Effect {}

@@ -295,24 +295,8 @@ public final class ElectionMachine {
     long wake = wakeAt(nowNanos);
     if (armedNanos.isEmpty() || wake - armedNanos.getAsLong() < 0) {
       armedNanos = OptionalLong.of(wake);
-      node.tell(new Effect.ArmTimer(wake, movesWithBeats(wake)));
+      node.tell(new Effect.ArmTimer(wake));
     }
-  }
-
-  /**
-   * Whether the moment is the end of a lease or of a follower's patience, and nothing else. A
-   * leader that may yield looks at its followers now and then.
-   */
-  private boolean movesWithBeats(long wake) {
-    return switch (node.role()) {
-      case Follower follower -> wake == follower.deadlineNanos() && !node.waits().backingOff();
-      case Observer observer -> wake == observer.deadlineNanos();
-      case Leader leading ->
-          leading.tenure().wasAnnounced()
-              && wake == duties.stepDownAt(leading)
-              && node.settings.timing().yieldNanos() == 0;
-      default -> false;
-    };
   }
 
   private long wakeAt(long nowNanos) {
@@ -333,6 +317,15 @@ public final class ElectionMachine {
 
   public NodeView view() {
     return node.view();
+  }
+
+  /** Whether the timer is for nothing but heartbeats, so that it moves with repeated ones. */
+  public boolean movesWithBeats(long nowNanos) {
+    return node.role() instanceof Leader leading
+        ? duties.onlyBeats(leading, nowNanos)
+            && membership.isSettled(leading)
+            && handOver.isFar(leading)
+        : !node.waits().backingOff() && !node.waits().isQuiet(nowNanos);
   }
 
   /** Whether an input changes nothing now: only the end of the leader's process matters. */

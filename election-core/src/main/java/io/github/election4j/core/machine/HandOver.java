@@ -140,6 +140,12 @@ final class HandOver {
     }
   }
 
+  /** Whether no hand-over is under way, and this leader will yield to no member. */
+  boolean isFar(Leader leading) {
+    return !leading.handOver().isUnderWay()
+        && (node.settings.timing().yieldNanos() == 0 || Rank.turn(node, node.self) == 0);
+  }
+
   private static boolean isSteady(Leader leading, String peer, long sinceNanos) {
     return Moments.isDue(answer(leading, peer).steadySinceNanos(), sinceNanos);
   }

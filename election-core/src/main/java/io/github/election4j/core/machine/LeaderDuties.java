@@ -215,7 +215,7 @@ final class LeaderDuties {
     }
   }
 
-  long stepDownAt(Leader leading) {
+  private long stepDownAt(Leader leading) {
     return leading.tenure().stepDownAtNanos(node.settings.leaseNanos());
   }
 
@@ -310,6 +310,13 @@ final class LeaderDuties {
     return anySilent
         ? rounds.heartbeatDueNanos() + silence - node.settings.timing().heartbeatNanos()
         : nowNanos + node.settings.promiseNanos();
+  }
+
+  /** Whether it is active with a lease that ends, and has no farewell to send. */
+  boolean onlyBeats(Leader leading, long nowNanos) {
+    return leading.tenure().wasAnnounced()
+        && !node.isSoleVoter()
+        && leaving(leading, nowNanos).isEmpty();
   }
 
   private void beat(long nowNanos) {

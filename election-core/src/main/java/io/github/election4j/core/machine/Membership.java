@@ -168,7 +168,7 @@ final class Membership {
     return node.incarnations().identityOf(member.id());
   }
 
-  private boolean isSettled(Leader leading) {
+  boolean isSettled(Leader leading) {
     return !leading.change().isUnderWay() && !hasSomebodyToIdentify(leading) && !founders.isOpen();
   }
 

@@ -45,6 +45,8 @@ final class Beats {
   /** How many other voters complete a quorum. */
   private volatile int needed;
 
+  private int peers;
+
   private volatile long lookedNanos;
 
   /** The heartbeat to one peer. */
@@ -82,6 +84,7 @@ final class Beats {
   /** Takes note of what the machine shows: without a lease nothing is repeated. */
   void shown(NodeView view) {
     needed = Math.max(minimumQuorum, view.cluster().configuration().quorum()) - 1;
+    peers = view.cluster().configuration().members().size() - 1;
     if (!view.lease().held() && !repetitions.isEmpty()) {
       endAll();
     }
@@ -89,9 +92,15 @@ final class Beats {
 
   /** Whether the next request to the same peer would say the same as this one. */
   boolean mayRepeat(PeerRequest request) {
-    return views.current().lease().held()
+    NodeView view = views.current();
+    return view.lease().held()
         && request instanceof Heartbeat heartbeat
-        && heartbeat.configuration().isEmpty();
+        && heartbeat.configuration().isEmpty()
+        && heartbeat.configurationId().equals(view.cluster().configuration().id());
+  }
+
+  boolean areRepeatedToAll() {
+    return repetitions.size() == peers;
   }
 
   boolean isRepeatedTo(String peer) {

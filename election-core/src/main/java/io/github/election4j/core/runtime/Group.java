@@ -117,8 +117,10 @@ final class Group {
   /** When the heartbeat was repeated that the machine knows of. */
   private long toldNanos;
 
-  /** What the alarm is for. */
-  private Effect.ArmTimer timer = new Effect.ArmTimer(0, false);
+  /** The moment of the machine's timer, and whether repeated heartbeats postpone it. */
+  private long timerNanos;
+
+  private boolean movesWithBeats;
 
   /** Whether the machine was not told of its timer, because its questions were pending. */
   private boolean postponed;
@@ -314,12 +316,12 @@ final class Group {
     OptionalLong jump = any ? suspensions.jump() : OptionalLong.empty();
     if (jump.isPresent()) {
       run(new Input.ClockJumped(jump.getAsLong()));
-    } else if (any && !timer.movesWithBeats()) {
+    } else if (any && !(movesWithBeats && (repetition.isPresent() || peers.needNoHeartbeat()))) {
       run(new Input.TimerFired());
     } else if (any) {
       alarm.set(
           repetition.isPresent()
-              ? timer.atNanos() + heardNanos - toldNanos
+              ? timerNanos + heardNanos - toldNanos
               : onBeat(views.current().lease().untilNanos()));
     }
   }
@@ -381,6 +383,7 @@ final class Group {
   private void take(Input input, long now) {
     Lease before = views.current().lease();
     List<Effect> effects = machine.step(input, now);
+    movesWithBeats = machine.movesWithBeats(now);
     if (input instanceof Input.RecordDurable) {
       peers.beats.endIfMembersChange(effects);
     }
@@ -407,7 +410,7 @@ final class Group {
       case Effect.Respond respond -> respond(respond);
       case Effect.Call call -> peers.call(call);
       case Effect.ArmTimer next -> {
-        timer = next;
+        timerNanos = next.atNanos();
         alarm.set(onBeat(next.atNanos()));
       }
       case Effect.Publish publish -> publish(publish.view());

@@ -42,6 +42,9 @@ final class Peers {
   /** As many as a configuration can hold: enough for the replacement of all members. */
   private static final int MOST_DEPARTED = WireLimits.MAX_MEMBERS;
 
+  /** A peer that is gone gets so many heartbeats within the patience, so that a warning comes. */
+  private static final int CALLS_WHILE_GONE = 3;
+
   private final Group group;
   private final NonBlockingTransport transport;
   private final Observations observations;
@@ -111,7 +114,30 @@ final class Peers {
     return Optional.ofNullable(contacts.get(peer));
   }
 
+  /** Takes note of whether the transport has evidence that a peer is gone. For any thread. */
+  void suspect(String peer, boolean gone) {
+    Contact contact = contacts.get(peer);
+    if (contact != null) {
+      contact.gone = gone;
+    }
+  }
+
   // ---- requests, within steps
+
+  /** Whether the heartbeat to each member is repeated, or was lately in vain since it is gone. */
+  boolean needNoHeartbeat() {
+    if (beats.areRepeatedToAll()) {
+      return true;
+    }
+    long lately = System.nanoTime() - patienceNanos / CALLS_WHILE_GONE;
+    for (Map.Entry<String, Contact> each : contacts.entrySet()) {
+      String peer = each.getKey();
+      if (!beats.isRepeatedTo(peer) && !each.getValue().wasGoneAfter(lately) && known.names(peer)) {
+        return false;
+      }
+    }
+    return true;
+  }
 
   /**
    * Sends a request; its result comes as an input. The same one again only after the first has
@@ -365,6 +391,9 @@ final class Peers {
     private volatile long failingSinceNanos;
     private volatile long failedNanos;
 
+    /** Whether the transport has evidence of its end, and will say when that is refuted. */
+    private volatile boolean gone;
+
     /** The origin of its latest request; empty if none has come. */
     volatile String calledFrom = "";
 
@@ -424,6 +453,10 @@ final class Peers {
       }
       failedNanos = nowNanos;
       failure = Optional.of(reason);
+    }
+
+    private boolean wasGoneAfter(long nanos) {
+      return gone && failure.isPresent() && failedNanos - nanos > 0;
     }
 
     /** From the first to the latest of the calls in vain; zero if the latest call was answered. */

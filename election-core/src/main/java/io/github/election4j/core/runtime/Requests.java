@@ -111,7 +111,13 @@ final class Requests implements RequestHandler {
   public void suspect(String memberId, Evidence evidence) {
     host.log.debug(() -> "'%s': %s".formatted(memberId, evidence));
     host.observations.suspected(evidence);
+    host.peers.suspect(memberId, evidence != Evidence.NEW_INCARNATION);
     host.step(new Input.PeerSuspected(memberId));
+  }
+
+  @Override
+  public void acquit(String memberId) {
+    host.peers.suspect(memberId, false);
   }
 
   @Override

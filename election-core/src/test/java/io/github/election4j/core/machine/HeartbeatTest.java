@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
@@ -272,6 +273,27 @@ class HeartbeatTest {
     a.step(answeredAgain(a, "b"));
     a.pass(MachineDriver.HEARTBEAT);
     assertEquals(List.of("b", "c"), a.asked(PeerRequest.Heartbeat.class));
+  }
+
+  @Test
+  @DisplayName("Design 4 rule 16: repetitions postpone a timer that is for nothing but heartbeats")
+  void timerMoves() {
+    MachineDriver changing = MachineDriver.confirmed("a", "b", "c");
+    changing.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c", "d")));
+    MachineDriver partingWithOne = MachineDriver.confirmed("a", "b", "c");
+    partingWithOne.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
+    partingWithOne.acknowledge("b");
+
+    assertTrue(movesWithBeats(MachineDriver.confirmed("a", "b", "c")));
+    assertTrue(movesWithBeats(MachineDriver.following(5, "a", "b", "c")));
+    assertFalse(movesWithBeats(changing));
+    assertFalse(movesWithBeats(partingWithOne));
+    assertFalse(movesWithBeats(MachineDriver.resigning("a", "b", "c")));
+    assertFalse(movesWithBeats(MachineDriver.confirmed("a", "b:observer")));
+  }
+
+  private static boolean movesWithBeats(MachineDriver node) {
+    return node.machine().movesWithBeats(node.nowNanos());
   }
 
   @Test

@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
@@ -50,6 +51,19 @@ class YieldTest {
     a.step(new Input.TasksEnded(1));
 
     assertEquals(List.of("c"), a.asked(TimeoutNow.class));
+  }
+
+  @Test
+  @DisplayName("looks at repeated answers only if another member is preferred")
+  void looksAtAnswers() {
+    MachineDriver preferred = leader(STEADY, "a:3", "b:2", "c:1");
+    MachineDriver other = leader(STEADY, "a:1", "b:2", "c:3");
+
+    answered(preferred, STEADY / 2, "b", "c");
+    answered(other, STEADY / 2, "b", "c");
+
+    assertTrue(preferred.machine().movesWithBeats(preferred.nowNanos()));
+    assertFalse(other.machine().movesWithBeats(other.nowNanos()));
   }
 
   @Test

@@ -401,7 +401,7 @@ final class HandDrivenGroup implements AutoCloseable {
     return new PreVoteRequest(header(peer, proposedTerm - 1), proposedTerm, shown);
   }
 
-  private Configuration configuration() {
+  Configuration configuration() {
     return host.views.current().cluster().configuration();
   }
 

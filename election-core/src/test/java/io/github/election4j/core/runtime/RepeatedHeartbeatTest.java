@@ -8,11 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.runtime.HandDrivenGroup.Repeated;
 import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.Verdict;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -117,6 +122,44 @@ class RepeatedHeartbeatTest {
 
     Await.until("it is sent", () -> member.unanswered("b", Heartbeat.class) == 1);
     assertEquals(Role.LEADER, member.role());
+  }
+
+  @Test
+  @DisplayName("a leader owes a heartbeat to each other peer, unless that is gone and was called")
+  void otherPeer() {
+    Peers peers = member.host().peers;
+    member.lead();
+    ReplyReceiver unused = member.repeatTo("b", ended::incrementAndGet);
+    peers.suspect("c", true);
+    assertFalse(peers.needNoHeartbeat());
+
+    member.fail("c", Heartbeat.class);
+    assertTrue(peers.needNoHeartbeat());
+
+    peers.suspect("c", false);
+    assertFalse(peers.needNoHeartbeat());
+  }
+
+  @Test
+  @DisplayName("a leader ends all repetitions before it sends a change of members to the first")
+  void membersChange() {
+    List<Long> sentBeforeEnd = new CopyOnWriteArrayList<>();
+    member.lead();
+    member.answer("c", Heartbeat.class, Verdict.GRANTED);
+    Await.until(
+        "all disks are known",
+        () ->
+            member.configuration().members().stream().allMatch(ConfigurationMember::isIdentified));
+    ReplyReceiver unused =
+        member.repeatTo("c", () -> sentBeforeEnd.add(member.unanswered("b", Heartbeat.class)));
+    long before = member.unanswered("b", Heartbeat.class);
+
+    member
+        .host()
+        .perform(new Input.MembersProposed(List.of(Member.of("a", "a"), Member.of("c", "c"))));
+
+    Await.until("it ends", () -> !sentBeforeEnd.isEmpty());
+    assertEquals(List.of(before), sentBeforeEnd);
   }
 
   @Test

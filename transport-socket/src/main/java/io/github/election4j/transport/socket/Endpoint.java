@@ -236,6 +236,14 @@ final class Endpoint implements NonBlockingTransport {
     tell(memberId, Optional.of(evidence), Hello.NOT_TOLD);
   }
 
+  void acquit(String memberId) {
+    try {
+      handler.ifPresent(told -> told.acquit(memberId));
+    } catch (RuntimeException | Error failed) {
+      Log.SHARED.warning("The handler failed on the end of evidence", failed);
+    }
+  }
+
   private void tell(String memberId, Optional<Evidence> evidence, long refusedIncarnation) {
     if (handler.isEmpty() || closing) {
       return;

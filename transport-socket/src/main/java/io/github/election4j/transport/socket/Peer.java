@@ -381,7 +381,10 @@ final class Peer {
     void greeted(Hello hello, boolean believed) {
       met = true;
       failure = Optional.empty();
-      told.clear();
+      if (!told.isEmpty()) {
+        told.clear();
+        endpoint.acquit(memberId);
+      }
       long now = hello.incarnation();
       if (!believed) {
         if (lastMeeting.isPresent() && lastMeeting.get().start() < now) {

@@ -76,6 +76,21 @@ class EvidenceTest {
   }
 
   @Test
+  @DisplayName("is taken back when the peer can be reached again, without a call")
+  void takenBack() throws Exception {
+    Member b = Member.of("b", Ports.freeAddress());
+    try (Node a = Node.serve("a")) {
+      a.transport.peersChanged(List.of(b));
+      Node.awaitThat("it refuses", () -> a.suspicions.contains("b CONNECT_REFUSED"));
+      assertEquals(List.of(), List.copyOf(a.acquittals));
+
+      try (Node back = Node.serve(new SocketTransport(), Node.GROUP, b, 1)) {
+        Node.awaitThat("it is acquitted", () -> a.acquittals.contains(back.member.id()));
+      }
+    }
+  }
+
+  @Test
   @DisplayName("is not the end of one connection while the one of the other direction goes on")
   void oneOfTwoConnections() throws Exception {
     try (Node a = Node.serve("a");

@@ -50,6 +50,7 @@ final class Node implements RequestHandler, AutoCloseable {
   final Endpoint transport;
   final CountDownLatch gate = new CountDownLatch(1);
   final Queue<String> suspicions = new ConcurrentLinkedQueue<>();
+  final Queue<String> acquittals = new ConcurrentLinkedQueue<>();
   final Queue<String> refusals = new ConcurrentLinkedQueue<>();
   final Queue<String> failures = new ConcurrentLinkedQueue<>();
   final Queue<Origin> origins = new ConcurrentLinkedQueue<>();
@@ -106,6 +107,11 @@ final class Node implements RequestHandler, AutoCloseable {
   @Override
   public void suspect(String memberId, Evidence evidence) {
     suspicions.add(memberId + " " + evidence);
+  }
+
+  @Override
+  public void acquit(String memberId) {
+    acquittals.add(memberId);
   }
 
   @Override

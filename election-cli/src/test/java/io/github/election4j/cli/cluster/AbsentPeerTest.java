@@ -1,0 +1,90 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.cluster;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.Member;
+import io.github.election4j.cli.testkit.Await;
+import io.github.election4j.transport.socket.SocketTransport;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("A leader whose heartbeats the transport repeats to a quorum")
+@Tag("thorough")
+class AbsentPeerTest {
+
+  @TempDir private Path folder;
+
+  private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
+
+  @Test
+  @DisplayName("warns of a member that stays away")
+  void warns() throws Exception {
+    try (ThreeMembers cluster =
+        ThreeMembers.start(
+            folder,
+            (id, member) ->
+                member
+                    .transport(new SocketTransport())
+                    .heartbeatInterval(Duration.ofMillis(50))
+                    .electionTimeout(Duration.ofMillis(300), Duration.ofMillis(400))
+                    .lease(Duration.ofMillis(300))
+                    .listener(this::note))) {
+      String absent = cluster.leader().equals("a") ? "b" : "a";
+
+      cluster.get(absent).close();
+
+      Await.until(
+          () -> "the leader warns, but said " + warnings,
+          () -> warnings.stream().anyMatch(line -> line.startsWith("no answer for")));
+    }
+  }
+
+  private void note(Instant at, ElectionEvent event) {
+    if (event instanceof ElectionEvent.Warning warning) {
+      warnings.add(warning.message());
+    }
+  }
+
+  @Test
+  @DisplayName("reaches a member that starts long after it was added")
+  void reachesLateMember() throws Exception {
+    try (ThreeMembers cluster = ThreeMembers.start(folder)) {
+      Election leader = cluster.get(cluster.leader());
+      String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+      List<Member> more = new ArrayList<>(cluster.members());
+      more.add(Member.of("d", address).asObserver());
+      var unused = leader.updateMembers(more, Duration.ofSeconds(20));
+      // For longer than an election timeout, after which a peer counts as silent.
+      long later = answered(leader) + 20;
+      Await.until(() -> "the others answer", () -> answered(leader) > later);
+
+      try (Election late =
+          Election.builder("d")
+              .joining(address)
+              .transport(new SocketTransport())
+              .timing(Timing.WIDE)
+              .stateDirectory(cluster.state("d"))
+              .start()) {
+        Await.until(() -> "it follows: " + late.status(), () -> late.leader().isPresent());
+      }
+    }
+  }
+
+  private static long answered(Election leader) {
+    return leader.status().counters().heartbeats().answered();
+  }
+}
