@@ -172,7 +172,10 @@ final class Beats {
     repetition.sentNanos = sentNanos;
     long earliest = sentNanos;
     int voters = 0;
-    for (Repetition each : repetitions) {
+    List<Repetition> all = repetitions;
+    // By index: an iterator for each beat of each election takes a tenth of the idle time.
+    for (int i = 0; i < all.size(); i++) {
+      Repetition each = all.get(i);
       long sent = each.sentNanos;
       if (each.voter && sentNanos - sent < intervalNanos / 2) {
         voters++;

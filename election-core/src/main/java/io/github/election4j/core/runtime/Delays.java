@@ -46,7 +46,7 @@ final class Delays {
 
   private final Timing timing;
   private final Duration lease;
-  private final Duration bearable;
+  private final long bearableNanos;
   private final LongSupplier clock;
   private final long startedAt;
   private final Consumer<String> warning;
@@ -65,7 +65,7 @@ final class Delays {
     this.warning = warning;
     timing = settings.timing();
     lease = settings.lease().promise();
-    bearable = bearableLateness(settings);
+    bearableNanos = bearableLateness(settings).toNanos();
   }
 
   /**
@@ -89,7 +89,7 @@ final class Delays {
   }
 
   boolean isBearable(long nanos) {
-    return nanos <= bearable.toNanos();
+    return nanos <= bearableNanos;
   }
 
   void answeredLate(String peer, long nanos) {
@@ -109,7 +109,7 @@ final class Delays {
     long first =
         since.merge(source, now, (old, ignored) -> now - old > FORGOTTEN_NANOS ? now : old);
     if (now - first > START_NANOS) {
-      excess(figure, nanos, bearable, sentence);
+      excess(figure, nanos, Duration.ofNanos(bearableNanos), sentence);
     }
   }
 

@@ -49,8 +49,6 @@ import java.util.function.Supplier;
  */
 final class Group {
 
-  private static final String TAKES_NO_PART = "this member takes no part in elections";
-
   /** In leases: an election that should have looked at the clock so long ago stands still. */
   static final int STANDS_STILL = 5;
 
@@ -76,6 +74,7 @@ final class Group {
   final NonBlockingTransport transport;
   final Delays delays;
   final Peers peers;
+  private final Responses responses;
   final Views views;
   final Tasks tasks;
   final Subscribers subscribers;
@@ -100,23 +99,6 @@ final class Group {
   /** Questions to the machine that an effect will answer. */
   private final List<Question<?>> questions = new ArrayList<>();
 
-  /** Requests of peers without an answer yet: a vote is answered when it is durable. */
-  private final Map<Long, Asked> asked = new HashMap<>();
-
-  private long numbers;
-
-  /** The request that the present step answers. */
-  private long answering;
-
-  /** Ends the repetition of the leader's heartbeat and this member's answer. */
-  private Optional<Runnable> repetition = Optional.empty();
-
-  /** When the heartbeat was repeated last. Written by the thread that reads all requests. */
-  private volatile long heardNanos;
-
-  /** When the heartbeat was repeated that the machine knows of. */
-  private long toldNanos;
-
   /** The moment of the machine's timer, and whether repeated heartbeats postpone it. */
   private long timerNanos;
 
@@ -126,9 +108,6 @@ final class Group {
   private boolean postponed;
 
   private boolean released;
-
-  private record Asked(
-      PeerRequest request, String origin, RequestHandler.Answer answer, long cameNanos) {}
 
   private record Question<T extends Effect>(Class<T> kind, CompletableFuture<T> answer) {
 
@@ -173,6 +152,7 @@ final class Group {
         new Observations(views, tasks, subscribers, log, heartbeatInterval, delays, clocks);
     long longSilenceNanos = LONG_SILENCE * settings.timing().maxElectionTimeout().toNanos();
     peers = new Peers(this, longSilenceNanos);
+    responses = new Responses(this);
     health = new Health(this, longSilenceNanos);
     alarm =
         new Alarm(
@@ -270,18 +250,7 @@ final class Group {
   /** Takes a request of a peer, and returns at once. For threads of the transport. */
   void receive(PeerRequest request, Input.Caller caller, RequestHandler.Answer answer) {
     long cameNanos = System.nanoTime();
-    steps.take(
-        () -> {
-          if (hasEnded()) {
-            answer.refuse(TAKES_NO_PART);
-            return;
-          }
-          numbers++;
-          asked.put(numbers, new Asked(request, caller.address(), answer, cameNanos));
-          answering = numbers;
-          run(new Input.RequestReceived(numbers, request, caller));
-          answering = 0;
-        });
+    steps.take(() -> responses.take(request, caller, answer, cameNanos));
   }
 
   // ---- time
@@ -312,17 +281,19 @@ final class Group {
    * postpones what the timer is for, and the machine need not know.
    */
   private void lookForNews() {
-    boolean any = repetition.isPresent() ? heardNanos != toldNanos : peers.beats.haveNews();
-    OptionalLong jump = any ? suspensions.jump() : OptionalLong.empty();
+    boolean follows = responses.areRepeated();
+    if (follows ? responses.aheadNanos() == 0 : !peers.beats.haveNews()) {
+      return;
+    }
+    OptionalLong jump = suspensions.jump();
     if (jump.isPresent()) {
       run(new Input.ClockJumped(jump.getAsLong()));
-    } else if (any && !(movesWithBeats && (repetition.isPresent() || peers.needNoHeartbeat()))) {
+    } else if (movesWithBeats && follows) {
+      alarm.set(timerNanos + responses.aheadNanos());
+    } else if (movesWithBeats && peers.needNoHeartbeat()) {
+      alarm.set(onBeat(views.current().lease().untilNanos()));
+    } else {
       run(new Input.TimerFired());
-    } else if (any) {
-      alarm.set(
-          repetition.isPresent()
-              ? timerNanos + heardNanos - toldNanos
-              : onBeat(views.current().lease().untilNanos()));
     }
   }
 
@@ -356,7 +327,7 @@ final class Group {
       if (jump.isPresent()) {
         take(new Input.ClockJumped(jump.getAsLong()), clocks.nanoTime());
       }
-      boolean hasNews = repetition.isPresent() ? hasHeard(input) : hasAnswers();
+      boolean hasNews = responses.areRepeated() ? hasHeard(input) : hasAnswers();
       // That may postpone what the timer is for.
       if (!hasNews || !(input instanceof Input.TimerFired)) {
         take(input, clocks.nanoTime());
@@ -376,7 +347,7 @@ final class Group {
     }
   }
 
-  private boolean hasEnded() {
+  boolean hasEnded() {
     return Views.isEnded(views.current());
   }
 
@@ -407,7 +378,7 @@ final class Group {
   private void begin(Effect effect) {
     switch (effect) {
       case Effect.Persist persist -> persist(persist.record());
-      case Effect.Respond respond -> respond(respond);
+      case Effect.Respond respond -> responses.give(respond, writingSince.isPresent());
       case Effect.Call call -> peers.call(call);
       case Effect.ArmTimer next -> {
         timerNanos = next.atNanos();
@@ -425,51 +396,13 @@ final class Group {
     }
   }
 
-  private void respond(Effect.Respond respond) {
-    Asked waiting = asked.remove(respond.number());
-    if (waiting == null) {
-      return;
-    }
-    Verdict verdict = respond.reply().header().verdict();
-    Optional<Peers.Contact> peer = peers.find(waiting.request().header().sender().id());
-    // Only the answer to the latest input can be given again.
-    if (verdict == Verdict.GRANTED
-        && waiting.answer().isRepeated()
-        && respond.number() == answering
-        && writingSince.isEmpty()) {
-      toldNanos = clocks.nanoTime();
-      heardNanos = toldNanos;
-      repetition =
-          Optional.of(waiting.answer().replyAgain(respond.reply(), () -> hearAgain(waiting, peer)));
-    } else {
-      waiting.answer().reply(respond.reply());
-    }
-    noteAnswer(waiting, peer, verdict, waiting.cameNanos());
-  }
-
-  /** On the thread that reads all requests. */
-  private void hearAgain(Asked heartbeat, Optional<Peers.Contact> leader) {
-    heardNanos = clocks.nanoTime();
-    noteAnswer(heartbeat, leader, Verdict.GRANTED, System.nanoTime());
-  }
-
-  /**
-   * Tells the machine that the leader's heartbeat was repeated. After any other input than a timer
-   * the machine might answer otherwise, so the repetition ends first.
-   */
+  /** Tells the machine that the leader's heartbeat was repeated. */
   private boolean hasHeard(Input input) {
-    if (!(input instanceof Input.TimerFired) || heardNanos == toldNanos) {
-      repetition.orElseThrow().run();
-      repetition = Optional.empty();
+    OptionalLong heard = responses.newsBefore(input);
+    if (heard.isPresent()) {
+      take(new Input.HeardAgain(), heard.getAsLong());
     }
-    // Read after the end: the leader counts no repetition that comes later.
-    long heard = heardNanos;
-    if (heard == toldNanos) {
-      return false;
-    }
-    toldNanos = heard;
-    take(new Input.HeardAgain(), heard);
-    return true;
+    return heard.isPresent();
   }
 
   /** Tells the machine of the answers that have renewed its lease. */
@@ -477,19 +410,6 @@ final class Group {
     Optional<Input.AnsweredAgain> answers = peers.beats.news();
     answers.ifPresent(again -> take(again, clocks.nanoTime()));
     return answers.isPresent();
-  }
-
-  private void noteAnswer(
-      Asked answered, Optional<Peers.Contact> peer, Verdict verdict, long cameNanos) {
-    PeerRequest request = answered.request();
-    long now = System.nanoTime();
-    if (peer.isPresent()) {
-      peer.get().asked(request.header().sender(), answered.origin(), verdict, now);
-    }
-    if (request instanceof PeerRequest.Heartbeat && verdict == Verdict.GRANTED) {
-      health.heard(now);
-    }
-    observations.answered(request, answered.origin(), verdict, cameNanos);
   }
 
   private long onBeat(long atNanos) {
@@ -609,10 +529,8 @@ final class Group {
     announce(new ElectionEvent.Stopped(last.term(), last.cluster().failure()));
     alarm.cancel();
     end.complete(null);
-    asked.values().forEach(waiting -> waiting.answer().refuse(TAKES_NO_PART));
-    asked.clear();
+    responses.close();
     peers.close();
-    repetition.ifPresent(Runnable::run);
     Runnable closed = threads.begin("store");
     var unused = store.closeLater().whenComplete((done, failure) -> closed.run());
     // Last, so that the next look tries again if this breaks off without memory.

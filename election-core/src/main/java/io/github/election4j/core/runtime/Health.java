@@ -33,7 +33,7 @@ final class Health {
   private final long patienceNanos;
   private volatile Optional<Supplier<String>> search = Optional.empty();
 
-  private volatile long heardNanos = System.nanoTime();
+  private volatile long ledUntilNanos = System.nanoTime();
   private volatile boolean leads;
 
   // Used by the thread that looks.
@@ -43,6 +43,8 @@ final class Health {
 
   /** Where the others call this member, by the configuration that was looked at last. */
   private String calledAt;
+
+  private Configuration lookedAt = Configuration.NONE;
 
   /** All is well so far. A silence that is shorter than the patience is nothing unusual. */
   Health(Group group, long patienceNanos) {
@@ -57,18 +59,12 @@ final class Health {
     search = Optional.of(founderSearch);
   }
 
-  // ---- on the way of a heartbeat
-
-  void heard(long nowNanos) {
-    heardNanos = nowNanos;
-  }
-
   /** The view has changed. By one thread at a time. */
   void noted(NodeView view) {
     boolean led = leads;
     leads = view.role() == Role.LEADER;
     if (led && !leads) {
-      heardNanos = System.nanoTime();
+      ledUntilNanos = System.nanoTime();
     }
   }
 
@@ -78,16 +74,23 @@ final class Health {
   void look() {
     NodeView view = group.views.current();
     long now = System.nanoTime();
-    lookAtOwnAddress(view.cluster().configuration());
-    for (ConfigurationMember member : view.cluster().configuration().members()) {
-      group.peers.find(member.id()).ifPresent(contact -> lookAt(member, contact, view, now));
+    Configuration configuration = view.cluster().configuration();
+    if (!configuration.equals(lookedAt)) {
+      lookedAt = configuration;
+      lookAtOwnAddress(configuration);
+    }
+    for (Contact contact : group.peers.contacts()) {
+      // Of a thousand elections hardly one has more to look at.
+      if (contact.missed || contact.failure.isPresent()) {
+        configuration.member(contact.id()).ifPresent(member -> lookAt(member, contact, view, now));
+      }
     }
     silentLooks = isSilent(now) ? silentLooks + 1 : 0;
     // Not at the first look, because a paused process could not hear anybody.
     if (silentLooks == 2) {
       group.warn(
           "no heartbeat for %d ms: %s"
-              .formatted(Duration.ofNanos(now - heardNanos).toMillis(), describe(view)));
+              .formatted(Duration.ofNanos(silenceNanos(now)).toMillis(), describe(view)));
     }
   }
 
@@ -165,7 +168,11 @@ final class Health {
   }
 
   private boolean isSilent(long nowNanos) {
-    return !leads && nowNanos - heardNanos >= patienceNanos;
+    return !leads && silenceNanos(nowNanos) >= patienceNanos;
+  }
+
+  private long silenceNanos(long nowNanos) {
+    return Math.min(nowNanos - ledUntilNanos, nowNanos - group.observations.heardNanos());
   }
 
   ElectionHealth health(NodeView view) {

@@ -77,6 +77,10 @@ final class Observations {
   private final Map<Loss, Long> losses = new ConcurrentSkipListMap<>();
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong answered = new AtomicLong();
+
+  /** Heartbeats that were sent again and answered again. */
+  private final AtomicLong repeated = new AtomicLong();
+
   private final AtomicLong late = new AtomicLong();
   private final AtomicLong failed = new AtomicLong();
   private final Map<Evidence, Long> evidence = new ConcurrentSkipListMap<>();
@@ -104,7 +108,7 @@ final class Observations {
   /** Written by one thread at a time, mostly. */
   private volatile long heardTerm = NO_TERM;
 
-  private volatile long heardNanos;
+  private volatile long heardNanos = System.nanoTime();
 
   Observations(
       Views views,
@@ -303,6 +307,20 @@ final class Observations {
     }
   }
 
+  /** The heartbeat that was heard last was repeated. */
+  void heardAgain(Heartbeat heartbeat, long nanos) {
+    if (nanos - heardNanos > LATE_INTERVALS * intervalNanos) {
+      heard(heartbeat, nanos);
+    } else {
+      heardNanos = nanos;
+    }
+  }
+
+  /** When a leader was heard last, or else when this member started. For any thread. */
+  long heardNanos() {
+    return heardNanos;
+  }
+
   private void heard(Heartbeat heartbeat, long nanos) {
     long term = heartbeat.header().term();
     long lateNanos = heardLateBy(term, nanos);
@@ -372,11 +390,21 @@ final class Observations {
     if (request instanceof Heartbeat) {
       answered.incrementAndGet();
       if (!delays.isBearable(tookNanos)) {
-        delays.answeredLate(peer, tookNanos);
-        late.incrementAndGet();
-        observers.tell(new Observation.AnswerLate(term(), peer, Duration.ofNanos(tookNanos)));
+        answeredLate(peer, tookNanos);
       }
     }
+  }
+
+  /** Counts a repetition; returns whether its answer came in time. */
+  boolean answeredAgain(long tookNanos) {
+    repeated.incrementAndGet();
+    return delays.isBearable(tookNanos);
+  }
+
+  void answeredLate(String peer, long tookNanos) {
+    delays.answeredLate(peer, tookNanos);
+    late.incrementAndGet();
+    observers.tell(new Observation.AnswerLate(term(), peer, Duration.ofNanos(tookNanos)));
   }
 
   void notAnswered(PeerRequest request) {
@@ -402,6 +430,7 @@ final class Observations {
   // ---- the counters for readers
 
   ElectionCounters counters(Map<String, Long> transport, Writes writes, Events events) {
+    long again = repeated.get();
     return new ElectionCounters(
         new Elections(
             begun.get(),
@@ -410,7 +439,7 @@ final class Observations {
             new Answers(votes.get(), refusedVotes),
             new Answers(preVotes.get(), refusedPreVotes)),
         new Leaderships(gains, losses, leaderless.soFar(System.nanoTime())),
-        new Heartbeats(sent.get(), answered.get(), late.get(), failed.get()),
+        new Heartbeats(sent.get() + again, answered.get() + again, late.get(), failed.get()),
         new Messages(refusedRequests, refusedReplies, evidence, transport),
         writes,
         events);

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.runtime;
 
+import java.util.Collection;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus.RoundTrip;
 import io.github.election4j.Role;
@@ -110,6 +111,10 @@ final class Peers {
     }
   }
 
+  Collection<Contact> contacts() {
+    return contacts.values();
+  }
+
   Optional<Contact> find(String peer) {
     return Optional.ofNullable(contacts.get(peer));
   }
@@ -130,9 +135,9 @@ final class Peers {
       return true;
     }
     long lately = System.nanoTime() - patienceNanos / CALLS_WHILE_GONE;
-    for (Map.Entry<String, Contact> each : contacts.entrySet()) {
-      String peer = each.getKey();
-      if (!beats.isRepeatedTo(peer) && !each.getValue().wasGoneAfter(lately) && known.names(peer)) {
+    for (Contact contact : contacts.values()) {
+      String peer = contact.id();
+      if (!beats.isRepeatedTo(peer) && !contact.wasGoneAfter(lately) && known.names(peer)) {
         return false;
       }
     }
@@ -339,10 +344,10 @@ final class Peers {
     @Override
     public void repliedAgain(long sentNanos) {
       long now = System.nanoTime();
-      String peer = contact.member.id();
       contact.answeredAgain(now - sentNanos, now);
-      observations.asked(request);
-      observations.answeredBy(peer, request, now - sentNanos);
+      if (!observations.answeredAgain(now - sentNanos)) {
+        observations.answeredLate(contact.id(), now - sentNanos);
+      }
       if (repetition.isPresent()) {
         beats.answered(repetition.get(), sentNanos);
       }
@@ -406,6 +411,10 @@ final class Peers {
       this.member = member;
     }
 
+    String id() {
+      return member.id();
+    }
+
     private boolean isAsked() {
       return question.isPresent() || roundUnderWay != NO_ROUND;
     }
@@ -437,9 +446,11 @@ final class Peers {
       met(nowNanos);
     }
 
-    private void met(long nowNanos) {
+    void met(long nowNanos) {
       metNanos = nowNanos;
-      met = true;
+      if (!met) {
+        met = true;
+      }
     }
 
     /**
@@ -495,9 +506,15 @@ final class Peers {
       /** As TCP smooths them (RFC 6298, section 2). */
       private static final int WEIGHT = 8;
 
-      private volatile boolean any;
-      private volatile long latestNanos;
-      private volatile long smoothedNanos;
+      /** Below zero if none has come. Written last, so that readers see the fields below. */
+      private volatile long latestNanos = -1;
+
+      private long smoothedNanos;
+
+      /** The number of the present part and its longest time, so that most answers need no array. */
+      private long part = Long.MIN_VALUE;
+
+      private long longestNanos;
 
       /** The number of the part that each place holds, and the longest time in it. */
       private final AtomicLongArray parts = new AtomicLongArray(PARTS);
@@ -506,22 +523,20 @@ final class Peers {
 
       /** An answer took so long. */
       void took(long nanos, long nowNanos) {
-        smoothedNanos = any ? smoothedNanos + (nanos - smoothedNanos) / WEIGHT : nanos;
-        latestNanos = nanos;
-        any = true;
-        long part = Math.floorDiv(nowNanos, PART_NANOS);
-        int place = Math.floorMod(part, PARTS);
-        if (parts.get(place) != part) {
-          longest.set(place, nanos);
-          parts.set(place, part);
-        } else if (nanos > longest.get(place)) {
-          longest.set(place, nanos);
+        smoothedNanos = latestNanos < 0 ? nanos : smoothedNanos + (nanos - smoothedNanos) / WEIGHT;
+        long present = Math.floorDiv(nowNanos, PART_NANOS);
+        if (present != part || nanos > longestNanos) {
+          part = present;
+          longestNanos = nanos;
+          longest.set(Math.floorMod(present, PARTS), nanos);
+          parts.set(Math.floorMod(present, PARTS), present);
         }
+        latestNanos = Math.max(0, nanos);
       }
 
       /** Empty if none has come yet. */
       Optional<RoundTrip> soFar(long nowNanos) {
-        return any
+        return latestNanos >= 0
             ? Optional.of(
                 new RoundTrip(
                     Duration.ofNanos(latestNanos),

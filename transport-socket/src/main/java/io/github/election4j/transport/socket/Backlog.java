@@ -60,7 +60,7 @@ final class Backlog {
    * Whether a frame waits that ends a repetition. A beat that has passed this frame must not count
    * for the repetition (design, section 4 rule 16).
    */
-  boolean ends(long correlation) {
+  boolean ends(Long correlation) {
     return !ends.isEmpty()
         && (ends.contains(correlation) || ends.contains(correlation | Trunk.LEAVES));
   }

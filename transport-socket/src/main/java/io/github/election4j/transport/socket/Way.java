@@ -311,6 +311,8 @@ final class Way implements Peer.State {
    */
   static final class Call implements Runnable {
 
+    private static final String RECEIVER_FAILED = "The receiver of a reply failed";
+
     final Member member;
     final Request request;
     final long begunNanos = System.nanoTime();
@@ -374,8 +376,13 @@ final class Way implements Peer.State {
 
     /** A beat that was sent before the reply came may have met a member that did not repeat it. */
     void repliedAgain(long sentNanos) {
-      if (sentNanos - standsSinceNanos >= 0) {
-        tell(to -> to.repliedAgain(sentNanos));
+      try {
+        // Without a lambda, which each beat would make for each election.
+        if (sentNanos - standsSinceNanos >= 0) {
+          receiver.repliedAgain(sentNanos);
+        }
+      } catch (RuntimeException | Error failed) {
+        Log.SHARED.warning(RECEIVER_FAILED, failed);
       }
     }
 
@@ -439,7 +446,7 @@ final class Way implements Peer.State {
       try {
         result.accept(receiver);
       } catch (RuntimeException | Error failed) {
-        Log.SHARED.warning("The receiver of a reply failed", failed);
+        Log.SHARED.warning(RECEIVER_FAILED, failed);
       }
     }
   }
