@@ -66,7 +66,8 @@ public interface Election extends AutoCloseable {
   /**
    * Starts many members side by side, usually one for each group that this process takes part in.
    * Blocks like {@link ElectionBuilder#start()}, but members with the same state directory share
-   * its forced writes. If one of them cannot start, all others are closed.
+   * its forced writes. All descriptions are checked first, and the members start on virtual
+   * threads. If one of them cannot start, all others are closed.
    *
    * @param builders describe one member each
    * @return the running members, in the same order; {@link #closeAll} closes them

@@ -516,15 +516,17 @@ public final class ElectionBuilder {
    *     directory belongs to another member, cannot be written or is in use; nothing is left open
    */
   public Election start() {
-    return start(new Providers());
+    return checked(new Providers()).get();
   }
 
-  Election start(Providers providers) {
+  /** Checks the description, and returns what starts the member. */
+  Supplier<Election> checked(Providers providers) {
     Faults faults = new Faults();
     Optional<ElectionEngine> chosen = engine.or(() -> providers.engine(faults));
     Optional<ElectionPlan> plan = plan(providers, faults);
     faults.throwIfAny();
-    return chosen.orElseThrow().start(plan.orElseThrow(), yieldAfter);
+    Duration steady = yieldAfter;
+    return () -> chosen.orElseThrow().start(plan.orElseThrow(), steady);
   }
 
   /** The plan, or empty if there are faults. */

@@ -10,6 +10,7 @@ import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionObserverProvider;
 import io.github.election4j.spi.TransportProvider;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,14 +33,13 @@ final class Providers {
   /** Gives up a loader after this many failures. */
   private static final int MOST_FAILURES = 100;
 
-  private final Map<Class<?>, Found<?>> found = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Found<?>> found = new HashMap<>();
 
   /** By the transport and the address. */
-  private final Map<List<Object>, Optional<String>> addressFaults = new ConcurrentHashMap<>();
+  private final Map<List<Object>, Optional<String>> addressFaults = new HashMap<>();
 
   /** By the transport and all addresses. */
-  private final Map<List<Object>, Map<String, Set<String>>> destinations =
-      new ConcurrentHashMap<>();
+  private final Map<List<Object>, Map<String, Set<String>>> destinations = new HashMap<>();
 
   Optional<ElectionEngine> engine(Faults faults) {
     Found<ElectionEngine> found = find(ElectionEngine.class, engine -> engine.getClass().getName());

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
 /** Starts many members at once. */
 final class SideBySide {
@@ -25,14 +26,17 @@ final class SideBySide {
 
   /** Returns when all have started. If one cannot start, none is left open. */
   static List<Election> start(Collection<ElectionBuilder> builders) {
-    ExecutorService threads =
-        Executors.newFixedThreadPool(
-            AT_ONCE, Thread.ofPlatform().daemon().name("election-start").factory());
     Providers providers = new Providers();
+    List<Supplier<Election>> checked =
+        builders.stream().map(builder -> builder.checked(providers)).toList();
+    if (checked.size() == 1) {
+      return List.of(checked.get(0).get());
+    }
+    // So many platform threads would keep the processors from members that lead already.
+    ExecutorService threads =
+        Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("election-start").factory());
     List<CompletableFuture<Election>> starts =
-        builders.stream()
-            .map(builder -> CompletableFuture.supplyAsync(() -> builder.start(providers), threads))
-            .toList();
+        checked.stream().map(start -> CompletableFuture.supplyAsync(start, threads)).toList();
     threads.shutdown();
     List<Election> started = new ArrayList<>();
     Optional<Throwable> failure = Optional.empty();

@@ -5,9 +5,11 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
@@ -24,6 +26,7 @@ import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,6 +117,17 @@ class SideBySideTest {
     List<Election> elections = startAll();
     assertEquals(GROUPS, leaders(elections).size());
     Election.closeAll(elections);
+  }
+
+  @Test
+  @DisplayName("leave no trace if the description of the last one has a fault")
+  void checkedFirst() {
+    List<ElectionBuilder> members =
+        List.of(member("a", 0, ALL), member("a", 1, ALL).minimumQuorum(4));
+
+    assertThrows(ConfigurationException.class, () -> Election.startAll(members));
+
+    assertFalse(Files.exists(directory.resolve("a")));
   }
 
   @Test
