@@ -272,13 +272,14 @@ public final class ElectionMachine {
   /**
    * A very late wake-up means that this process stood still. It first processes the received
    * messages, and waits for one heartbeat before it considers its leader silent (design, section 4
-   * rule 11). Without a leader it is merely busy, and waiting would keep it so.
+   * rule 11). Without a leader that it trusts it is merely busy, and waiting would keep it so.
    */
   private void noteLateness(long nowNanos) {
     long limit = node.settings.timing().heartbeatNanos();
     if (armedNanos.isPresent() && nowNanos - armedNanos.getAsLong() > limit) {
       armedNanos = OptionalLong.empty();
-      if (!(node.role() instanceof Leader) && node.leader().isPresent() && node.quorum() > 1) {
+      boolean trusts = node.leader().isPresent() && !node.leader().get().suspected();
+      if (!(node.role() instanceof Leader) && trusts && node.quorum() > 1) {
         node.wait(node.waits().quietUntil(nowNanos + limit));
       }
     }

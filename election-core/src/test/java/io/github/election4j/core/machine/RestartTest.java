@@ -140,6 +140,17 @@ class RestartTest {
   }
 
   @Test
+  @DisplayName(
+      "Design 4: a node that is late and has evidence against its leader helps others, too")
+  void lateWithEvidence() {
+    MachineDriver a = MachineDriver.following(1, "a", "b", "c");
+    a.step(new Input.PeerSuspected("b"));
+    a.standStill(10_000);
+
+    assertTrue(a.askPreVote("c", 2).granted());
+  }
+
+  @Test
   @DisplayName("Design 4: a wake-up that is a little late concludes at once")
   void slightlyLateWakeUp() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
