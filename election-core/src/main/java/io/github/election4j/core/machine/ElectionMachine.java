@@ -15,6 +15,7 @@ import io.github.election4j.core.machine.RoleState.Observer;
 import io.github.election4j.core.machine.RoleState.PreCandidate;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
@@ -336,6 +337,15 @@ public final class ElectionMachine {
       case Input.ProcessDead dead -> !hears(dead.peer());
       default -> false;
     };
+  }
+
+  /** Whether a follower answers its leader as before after an input: a pre-vote binds nobody. */
+  public boolean keepsAnswer(Input input) {
+    return input instanceof Input.RequestReceived received
+        && received.request() instanceof PreVoteRequest question
+        && !hears(question.header().sender().id())
+        && !founders.isOpen()
+        && !Founding.isOutdated(node.configuration(), question.configuration());
   }
 
   private boolean hears(String peer) {

@@ -38,8 +38,8 @@ public sealed interface Input {
   record ReplyReceived(String peer, PeerRequest request, PeerReply reply) implements Input {}
 
   /**
-   * The last heartbeat that this node has granted has come again, and got the same answer. No other
-   * input has come since.
+   * The last heartbeat that this node has granted has come again, and got the same answer. No input
+   * has come since that could change the answer.
    */
   record HeardAgain() implements Input {}
 

@@ -54,7 +54,8 @@ final class Responses {
   }
 
   /** Gives the machine a request that came at a moment. */
-  void take(PeerRequest request, Input.Caller caller, RequestHandler.Answer answer, long cameNanos) {
+  void take(
+      PeerRequest request, Input.Caller caller, RequestHandler.Answer answer, long cameNanos) {
     if (group.hasEnded()) {
       answer.refuse(TAKES_NO_PART);
       return;
@@ -116,11 +117,13 @@ final class Responses {
   }
 
   /**
-   * When the heartbeat was repeated last, if the machine has not heard of it. After any other input
-   * than a timer the machine might answer otherwise, so the repetition ends first.
+   * When the heartbeat was repeated last, if the machine has not heard of it. The repetition ends
+   * first if the machine might answer otherwise after the input.
    */
   OptionalLong newsBefore(Input input) {
-    if (!(input instanceof Input.TimerFired) || heardNanos == toldNanos) {
+    if (input instanceof Input.TimerFired
+        ? heardNanos == toldNanos
+        : !group.machine.keepsAnswer(input)) {
       repetition.orElseThrow().run();
       repetition = Optional.empty();
     }

@@ -309,6 +309,9 @@ final class HandDrivenGroup implements AutoCloseable {
     /** Runs at each repetition; empty until the answer stands. */
     volatile Optional<Runnable> again = Optional.empty();
 
+    /** The answer, if it does not stand. */
+    volatile Optional<Reply> once = Optional.empty();
+
     volatile boolean ended;
 
     @Override
@@ -324,7 +327,7 @@ final class HandDrivenGroup implements AutoCloseable {
 
     @Override
     public void reply(Reply reply) {
-      throw new IllegalStateException("expected an answer that stands; got " + reply);
+      once = Optional.of(reply);
     }
 
     @Override

@@ -13,10 +13,14 @@ import io.github.election4j.Role;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.runtime.HandDrivenGroup.Repeated;
 import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Verdict;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -61,8 +65,8 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
-  @DisplayName("a follower ends the repetition before it takes anything else")
-  void otherInput() {
+  @DisplayName("a follower refuses a pre-vote by the latest of them, and goes on with them")
+  void preVote() {
     Repeated heartbeat = follow();
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
     heartbeat.again.orElseThrow().run();
@@ -70,8 +74,47 @@ class RepeatedHeartbeatTest {
 
     member.ask(member.preVoteRequest("c", 8));
 
-    assertTrue(heartbeat.ended);
+    assertFalse(heartbeat.ended);
     assertEquals(1, member.counters().elections().preVotes().refused().size());
+  }
+
+  @Test
+  @DisplayName("a follower ends the repetition before it takes anything that may change its answer")
+  void otherInput() {
+    Repeated heartbeat = follow();
+    member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
+    heartbeat.again.orElseThrow().run();
+    member.passUnnoticed(HandDrivenGroup.HEARTBEAT.multipliedBy(9));
+
+    member.ask(member.voteRequest("c", 8));
+
+    assertTrue(heartbeat.ended);
+    assertEquals(1, member.counters().elections().votes().refused().size());
+  }
+
+  @Test
+  @DisplayName("a pre-vote ends them if it comes from the leader, or brings a newer configuration")
+  void preVoteWithNews() {
+    Repeated first = follow();
+    member.ask(member.preVoteRequest("b", 8));
+    Repeated second = member.hear(member.heartbeat("b", 7));
+    Configuration newer = HandDrivenGroup.FOUNDED.withId(new ConfigurationId(7, 3));
+    member.ask(member.preVoteRequest("c", 8, newer));
+
+    assertTrue(first.ended && second.ended);
+  }
+
+  @Test
+  @DisplayName("no other request stands, whatever its sender asks for")
+  void onlyHeartbeats() {
+    Repeated question = new Repeated();
+    member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE);
+
+    member.host().receive(member.preVoteRequest("c", 8), Input.Caller.UNKNOWN, question);
+
+    Await.until("it is answered", () -> question.once.isPresent());
+    assertTrue(((PeerReply) question.once.get()).granted());
+    assertEquals(Optional.empty(), question.again);
   }
 
   @Test

@@ -28,6 +28,8 @@ public interface MachineUnderTest {
 
   boolean counts(String peer, long round);
 
+  boolean keepsAnswer(Input input);
+
   /** The same machine; each input and its effects pass through a function of a test's. */
   default MachineUnderTest through(BiFunction<Input, List<Effect>, List<Effect>> filter) {
     MachineUnderTest machine = this;
@@ -50,6 +52,11 @@ public interface MachineUnderTest {
       @Override
       public boolean counts(String peer, long round) {
         return machine.counts(peer, round);
+      }
+
+      @Override
+      public boolean keepsAnswer(Input input) {
+        return machine.keepsAnswer(input);
       }
     };
   }

@@ -360,7 +360,7 @@ final class NodeProcess {
   private void take(Delivery delivery) {
     Input input = delivery.input();
     latestRequest = input instanceof Input.RequestReceived received ? received.number() : 0;
-    if (heard.isPresent() && !(input instanceof Input.HeardAgain)) {
+    if (heard.isPresent() && !(input instanceof Input.HeardAgain) && !machine.keepsAnswer(input)) {
       heard.get().endByFollower();
       heard = Optional.empty();
     }

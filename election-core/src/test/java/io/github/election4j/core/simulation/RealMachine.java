@@ -54,4 +54,9 @@ public final class RealMachine implements MachineUnderTest {
   public boolean counts(String peer, long round) {
     return machine.counts(peer, round);
   }
+
+  @Override
+  public boolean keepsAnswer(Input input) {
+    return machine.keepsAnswer(input);
+  }
 }
