@@ -106,7 +106,7 @@ final class Campaign {
     if (holdIsOver || Moments.isDue(pre.deadlineNanos(), nowNanos)) {
       stepDown.forgetSilentLeader(nowNanos);
       beginPreVote(nowNanos, Cause.NO_LEADER, "the pre-vote is tried again");
-    } else if (Moments.isDue(pre.round().resend().atNanos(), nowNanos)) {
+    } else if (Moments.isDue(pre.round().resendAtNanos(), nowNanos)) {
       Round again = pre.round().resent(nowNanos, node.settings.timing().heartbeatNanos());
       node.remain(pre.with(again));
       askForPreVotes(again);
@@ -121,7 +121,7 @@ final class Campaign {
         // Another term would wait for the same write.
         node.remain(candidate.until(node.drawDeadline(nowNanos)));
       }
-    } else if (Moments.isDue(candidate.round().resend().atNanos(), nowNanos)) {
+    } else if (Moments.isDue(candidate.round().resendAtNanos(), nowNanos)) {
       Round again = candidate.round().resent(nowNanos, node.settings.timing().heartbeatNanos());
       Candidate asking = candidate.with(again);
       node.remain(asking);
@@ -130,12 +130,12 @@ final class Campaign {
   }
 
   static long wakeAt(PreCandidate pre, long nowNanos) {
-    long wake = Moments.earlier(pre.deadlineNanos(), pre.round().resend().atNanos());
+    long wake = Moments.earlier(pre.deadlineNanos(), pre.round().resendAtNanos());
     return pre.isHeld(nowNanos) ? Moments.earlier(wake, pre.heldUntilNanos().getAsLong()) : wake;
   }
 
   static long wakeAt(Candidate candidate) {
-    return Moments.earlier(candidate.deadlineNanos(), candidate.round().resend().atNanos());
+    return Moments.earlier(candidate.deadlineNanos(), candidate.round().resendAtNanos());
   }
 
   /**
@@ -397,8 +397,7 @@ final class Campaign {
   void onConsent(TimeoutNow consent, long nowNanos) {
     node.acceptRelease(consent.release());
     node.inherit(consent.unfinished().filter(this::isAllowed));
-    beginVote(
-        nowNanos, Cause.CONSENT, "leader '%s' hands over".formatted(consent.release().leader()));
+    beginVote(nowNanos, Cause.CONSENT, "leader '" + consent.release().leader() + "' hands over");
   }
 
   /** A peer may not bring a change that an operator could not ask for. */

@@ -77,7 +77,7 @@ final class ConfigurationInstaller {
     boolean campaigning = node.role() instanceof PreCandidate || node.role() instanceof Candidate;
     if (campaigning || votedBefore != node.isVoter()) {
       stepDown.stepDown(
-          nowNanos, Cause.RECONFIGURED, "configuration %s was installed".formatted(newer.id()));
+          nowNanos, Cause.RECONFIGURED, "configuration " + newer.id() + " was installed");
     }
     node.tell(new Effect.Announce(Members.changed(node.term(), newer)));
     warnOfWipedDisk();

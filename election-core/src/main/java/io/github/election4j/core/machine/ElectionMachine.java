@@ -158,7 +158,7 @@ public final class ElectionMachine {
       case Input.FoundersGathered found -> gathering.onGathered(found.founders(), nowNanos);
       case Input.ResetAsked ignored -> reset(nowNanos);
       case Input.ClockJumped jumped -> onClockJump(jumped.nanos(), nowNanos);
-      case Input.CloseAsked ignored -> close();
+      case Input.CloseAsked ignored -> node.end(Role.CLOSED, Cause.CLOSED, "it was closed");
       case Input.StoreFailed failed -> node.fail(failed.reason());
     }
   }
@@ -212,10 +212,6 @@ public final class ElectionMachine {
           "the wall clock jumped by %d ms against the monotonic clock"
               .formatted(nanos / 1_000_000));
     }
-  }
-
-  private void close() {
-    node.end(Role.CLOSED, Cause.CLOSED, "it was closed");
   }
 
   private void fail(Input input, RuntimeException broken) {
@@ -326,7 +322,7 @@ public final class ElectionMachine {
     return node.role() instanceof Leader leading
         ? duties.onlyBeats(leading, nowNanos)
             && membership.isSettled(leading)
-            && handOver.isFar(leading)
+            && handOver.leadsOn(leading)
         : !node.waits().backingOff() && !node.waits().isQuiet(nowNanos);
   }
 

@@ -141,7 +141,7 @@ final class HandOver {
   }
 
   /** Whether no hand-over is under way, and this leader will yield to no member. */
-  boolean isFar(Leader leading) {
+  boolean leadsOn(Leader leading) {
     return !leading.handOver().isUnderWay()
         && (node.settings.timing().yieldNanos() == 0 || Rank.turn(node, node.self) == 0);
   }

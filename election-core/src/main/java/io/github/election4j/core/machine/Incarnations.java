@@ -30,8 +30,7 @@ record Incarnations(Map<String, Sender> latest) {
   }
 
   boolean isStale(Sender peer) {
-    Sender known = latest.get(peer.id());
-    return known != null && peer.incarnation() < known.incarnation();
+    return peer.incarnation() < startOf(peer.id());
   }
 
   /** The later known start, if the peer's is an earlier one. */

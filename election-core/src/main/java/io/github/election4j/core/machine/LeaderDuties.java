@@ -59,6 +59,7 @@ final class LeaderDuties {
             new Tenure.Start(nowNanos, activeFrom, candidate.activeFromNanos()),
             nowNanos,
             Tenure.Stage.ELECTED);
+    String voters = String.join(", ", candidate.round().granted());
     node.durable.configure(underNewTerm());
     node.become(
         new Leader(
@@ -67,8 +68,7 @@ final class LeaderDuties {
             HandOverProgress.NONE,
             node.inheritedChange()),
         Cause.ELECTED,
-        "it won the election of term %d with the votes of %s"
-            .formatted(node.term(), String.join(", ", candidate.round().granted())));
+        "it won the election of term " + node.term() + " with the votes of " + voters);
     node.know(LeaderContact.heard(node.term(), node.sender(), nowNanos));
     node.announceLeader();
     sendHeartbeats(nowNanos);

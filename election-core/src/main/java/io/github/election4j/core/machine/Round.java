@@ -11,33 +11,24 @@ import java.util.TreeSet;
 /**
  * A round of questions to all voters, with their grants. Immutable. Replies to other rounds do not
  * count (design, section 3 rule 6). The time is read before the first question leaves, and a
- * repetition does not change it.
+ * repetition does not change it. The pauses between repetitions double.
  */
-record Round(long number, long sentAtNanos, Set<String> granted, Resend resend) {
+record Round(
+    long number, long sentAtNanos, Set<String> granted, long resendAtNanos, long pauseNanos) {
 
-  /** When the question is repeated, and the next interval. */
-  record Resend(long atNanos, long intervalNanos) {
-
-    static Resend every(long nowNanos, long intervalNanos) {
-      return new Resend(nowNanos + intervalNanos, intervalNanos);
-    }
-
-    Resend next(long nowNanos, long longestNanos) {
-      return every(nowNanos, Math.min(longestNanos, 2 * intervalNanos));
-    }
-  }
-
-  static Round begin(long number, long nowNanos, long resendNanos) {
-    return new Round(number, nowNanos, Set.of(), Resend.every(nowNanos, resendNanos));
+  static Round begin(long number, long nowNanos, long pauseNanos) {
+    return new Round(number, nowNanos, Set.of(), nowNanos + pauseNanos, pauseNanos);
   }
 
   Round withGrant(String voter) {
     Set<String> all = new TreeSet<>(granted);
     all.add(voter);
-    return new Round(number, sentAtNanos, Collections.unmodifiableSet(all), resend);
+    return new Round(
+        number, sentAtNanos, Collections.unmodifiableSet(all), resendAtNanos, pauseNanos);
   }
 
   Round resent(long nowNanos, long longestNanos) {
-    return new Round(number, sentAtNanos, granted, resend.next(nowNanos, longestNanos));
+    long pause = Math.min(longestNanos, 2 * pauseNanos);
+    return new Round(number, sentAtNanos, granted, nowNanos + pause, pause);
   }
 }

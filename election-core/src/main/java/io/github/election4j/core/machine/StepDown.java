@@ -35,7 +35,7 @@ final class StepDown {
     RoleState next =
         followingRole(follows ? node.nextDeadline(nowNanos) : node.drawDeadline(nowNanos));
     if (!remains(next)) {
-      node.become(next, Cause.OVERTAKEN, "'%s' leads term %d".formatted(leader, node.term()));
+      node.become(next, Cause.OVERTAKEN, "'" + leader + "' leads term " + node.term());
     }
   }
 

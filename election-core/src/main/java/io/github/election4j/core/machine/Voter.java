@@ -243,8 +243,7 @@ final class Voter {
       stepDown.stepDown(
           nowNanos,
           Cause.OVERTAKEN,
-          "'%s' campaigns in term %d"
-              .formatted(request.header().sender().id(), request.header().term()));
+          "'" + request.header().sender().id() + "' campaigns in term " + request.header().term());
     }
     node.beginTerm(request.header().term(), vote);
   }

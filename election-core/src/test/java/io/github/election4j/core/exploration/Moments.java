@@ -51,11 +51,12 @@ final class Moments {
           "patienceUntilNanos",
           "quietUntilNanos",
           "receivedAtNanos",
+          "resendAtNanos",
           "sentAtNanos",
           "untilNanos");
   private static final Set<String> DURATIONS =
       Set.of(
-          "intervalNanos",
+          "pauseNanos",
           "longestPromiseNanos",
           "forgottenLengthNanos",
           "lengthNanos",
