@@ -173,7 +173,7 @@ final class Beats {
     long earliest = sentNanos;
     int voters = 0;
     List<Repetition> all = repetitions;
-    // By index: an iterator for each beat of each election takes a tenth of the idle time.
+    // By index: each beat of each election comes here, and an iterator would be garbage.
     for (int i = 0; i < all.size(); i++) {
       Repetition each = all.get(i);
       long sent = each.sentNanos;

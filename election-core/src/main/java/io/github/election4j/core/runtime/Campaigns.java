@@ -8,6 +8,7 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
 import java.util.HashSet;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,14 +17,33 @@ import java.util.function.BooleanSupplier;
 /**
  * The elections of a process take turns to look for a leader. If hundreds did so at once, answers
  * would come too late, and so would the heartbeats of those that have a leader.
+ *
+ * <p>The elections in which this member is preferred go first. The others wait while their
+ * preferred members are being elected. So most questions are never asked, and each member gets its
+ * share.
  */
 final class Campaigns {
 
   /** With more for each processor, the heartbeats of other elections come late. */
   static final int MOST = 2 * Runtime.getRuntime().availableProcessors();
 
+  /** Successors of a leader that is gone need fewer writes and messages, and run warm code. */
+  private static final int MOST_SUCCESSORS = 3 * MOST;
+
+  /**
+   * One of so many turns is for the others, since preferred members may ask in vain without end.
+   */
+  private static final int OTHERS_PART = 16;
+
   private final Host host;
-  private final Queue<Turn> waiting = new ConcurrentLinkedQueue<>();
+
+  /** The turns that wait, by whether this member is preferred in their elections. */
+  private final Queue<Turn> preferred = new ConcurrentLinkedQueue<>();
+
+  private final Queue<Turn> others = new ConcurrentLinkedQueue<>();
+
+  /** When one of the others last found its preferred member elected. */
+  private volatile OptionalLong sparedNanos = OptionalLong.empty();
 
   /** They belong to many elections, and the fault of one must not reach another. */
   private final Steps steps;
@@ -34,6 +54,8 @@ final class Campaigns {
   // Used within steps alone.
 
   private final Set<Turn> underWay = new HashSet<>();
+  private long begun;
+  private boolean timed;
 
   Campaigns(Host host) {
     this.host = host;
@@ -41,11 +63,36 @@ final class Campaigns {
   }
 
   private void beginNext() {
-    while (!waiting.isEmpty() && underWay.size() < MOST) {
-      Turn next = waiting.remove();
-      underWay.add(next);
+    while (true) {
+      Queue<Turn> waiting = isAnotherNext() ? others : preferred;
+      Turn next = waiting.peek();
+      if (next == null || underWay.size() >= (next.succeeds ? MOST_SUCCESSORS : MOST)) {
+        return;
+      }
+      begun++;
+      underWay.add(waiting.remove());
       next.electionSteps.take(next.beginning);
     }
+  }
+
+  private boolean isAnotherNext() {
+    Turn other = others.peek();
+    if (other == null) {
+      return false;
+    }
+    OptionalLong spared = sparedNanos;
+    long heldNanos =
+        spared.isEmpty() ? 0 : spared.getAsLong() + other.shortestNanos - System.nanoTime();
+    if (heldNanos > 0 && !timed) {
+      timed = true;
+      host.after(heldNanos, () -> steps.take(this::lookAgain));
+    }
+    return heldNanos <= 0 && (preferred.isEmpty() || begun % OTHERS_PART == 0);
+  }
+
+  private void lookAgain() {
+    timed = false;
+    beginNext();
   }
 
   /**
@@ -61,6 +108,7 @@ final class Campaigns {
     private final Runnable beginning = this::begin;
     private final Runnable ending = this::free;
     private boolean waits;
+    private boolean succeeds;
     private volatile boolean taken;
 
     /** Whether the turn has brought a leader whose heartbeats have no answer yet. */
@@ -81,12 +129,19 @@ final class Campaigns {
       return taken;
     }
 
-    void await() {
+    /** Takes whether no member is preferred to this one, and whether its leader is gone. */
+    void await(boolean isPreferred, boolean leaderIsGone) {
       if (!waits) {
+        succeeds = leaderIsGone;
         waits = true;
-        waiting.add(this);
+        (isPreferred ? preferred : others).add(this);
         steps.take(Campaigns.this.beginning);
       }
+    }
+
+    /** The preferred member was elected while this one waited. Its process has more to win. */
+    void spared() {
+      sparedNanos = OptionalLong.of(System.nanoTime());
     }
 
     private void begin() {
@@ -109,9 +164,9 @@ final class Campaigns {
       }
     }
 
-    /** The questions wait, or their answers are awaited. Asking again would take longer. */
+    /** Whether the answers to its questions are awaited. Asking again would take longer. */
     boolean isPending() {
-      return waits || (taken && !answered && System.nanoTime() - sinceNanos < shortestNanos);
+      return taken && !answered && System.nanoTime() - sinceNanos < shortestNanos;
     }
 
     /**

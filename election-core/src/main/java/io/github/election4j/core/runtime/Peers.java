@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.runtime;
 
-import java.util.Collection;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus.RoundTrip;
 import io.github.election4j.Role;
@@ -27,6 +26,7 @@ import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.WireLimits;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +60,9 @@ final class Peers {
   private volatile Map<String, Contact> contacts = Map.of();
 
   private Configuration known = Configuration.NONE;
+
+  /** The leader that was known last; empty if there was none. */
+  private String lastLeader = "";
 
   /** The members that the transport knows of. */
   private Optional<List<Member>> told = Optional.empty();
@@ -174,13 +177,29 @@ final class Peers {
       attempt.begin();
     } else {
       contact.question = Optional.of(attempt);
-      turn.await();
+      Contact last = contacts.get(lastLeader);
+      turn.await(preferred().equals(group.self), last != null && last.gone);
     }
+  }
+
+  /** The voter of the highest priority that may be elected next; this member if none is higher. */
+  private String preferred() {
+    String preferred = group.self;
+    int highest = group.machine.self().priority();
+    for (ConfigurationMember member : known.members()) {
+      Contact contact = contacts.get(member.id());
+      boolean competes = contact != null && !contact.gone && !member.id().equals(lastLeader);
+      if (competes && member.voter() && member.priority() > highest) {
+        preferred = member.id();
+        highest = member.priority();
+      }
+    }
+    return preferred;
   }
 
   /** Whether questions wait for the turn of this election, or for their answers. */
   boolean areQuestionsPending() {
-    return areQuestionsWaiting() || (turn.isTaken() && turn.isPending() && isAnyAsked());
+    return areQuestionsWaiting() || (turn.isPending() && isAnyAsked());
   }
 
   boolean areQuestionsWaiting() {
@@ -218,6 +237,11 @@ final class Peers {
   void shown(NodeView view) {
     beats.shown(view);
     if (view.leader().isPresent()) {
+      String leader = view.leader().get().id();
+      if (areQuestionsWaiting() && leader.equals(preferred())) {
+        turn.spared();
+      }
+      lastLeader = leader;
       contacts.values().forEach(contact -> contact.question = Optional.empty());
       if (view.role() == Role.LEADER) {
         turn.won();
@@ -511,7 +535,9 @@ final class Peers {
 
       private long smoothedNanos;
 
-      /** The number of the present part and its longest time, so that most answers need no array. */
+      /**
+       * The number of the present part and its longest time, so that most answers need no array.
+       */
       private long part = Long.MIN_VALUE;
 
       private long longestNanos;

@@ -19,10 +19,13 @@ import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -54,8 +57,8 @@ class CampaignsTest {
     turn(() -> {
           throw new IllegalStateException("on purpose");
         })
-        .await();
-    turn(asked).await();
+        .await(true, false);
+    turn(asked).await(true, false);
     assertEquals(1, asked.get());
   }
 
@@ -64,7 +67,7 @@ class CampaignsTest {
   void endAtOnce() {
     AtomicInteger asked = new AtomicInteger();
     for (int i = 0; i < 20_000; i++) {
-      turn(() -> asked.incrementAndGet() < 0).await();
+      turn(() -> asked.incrementAndGet() < 0).await(true, false);
     }
     assertEquals(20_000, asked.get());
   }
@@ -77,10 +80,10 @@ class CampaignsTest {
         IntStream.range(0, Campaigns.MOST)
             .mapToObj(i -> turn(ElectionSettings.DEFAULTS, () -> asked.incrementAndGet() > 0))
             .toList();
-    turns.forEach(Campaigns.Turn::await);
+    turns.forEach(turn -> turn.await(true, false));
     Await.until("they are given up", () -> turns.stream().noneMatch(Campaigns.Turn::isTaken));
 
-    IntStream.rangeClosed(0, Campaigns.MOST).forEach(i -> turn(asked).await());
+    IntStream.rangeClosed(0, Campaigns.MOST).forEach(i -> turn(asked).await(true, false));
     assertEquals(2 * Campaigns.MOST, asked.get());
     turns.forEach(Campaigns.Turn::end);
     assertEquals(2 * Campaigns.MOST, asked.get());
@@ -107,12 +110,12 @@ class CampaignsTest {
     Campaigns.Turn first = turns.getFirst();
     Campaigns.Turn last = turns.getLast();
 
-    turns.forEach(Campaigns.Turn::await);
-    last.await();
+    turns.forEach(turn -> turn.await(true, false));
+    last.await(true, false);
 
     assertEquals(Campaigns.MOST, asked.get());
     assertTrue(first.isTaken() && first.isPending());
-    assertTrue(!last.isTaken() && last.isPending());
+    assertFalse(last.isTaken() || last.isPending());
     PeerRequest question =
         new PeerRequest.PreVoteRequest(
             new RequestHeader(new Sender("a", 1, 1), 1, 1), 2, Configuration.NONE);
@@ -132,7 +135,7 @@ class CampaignsTest {
     AtomicInteger asked = new AtomicInteger();
     List<Campaigns.Turn> turns =
         IntStream.rangeClosed(0, Campaigns.MOST).mapToObj(i -> turn(asked)).toList();
-    turns.forEach(Campaigns.Turn::await);
+    turns.forEach(turn -> turn.await(true, false));
     Campaigns.Turn first = turns.getFirst();
 
     first.heartbeatAnswered();
@@ -152,7 +155,7 @@ class CampaignsTest {
       Group group = member.host();
       for (int other = 0; other < Campaigns.MOST; other++) {
         Steps steps = new Steps(host, MemberLog.ofNobody());
-        group.threads.host.campaigns.new Turn(steps, PATIENT, () -> true).await();
+        group.threads.host.campaigns.new Turn(steps, PATIENT, () -> true).await(true, false);
       }
       member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
       assertTrue(group.peers.areQuestionsPending());
@@ -167,10 +170,65 @@ class CampaignsTest {
   }
 
   @Test
+  @DisplayName("begin first where this member is preferred")
+  void preferredFirst() {
+    List<Campaigns.Turn> first = begun(Campaigns.MOST, false);
+    List<Boolean> order = new ArrayList<>();
+    for (int each = 0; each < 200; each++) {
+      boolean preferred = each >= 100;
+      // Without a question, so that each ends at once.
+      turn(() -> !order.add(preferred)).await(preferred, false);
+    }
+
+    first.getFirst().end();
+
+    // Some others all the same, or preferred members that ask in vain would keep them waiting.
+    int others = Collections.frequency(order.subList(0, 100), false);
+    assertTrue(others > 0 && others < 10, order::toString);
+    assertEquals(200, order.size());
+  }
+
+  private List<Campaigns.Turn> begun(int count, boolean leaderIsGone) {
+    List<Campaigns.Turn> turns = Stream.generate(() -> turn(() -> true)).limit(count).toList();
+    turns.forEach(turn -> turn.await(true, leaderIsGone));
+    return turns;
+  }
+
+  @Test
+  @DisplayName("leave the others to their preferred members while those are being elected")
+  void held() {
+    Campaigns.Turn other = turn(() -> true);
+    turn(() -> true).spared();
+
+    other.await(false, false);
+    assertFalse(other.isTaken());
+    assertTrue(begun(1, false).getFirst().isTaken());
+  }
+
+  @Test
+  @DisplayName("take up the others when no preferred member was elected for an election timeout")
+  void heldForAWhile() {
+    AtomicInteger asked = new AtomicInteger();
+    turn(asked).spared();
+
+    turn(ElectionSettings.DEFAULTS, () -> asked.incrementAndGet() > 0).await(false, false);
+
+    Await.until("its turn comes", () -> asked.get() == 1);
+  }
+
+  @Test
+  @DisplayName("are more at a time when a leader is gone, and still few")
+  void successors() {
+    long taken = begun(100 * Campaigns.MOST, true).stream().filter(Campaigns.Turn::isTaken).count();
+
+    assertEquals(3L * Campaigns.MOST, taken);
+  }
+
+  @Test
   @DisplayName("lose their turn at once if no question is left")
   void nothingToAsk() {
     Campaigns.Turn turn = turn(() -> false);
-    turn.await();
+    turn.await(true, false);
     assertFalse(turn.isTaken() || turn.isPending());
   }
 }
