@@ -25,14 +25,11 @@ import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.wire.PeerRequest;
-import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +77,6 @@ final class Group {
   final Subscribers subscribers;
   final Observations observations;
   final Health health;
-  private final Runnable look = this::look;
 
   /** A member that cannot save its first record has not been started. */
   private final CompletableFuture<Void> firstWrite = new CompletableFuture<>();
@@ -107,7 +103,8 @@ final class Group {
   /** Whether the machine was not told of its timer, because its questions were pending. */
   private boolean postponed;
 
-  private boolean released;
+  /** Read by the look, too. */
+  private volatile boolean released;
 
   private record Question<T extends Effect>(Class<T> kind, CompletableFuture<T> answer) {
 
@@ -174,7 +171,7 @@ final class Group {
    */
   void start() {
     peers.learn(machine.view().cluster().configuration());
-    threads.host.addLook(look);
+    threads.host.addLook(this::look);
     perform(new Input.Started());
     if (writingSince.isPresent()) {
       threads.host.after(
@@ -255,11 +252,14 @@ final class Group {
 
   // ---- time
 
-  /** Once a second. With a full heap no step may come, and the view would stay as it was. */
-  private void look() {
+  /**
+   * Once a second, until it returns false. With a full heap no step may come, and the view would
+   * stay as it was.
+   */
+  private boolean look() {
     if (hasEnded()) {
       steps.take(this::release);
-      return;
+      return !released;
     }
     if (alarm.lateNanos() > STANDS_STILL * lease.toNanos()) {
       faulty |= Host.heapIsFull();
@@ -267,13 +267,14 @@ final class Group {
     }
     if (faulty) {
       failForMemory();
-      return;
+      return true;
     }
     health.look();
     OptionalLong since = writingSince;
     if (since.isPresent()) {
       delays.writing(System.nanoTime() - since.getAsLong());
     }
+    return true;
   }
 
   /**
@@ -535,7 +536,6 @@ final class Group {
     var unused = store.closeLater().whenComplete((done, failure) -> closed.run());
     // Last, so that the next look tries again if this breaks off without memory.
     released = true;
-    threads.host.removeLook(look);
     threads.end();
   }
 

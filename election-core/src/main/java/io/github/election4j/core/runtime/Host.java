@@ -9,6 +9,8 @@ import static java.util.Objects.requireNonNull;
 import io.github.election4j.spi.Turn;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /**
  * What all elections of a process share: the timer, a thread that takes steps for other threads,
@@ -51,7 +54,7 @@ final class Host {
   private static final long CLOSERS_NANOS = TimeUnit.MILLISECONDS.toNanos(40);
 
   private final AtomicInteger users = new AtomicInteger(1);
-  private final Queue<Runnable> looks = new ConcurrentLinkedQueue<>();
+  private final Queue<BooleanSupplier> looks = new ConcurrentLinkedQueue<>();
 
   /** Not for virtual threads, see {@link #brought}. */
   final ScheduledThreadPoolExecutor timer =
@@ -323,19 +326,17 @@ final class Host {
     return most - runtime.totalMemory() + runtime.freeMemory() < most / 16;
   }
 
-  /** Has an election look after itself once a second. */
-  void addLook(Runnable look) {
+  /** Has an election look after itself once a second, until the look returns false. */
+  void addLook(BooleanSupplier look) {
     looks.add(look);
   }
 
-  void removeLook(Runnable look) {
-    looks.remove(look);
-  }
-
   private void look() {
-    for (Runnable look : looks) {
+    for (Iterator<BooleanSupplier> each = looks.iterator(); each.hasNext(); ) {
       try {
-        look.run();
+        if (!each.next().getAsBoolean()) {
+          each.remove();
+        }
       } catch (Throwable noMemory) {
         // The next look may find some, and so may that of the next election.
       }

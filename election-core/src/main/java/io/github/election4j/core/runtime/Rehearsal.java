@@ -66,7 +66,6 @@ final class Rehearsal {
   private final ElectionPlan plan;
   private final AtomicBoolean taken;
   private final Duration longest;
-  private final Runnable look = this::look;
   private Optional<Leader> leader = Optional.empty();
 
   /** Begins by itself, unless the plan does not want it, or another member of the process has. */
@@ -78,7 +77,7 @@ final class Rehearsal {
     this.taken = taken;
     this.longest = longest;
     if (plan.users().rehearse() && !taken.get()) {
-      host.threads.host.addLook(look);
+      host.threads.host.addLook(this::look);
     }
   }
 
@@ -86,18 +85,16 @@ final class Rehearsal {
     var unused = new Rehearsal(host, new CoreElectionEngine(Host::new), plan, TAKEN, LONGEST);
   }
 
-  /** Once a second. */
-  private void look() {
+  /** Once a second, until it returns false. */
+  private boolean look() {
     NodeView view = host.views.current();
     boolean calm = leader.isPresent() && !isDisturbed(view);
     leader = view.leader();
-    if (calm || taken.get() || Views.isEnded(view)) {
-      host.threads.host.removeLook(look);
-    }
     if (calm && taken.compareAndSet(false, true)) {
       Thread unused =
           Thread.ofPlatform().daemon().name("election-rehearsal").start(this::rehearseOrNot);
     }
+    return !taken.get() && !Views.isEnded(view);
   }
 
   /** Whether an election has begun, or is about to, or has been held, or the member has ended. */
