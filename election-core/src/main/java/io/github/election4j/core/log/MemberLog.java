@@ -162,6 +162,12 @@ public final class MemberLog {
     private final BlockingQueue<Runnable> lines = new LinkedTransferQueue<>();
 
     private final AtomicLong leftOut = new AtomicLong();
+
+    /** The lines so far, and those of the latest flush: a thousand closes need not each wait. */
+    private final AtomicLong added = new AtomicLong();
+
+    private volatile long flushed;
+
     private final AtomicBoolean alive = new AtomicBoolean();
 
     /** The lowest severity that the logger takes, as the latest line has shown, and when. */
@@ -184,6 +190,7 @@ public final class MemberLog {
       boolean chatter = level.getSeverity() < Level.INFO.getSeverity();
       if (lines.size() < (chatter ? MOST_CHATTER : MOST_LINES)) {
         take(() -> write(level, text, cause));
+        added.incrementAndGet();
       } else {
         leftOut.incrementAndGet();
       }
@@ -191,6 +198,10 @@ public final class MemberLog {
 
     /** Waits until all earlier lines are written, at most this long; false if they are not. */
     boolean flush(Duration timeout) {
+      long earlier = added.get();
+      if (flushed >= earlier) {
+        return true;
+      }
       CountDownLatch written = new CountDownLatch(1);
       take(
           () -> {
@@ -198,6 +209,7 @@ public final class MemberLog {
               // The process may end when this is told, so the counts are written first.
               writeCounts(repetitions.counted(System.nanoTime(), true));
             } finally {
+              flushed = earlier;
               written.countDown();
             }
           });

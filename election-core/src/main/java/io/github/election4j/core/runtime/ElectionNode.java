@@ -428,7 +428,7 @@ final class ElectionNode implements Election {
   public void beginClose() {
     Deadline deadline = Deadline.in(closeTimeout);
     if (closing.complete(deadline)) {
-      host.threads.host.close(() -> end(deadline));
+      host.threads.host.close(() -> end(deadline), view().role() == Role.LEADER);
     }
   }
 

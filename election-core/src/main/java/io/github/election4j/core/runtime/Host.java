@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedTransferQueue;
@@ -93,7 +94,7 @@ final class Host {
   final Campaigns campaigns = new Campaigns(this);
 
   /** The ends of elections that wait for a thread, and the threads that run them. */
-  private final Queue<Runnable> closing = new ConcurrentLinkedQueue<>();
+  private final Deque<Runnable> closing = new ConcurrentLinkedDeque<>();
 
   private final AtomicInteger closers = new AtomicInteger();
   private volatile boolean anyClosed;
@@ -163,16 +164,22 @@ final class Host {
 
   /**
    * Ends an election on another thread. Hundreds that end together share some threads. These are no
-   * workers, because an election that has failed may be closed when the host has ended.
+   * workers, because an election that has failed may be closed when the host has ended. Leaders go
+   * first, because their hand-overs need the other processes, which each end keeps busy.
    */
-  void close(Runnable end) {
+  void close(Runnable end, boolean leads) {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
-    closing.add(
+    Runnable ending =
         () -> {
           Thread.currentThread().setContextClassLoader(loader);
           end.run();
           anyClosed = true;
-        });
+        };
+    if (leads) {
+      closing.addFirst(ending);
+    } else {
+      closing.addLast(ending);
+    }
     if (closers.get() >= MOST_CLOSERS) {
       hurryLater();
     } else if (!startCloser()) {

@@ -78,9 +78,9 @@ class HostTest {
     CountDownLatch last = new CountDownLatch(1);
     try {
       for (int other = 0; other < 200; other++) {
-        host.close(() -> hang(others));
+        host.close(() -> hang(others), true);
       }
-      host.close(last::countDown);
+      host.close(last::countDown, false);
       assertTrue(last.await(20, TimeUnit.SECONDS));
     } finally {
       others.countDown();
@@ -95,7 +95,8 @@ class HostTest {
     host.leave();
     for (Thread.Builder kind : List.of(Thread.ofPlatform(), Thread.ofVirtual())) {
       CompletableFuture<Thread> ending = new CompletableFuture<>();
-      Thread caller = kind.start(() -> host.close(() -> ending.complete(Thread.currentThread())));
+      Thread caller =
+          kind.start(() -> host.close(() -> ending.complete(Thread.currentThread()), false));
       assertNotEquals(caller, ending.get(20, TimeUnit.SECONDS));
     }
   }
