@@ -40,6 +40,10 @@ final class Log {
   /** Strangers cause as many as they like: these lines keep out none for an operator. */
   private static final int MAX_DEBUG_LINES = MAX_LINES / 2;
 
+  /** So long details are dropped after the logger took none, since each would wake the thread. */
+  private static final long UNWANTED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private volatile long unwantedUntilNanos = System.nanoTime();
   private final Logger logger;
   private final Executor writer;
   private final AtomicInteger waiting = new AtomicInteger();
@@ -70,12 +74,17 @@ final class Log {
 
   /** Leaves a line, whose text is put together by the thread that writes it. */
   void add(Level level, String format, Object... values) {
+    if (level == Level.DEBUG && System.nanoTime() - unwantedUntilNanos < 0) {
+      return;
+    }
     List<Object> all = List.of(values);
     add(
         level,
         () -> {
           if (logger.isLoggable(level)) {
             logger.log(level, HEAD + PlainText.line(format.formatted(all.toArray())));
+          } else {
+            unwantedUntilNanos = System.nanoTime() + UNWANTED_NANOS;
           }
         });
   }

@@ -45,6 +45,10 @@ final class Peer {
   /** With the usual pauses they take some seconds. */
   private static final int MANY_FAILURES = 12;
 
+  /** Made once, since each peer of each election would keep a stack trace. */
+  private static final Pause UNTRIED =
+      new Pause(new IOException("it was not tried"), System.nanoTime(), 0, false);
+
   /** A way, made or not, or why there is none. */
   sealed interface State permits Way, Pause {}
 
@@ -57,14 +61,16 @@ final class Peer {
   final Contact contact;
   private final EventLoop loop;
   private final Runnable keepingConnected = this::keepConnected;
-  private volatile State state =
-      new Pause(new IOException("it was not tried"), System.nanoTime(), 0, false);
+  private volatile State state = UNTRIED;
 
   /** Whether it was named as a peer: a connection that is lost is made again without a call. */
   volatile boolean kept;
 
   /** That of the member, once it was read. */
   private Optional<Address> address = Optional.empty();
+
+  /** The place that it names, unless it has a name to look up. */
+  private Optional<InetSocketAddress> literal = Optional.empty();
 
   /** Whether the name service is at work. One that never answers holds one thread, and no other. */
   private boolean lookingUp;
@@ -148,10 +154,10 @@ final class Peer {
     try {
       if (address.isEmpty()) {
         address = Optional.of(Address.read(member.address()));
+        literal = address.get().literal();
       }
       Way way = new Way(endpoint, this, address.get());
       state = way;
-      Optional<InetSocketAddress> literal = way.address.literal();
       if (literal.isPresent()) {
         way.found(List.of(literal.get()));
       } else if (!lookingUp) {
@@ -207,9 +213,10 @@ final class Peer {
     if (!refused && equals(endpoint.port.trying.get(member.address()))) {
       endpoint.port.reached(member.address());
     }
-    boolean absent = reason instanceof ProtocolException wrong && wrong.fault == Fault.GROUP;
-    boolean momentary = momentsLeft > 0 && !refused && !absent;
-    pause(reason, pauseAfterFailure(momentary, absent));
+    boolean momentary = momentsLeft > 0 && !refused && !isAbsent(reason);
+    pause(
+        reason,
+        momentary ? FIRST_MOMENT_NANOS << (MOMENTS - momentsLeft--) : pauseAfterFailure(reason));
     // The next attempt follows in a moment, and says more.
     if (!kept || !momentary || momentsLeft == 0) {
       contact.missed(reason, tried);
@@ -222,23 +229,29 @@ final class Peer {
    * to a half so that those that failed together do not come back together. A member that is absent
    * from a running process gets the longest pause, because it greets when it starts.
    */
-  private long pauseAfterFailure(boolean momentary, boolean absent) {
-    if (momentary) {
-      return FIRST_MOMENT_NANOS << (MOMENTS - momentsLeft--);
-    }
+  private long pauseAfterFailure(IOException reason) {
     momentsLeft = 0;
     long longest = endpoint.port.options.patience().longestPause().toNanos();
     long shortest = endpoint.port.options.patience().shortestPause().toNanos();
-    long pause = failures < 20 && !absent ? Math.min(longest, shortest << failures) : longest;
+    long pause =
+        failures < 20 && !isAbsent(reason) ? Math.min(longest, shortest << failures) : longest;
     failures++;
     return pause - ThreadLocalRandom.current().nextLong(pause / 2 + 1);
   }
 
+  /** Whether a running process has said that it has no such member. */
+  private static boolean isAbsent(IOException reason) {
+    return reason instanceof ProtocolException wrong && wrong.fault == Fault.GROUP;
+  }
+
   void lost(Way way, IOException reason, boolean byOtherSide) {
-    if (state == way) {
+    if (state == way && isAbsent(reason)) {
+      // Another attempt would bring the same answer.
+      notMade(reason, Set.of());
+    } else if (state == way) {
       if (way.lastedNanos() < endpoint.port.options.patience().longestPause().toNanos()) {
         // It counts as a failed attempt, or two that disagree would connect without end.
-        pause(reason, pauseAfterFailure(false, false));
+        pause(reason, pauseAfterFailure(reason));
       } else {
         // A call may try again at once: the peer may be back already.
         failures = 0;

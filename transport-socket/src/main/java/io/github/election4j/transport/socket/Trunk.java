@@ -83,7 +83,8 @@ final class Trunk extends Link {
       way.ended(present.refusal.get(), false);
       return;
     }
-    if (present != null && present.takesMore && present.isOpen()) {
+    // An attempt that has just failed has not told its members yet, and tells this one, too.
+    if (present != null && present.takesMore && (present.isOpen() || !present.hasConnected())) {
       present.add(way);
       return;
     }
@@ -234,7 +235,7 @@ final class Trunk extends Link {
     } else if (!hasGreeted()) {
       takeFirstGreeting(way, frame);
     } else if (leaves(frame)) {
-      drop(way, new IOException("it has left: " + frame.reason()), true);
+      drop(way, new ProtocolException(Fault.GROUP, "it has left: " + frame.reason()), true);
     } else if (way.hasGreeted()) {
       way.take(frame);
     } else {

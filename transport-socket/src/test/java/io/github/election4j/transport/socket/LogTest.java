@@ -24,6 +24,7 @@ class LogTest {
   private final CountDownLatch pipe = new CountDownLatch(1);
   private final List<String> written = new CopyOnWriteArrayList<>();
   private final AtomicInteger threads = new AtomicInteger();
+  private volatile Logger.Level least = Logger.Level.ALL;
   private final ThreadFactory platform =
       writing -> {
         threads.incrementAndGet();
@@ -62,6 +63,26 @@ class LogTest {
     log.add(Logger.Level.WARNING, "the end");
     Node.awaitThat("all is written", () -> written.contains("the end"));
     assertEquals(List.of("a warning", "the end"), written);
+  }
+
+  @Test
+  @DisplayName("does not hand each detail to its thread if the logger wants none")
+  void unwanted() {
+    AtomicInteger handedOver = new AtomicInteger();
+    least = Logger.Level.INFO;
+    Log log =
+        new Log(
+            new BlockedLogger(),
+            line -> {
+              handedOver.incrementAndGet();
+              line.run();
+            });
+
+    for (int line = 0; line < 10_000; line++) {
+      log.add(Logger.Level.DEBUG, "chatter");
+    }
+
+    assertTrue(handedOver.get() < 1_000, handedOver::toString);
   }
 
   private boolean isCount(String line) {
@@ -129,7 +150,7 @@ class LogTest {
 
     @Override
     public boolean isLoggable(Level level) {
-      return true;
+      return level.getSeverity() >= least.getSeverity();
     }
 
     @Override

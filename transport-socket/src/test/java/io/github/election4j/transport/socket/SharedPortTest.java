@@ -14,6 +14,7 @@ import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.WireCodec;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -233,6 +234,50 @@ class SharedPortTest {
     opened.add(started);
     started.transport.peersChanged(List.of(first));
     Node.awaitThat("its greeting ends the pause", here.transport.peers.getFirst()::isUp);
+  }
+
+  @Test
+  @DisplayName("take the word of a member that leaves its process, and need no further attempt")
+  void leftMember() throws Exception {
+    SocketTransport patient =
+        SocketTransport.builder().reconnectPause(Duration.ofHours(1), Duration.ofHours(1)).build();
+    List<Node> there = serve(second);
+    for (String group : List.of("group-0", "group-1")) {
+      opened.add(Node.serve(patient, group, first, 1));
+      opened.getLast().transport.peersChanged(List.of(second));
+      assertEquals(1, opened.getLast().callUntilAnswered(second, 1));
+    }
+    Node here = opened.getLast();
+
+    there.get(1).close();
+
+    Node.awaitThat("it is told", () -> here.suspicions.contains("b CONNECTION_ENDED"));
+    IOException failed = assertThrows(IOException.class, () -> here.call(second, 2));
+    assertTrue(failed.getMessage().contains("it has left"), failed::getMessage);
+  }
+
+  @Test
+  @DisplayName("share an attempt to connect that has failed and has not said so yet")
+  void failedAttempt() throws Exception {
+    List<Node> here = serve(first);
+    Port port = here.getFirst().transport.port;
+    CompletableFuture<Set<Trunk>> attempts = new CompletableFuture<>();
+
+    port.loop.execute(
+        () -> {
+          Set<Trunk> seen = new HashSet<>();
+          for (Node node : here) {
+            new Peer(node.transport, second, new Peer.Contact(node.transport, "b")).keep(true);
+            seen.addAll(port.trunks.values());
+            seen.forEach(trunk -> trunk.close(new ConnectException("Connection refused")));
+          }
+          attempts.complete(seen);
+        });
+
+    assertEquals(1, attempts.get(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS).size());
+    for (Node node : here) {
+      Node.awaitThat("each is told", () -> node.suspicions.contains("b CONNECT_REFUSED"));
+    }
   }
 
   @Test
