@@ -324,7 +324,7 @@ final class EventLoop {
     }
   }
 
-  private static void tell(Ready ready, Throwable fault) {
+  static void tell(Ready ready, Throwable fault) {
     try {
       ready.failed(fault);
     } catch (RuntimeException | Error again) {

@@ -263,12 +263,13 @@ abstract class Link implements EventLoop.Ready {
 
   /** Takes a frame that could not be taken when it came. On the loop's thread. */
   void takeAgain(Frame frame) {
+    // Without a lambda: an election may wait for the first frame that comes this way.
     try {
       if (state != State.ENDED) {
         take(frame);
       }
     } catch (IOException | RuntimeException | Error fault) {
-      failed(fault);
+      EventLoop.tell(this, fault);
     }
   }
 
