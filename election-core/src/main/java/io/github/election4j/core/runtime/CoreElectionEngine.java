@@ -41,8 +41,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -56,6 +58,11 @@ public final class CoreElectionEngine implements ElectionEngine {
 
   /** Where Linux and other systems like it have the numbers that the JDK's own generator reads. */
   private static final Path RANDOM = Path.of("/dev/urandom");
+
+  /** Drawn together, so that a thousand elections do not each open that file. */
+  private static final Queue<Long> SECRETS = new ConcurrentLinkedQueue<>();
+
+  private static final int SECRETS_AT_ONCE = 64;
 
   private final Supplier<Host> hosts;
 
@@ -192,8 +199,16 @@ public final class CoreElectionEngine implements ElectionEngine {
 
   /** A number that nobody can guess. To load the JDK's generator takes 18 ms of a first start. */
   private static long secret() {
+    Long drawn = SECRETS.poll();
+    if (drawn != null) {
+      return drawn;
+    }
     try (InputStream random = Files.newInputStream(RANDOM)) {
-      return ByteBuffer.wrap(random.readNBytes(Long.BYTES)).getLong();
+      ByteBuffer numbers = ByteBuffer.wrap(random.readNBytes(SECRETS_AT_ONCE * Long.BYTES));
+      while (numbers.remaining() > Long.BYTES) {
+        SECRETS.add(numbers.getLong());
+      }
+      return numbers.getLong();
     } catch (IOException | BufferUnderflowException noSuchFile) {
       return new SecureRandom().nextLong();
     }

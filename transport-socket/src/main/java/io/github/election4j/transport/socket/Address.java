@@ -103,14 +103,13 @@ record Address(String host, int port) {
    * others do not reach it.
    */
   static Address parse(String text) {
-    Matcher matcher = FORM.matcher(text);
     Optional<String> fault = faultOfForm(text);
-    if (fault.isPresent() || !matcher.matches()) {
-      throw new IllegalArgumentException(
-          "address '%s' %s".formatted(text, fault.orElse("is none")));
+    if (fault.isPresent()) {
+      throw new IllegalArgumentException("address '%s' %s".formatted(text, fault.get()));
     }
-    String host = Optional.ofNullable(matcher.group("six")).orElse(matcher.group("name"));
-    return new Address(host, Integer.parseInt(matcher.group("port")));
+    int colon = text.lastIndexOf(':');
+    String host = text.startsWith("[") ? text.substring(1, colon - 1) : text.substring(0, colon);
+    return new Address(host, Integer.parseInt(text.substring(colon + 1)));
   }
 
   /** As {@link #parse}, for callers that handle a wrong address like one that leads nowhere. */
