@@ -56,8 +56,8 @@ final class GroupsMeasurement {
     List<String> options = Stream.of(words).filter(word -> word.startsWith("-")).toList();
     List<String> counts = Stream.of(words).filter(word -> !word.startsWith("-")).toList();
     System.out.println(
-        "  elections  led after  lost  CPU per process  packets/s  threads  files  lost at rest"
-            + "  led after kill  lost at return  closed in  lost at close           heap");
+        "  elections  led after  lost  most led  CPU per process  packets/s  threads  files  lost"
+            + " at rest  led after kill  lost at return  closed in  lost at close           heap");
     for (String count : counts.isEmpty() ? List.of("1", "100", "1000") : counts) {
       measure(count, options, false);
       measure(count, options, true);
@@ -82,7 +82,11 @@ final class GroupsMeasurement {
         measureClose(processes, groups);
         return;
       }
-      System.out.printf("%11s %7d ms %5d", count, ledMillis, losses(processes));
+      long most = 0;
+      for (Served process : processes) {
+        most = Math.max(most, process.ask("leads")[0]);
+      }
+      System.out.printf("%11s %7d ms %5d %9d", count, ledMillis, losses(processes), most);
       measureRest(processes, groups > 1_000 ? 60_000 : 20_000);
       Served lost = typical(processes, groups);
       processes.remove(lost);
