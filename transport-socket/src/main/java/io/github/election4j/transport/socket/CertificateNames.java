@@ -10,11 +10,14 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -57,34 +60,44 @@ record CertificateNames(Optional<String> memberPattern, Optional<String> operato
     }
   }
 
-  Proof proofOf(X509Certificate certificate, String group) {
-    Set<String> ids = new HashSet<>();
-    boolean operator = false;
+  /** What a certificate proves in each group. It is read once, since it may name a thousand. */
+  Function<String, Proof> proofsOf(X509Certificate certificate) {
+    Map<String, Set<String>> members = new HashMap<>();
+    Set<String> operated = new HashSet<>();
+    Set<String> hosts = new HashSet<>();
     for (Name name : names(certificate)) {
       Matcher uri = NAME.matcher(name.text());
       if (name.kind() == DNS_NAME) {
-        String host = lowerCase(name.text());
-        idInDnsName(host, group).ifPresent(ids::add);
-        operator |= operatorPattern.map(each -> withGroup(each, group)).equals(Optional.of(host));
-      } else if (uri.matches() && decode(uri.group(1)).equals(Optional.of(group))) {
-        Optional<String> id = Optional.ofNullable(uri.group(2));
-        id.flatMap(CertificateNames::decode).ifPresent(ids::add);
-        operator |= id.isEmpty();
+        hosts.add(lowerCase(name.text()));
+      } else if (uri.matches() && uri.group(2) == null) {
+        decode(uri.group(1)).ifPresent(operated::add);
+      } else if (uri.matches()) {
+        decode(uri.group(1))
+            .map(group -> members.computeIfAbsent(group, unused -> new HashSet<>()))
+            .ifPresent(ids -> decode(uri.group(2)).ifPresent(ids::add));
       }
     }
-    return new Proof(Set.copyOf(ids), operator, describe(certificate));
+    String described = describe(certificate);
+    return group -> {
+      Set<String> ids = new HashSet<>(members.getOrDefault(group, Set.of()));
+      memberPattern.ifPresent(pattern -> ids.addAll(idsIn(hosts, withGroup(pattern, group))));
+      boolean operator =
+          operated.contains(group)
+              || operatorPattern.filter(each -> hosts.contains(withGroup(each, group))).isPresent();
+      return new Proof(Set.copyOf(ids), operator, described);
+    };
   }
 
   /** DNS does not tell upper from lower case, so that the ids it can name are in lower case. */
-  private Optional<String> idInDnsName(String name, String group) {
-    if (memberPattern.isEmpty()) {
-      return Optional.empty();
-    }
-    String[] around = withGroup(memberPattern.get(), group).split(Pattern.quote("{id}"), 2);
-    Matcher matcher =
-        Pattern.compile(Pattern.quote(around[0]) + "([a-z0-9_-]+)" + Pattern.quote(around[1]))
-            .matcher(name);
-    return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
+  private static List<String> idsIn(Set<String> hosts, String pattern) {
+    String[] around = pattern.split(Pattern.quote("{id}"), 2);
+    Pattern host =
+        Pattern.compile(Pattern.quote(around[0]) + "([a-z0-9_-]+)" + Pattern.quote(around[1]));
+    return hosts.stream()
+        .map(host::matcher)
+        .filter(Matcher::matches)
+        .map(found -> found.group(1))
+        .toList();
   }
 
   private static String withGroup(String pattern, String group) {

@@ -197,7 +197,8 @@ record OperatorCall(
             Optional.of(
                 tls.orElseThrow()
                     .names()
-                    .proofOf(SocketTls.certificate(secured.getSession()), own.group()));
+                    .proofsOf(SocketTls.certificate(secured.getSession()))
+                    .apply(own.group()));
         // No later connection is to take this session up: each proves anew.
         secured.getSession().invalidate();
       }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,6 +26,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -206,7 +206,7 @@ final class PortTls {
     private volatile Optional<SSLEngine> engine = Optional.empty();
 
     /** The certificate of the other side, once the handshake is over. */
-    private volatile Optional<X509Certificate> peer = Optional.empty();
+    private volatile Optional<Function<String, Proof>> peer = Optional.empty();
 
     /** Bytes that have come and are not unwrapped, up to its position. */
     private ByteBuffer incoming = NOTHING;
@@ -245,7 +245,7 @@ final class PortTls {
     }
 
     Proof proof(String group) {
-      return tls.names().proofOf(peer.orElseThrow(), group);
+      return peer.orElseThrow().apply(group);
     }
 
     /** A connection that has ended meanwhile is not worked for. */
@@ -415,7 +415,7 @@ final class PortTls {
 
     private void noteEnd(SSLEngine running, SSLEngineResult result) throws SSLException {
       if (result.getHandshakeStatus() == HandshakeStatus.FINISHED && !isSecured()) {
-        peer = Optional.of(SocketTls.certificate(running.getSession()));
+        peer = Optional.of(tls.names().proofsOf(SocketTls.certificate(running.getSession())));
       }
     }
 

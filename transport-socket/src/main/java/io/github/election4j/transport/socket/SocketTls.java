@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -88,7 +89,7 @@ public final class SocketTls {
   private final boolean tls12;
 
   /** The keys in the files when these looked so. */
-  private record Read(List<String> stamps, Keys keys) {}
+  private record Read(List<String> stamps, Keys keys, Optional<Function<String, Proof>> proofs) {}
 
   private volatile Optional<Read> last = Optional.empty();
 
@@ -147,12 +148,15 @@ public final class SocketTls {
    */
   Keys read(List<Hello> speakers) throws IOException {
     List<String> stamps = stamps();
-    Optional<Read> known = last.filter(read -> read.stamps().equals(stamps));
+    Optional<Read> known = last.filter(before -> before.stamps().equals(stamps));
     // To open a key store takes a tenth of a second.
     Keys keys = known.isPresent() ? known.get().keys() : readFiles();
-    last = Optional.of(new Read(stamps, keys));
-    for (Hello speaker : speakers) {
-      keys.requireUsable(speaker, names);
+    Read read = known.orElseGet(() -> new Read(stamps, keys, keys.own().map(names::proofsOf)));
+    last = Optional.of(read);
+    if (read.proofs().isPresent()) {
+      for (Hello speaker : speakers) {
+        keys.requireUsable(speaker, read.proofs().get().apply(speaker.group()));
+      }
     }
     return keys;
   }
@@ -219,11 +223,8 @@ public final class SocketTls {
                           end));
     }
 
-    void requireUsable(Hello speaker, CertificateNames names) throws IOException {
-      if (own.isEmpty()) {
-        return;
-      }
-      Proof proof = names.proofOf(own.get(), speaker.group());
+    /** Takes what the own certificate proves in the group of the speaker. */
+    void requireUsable(Hello speaker, Proof proof) throws IOException {
       if (!proof.isOf(speaker)) {
         throw new IOException(
             "the certificate names %s; expected %s among its subject's alternative names"
@@ -234,7 +235,7 @@ public final class SocketTls {
                         : CertificateNames.uri(speaker.group(), speaker.memberId())));
       }
       // An operator learns from the member's refusal that the member lives.
-      Instant end = own.get().getNotAfter().toInstant();
+      Instant end = own.orElseThrow().getNotAfter().toInstant();
       if (!speaker.isOperator() && end.isBefore(Instant.now())) {
         throw new IOException(
             "the certificate expired at %s; expected one that is valid: make a new one, or see whether the clock is right"

@@ -29,7 +29,7 @@ class CertificateNamesTest {
 
   private static CertificateNames.Proof proof(
       CertificateNames names, String group, String... alternatives) throws Exception {
-    return names.proofOf(authority.issue(alternatives).certificate(), group);
+    return names.proofsOf(authority.issue(alternatives).certificate()).apply(group);
   }
 
   private static Set<String> ids(String... alternatives) throws Exception {

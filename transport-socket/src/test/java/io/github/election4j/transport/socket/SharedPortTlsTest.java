@@ -1,0 +1,118 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.Speaker;
+import io.github.election4j.testkit.Allocation;
+import io.github.election4j.testkit.TestAuthority;
+import io.github.election4j.transport.socket.CertificateNames.Proof;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("With TLS, members of several groups at one address")
+class SharedPortTlsTest {
+
+  private static final int GROUPS = 10;
+
+  @TempDir private Path folder;
+
+  private final Member first = Member.of("a", Ports.freeAddress());
+  private final Member second = Member.of("b", Ports.freeAddress());
+  private final List<Node> opened = new ArrayList<>();
+  private TestAuthority authority;
+
+  @BeforeEach
+  void makeAuthority() throws Exception {
+    authority = TestAuthority.named("ours");
+  }
+
+  @AfterEach
+  void closeAll() {
+    opened.forEach(Node::close);
+  }
+
+  private TestAuthority.Issued certificate(String id, int groups) throws Exception {
+    return authority.issue(
+        IntStream.range(0, groups)
+            .mapToObj(group -> CertificateNames.uri("group-" + group, id))
+            .toArray(String[]::new));
+  }
+
+  /** A member of each group that its certificate names. */
+  private List<Node> serve(Member member, int groups) throws Exception {
+    Path pair = certificate(member.id(), groups).write(folder.resolve(member.id() + ".pem"));
+    Path trusted = TestAuthority.trust(folder.resolve(member.id() + "-ca.pem"), authority);
+    SocketTransport provider =
+        new SocketTransport(TlsMember.PATIENT.withTls(TlsMember.tls(pair, trusted)));
+    List<Node> nodes = new ArrayList<>();
+    for (int group = 0; group < groups; group++) {
+      nodes.add(Node.serve(provider, "group-" + group, member, 1));
+    }
+    opened.addAll(nodes);
+    return nodes;
+  }
+
+  @Test
+  @DisplayName("share a connection, and each is proved in its own group")
+  void shared() throws Exception {
+    List<Node> here = serve(first, GROUPS);
+    List<Node> there = serve(second, GROUPS);
+
+    for (int group = 0; group < GROUPS; group++) {
+      assertEquals(group, here.get(group).call(second, group));
+      assertEquals(
+          new Speaker.Proved(Set.of("a"), false), there.get(group).origins.remove().speaker());
+    }
+
+    assertEquals(2, Running.sockets(here.getFirst().transport));
+  }
+
+  @Test
+  @DisplayName("do not take the proof of a peer for a group that its certificate does not name")
+  void otherGroup() throws Exception {
+    List<Node> here = serve(first, GROUPS);
+    List<Node> there = serve(second, GROUPS - 1);
+    assertEquals(1, here.getFirst().call(second, 1));
+
+    IOException called = assertThrows(IOException.class, () -> here.getLast().call(second, 2));
+    IOException started =
+        assertThrows(
+            IOException.class, () -> Node.serve(there.getFirst().provider, "group-9", second, 1));
+
+    assertTrue(called.getMessage().contains("expected election://group-9/b"), called::getMessage);
+    assertTrue(started.getMessage().contains("expected election://group-9/b"), started::getMessage);
+    assertEquals(3, here.getFirst().call(second, 3));
+  }
+
+  @Test
+  @DisplayName("are proved at a cost that does not grow with the names in the certificate")
+  void cost() throws Exception {
+    long few = bytesOfProof(GROUPS);
+    long many = bytesOfProof(1_000);
+
+    assertTrue(many < 2 * few, () -> "%d bytes, and %d with few names".formatted(many, few));
+  }
+
+  private long bytesOfProof(int groups) throws Exception {
+    Function<String, Proof> proofs =
+        CertificateNames.URIS.proofsOf(certificate("a", groups).certificate());
+    return Allocation.of(() -> assertEquals(Set.of("a"), proofs.apply("group-7").memberIds()));
+  }
+}
