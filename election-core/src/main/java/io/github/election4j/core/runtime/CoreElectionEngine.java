@@ -64,6 +64,9 @@ public final class CoreElectionEngine implements ElectionEngine {
 
   private static final int SECRETS_AT_ONCE = 64;
 
+  /** Each further election of a process yields so much later. */
+  private static final Duration YIELD_STEP = Duration.ofMillis(3);
+
   private final Supplier<Host> hosts;
 
   /** Made by {@code ServiceLoader}. All elections that it starts share the host of this process. */
@@ -163,11 +166,18 @@ public final class CoreElectionEngine implements ElectionEngine {
         loaded.isPresent()
             ? new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY)
             : newIdentity(plan),
-        MachineSettings.of(beatingEarly(plan.settings()), yieldAfter),
+        MachineSettings.of(beatingEarly(plan.settings()), staggered(yieldAfter, Host.elections())),
         loaded,
         Members.founding(plan.founders()),
         // Before JDK 23 the default generator is in a module that small images lack.
         new SplittableRandom());
+  }
+
+  /** Hundreds of hand-overs to a process that has returned would be too much for it at once. */
+  static Duration staggered(Duration yieldAfter, int earlierElections) {
+    return yieldAfter.isZero()
+        ? yieldAfter
+        : yieldAfter.plus(YIELD_STEP.multipliedBy(earlierElections));
   }
 
   /** Leaves time to wait for the heartbeats of other elections, see {@link Alarm#onBeat}. */

@@ -132,6 +132,12 @@ final class Host {
     }
   }
 
+  /** About how many elections run in this process. */
+  static int elections() {
+    Optional<Host> running = requireNonNull(SHARED.get());
+    return running.isPresent() ? running.get().users.get() : 0;
+  }
+
   /** Adds a user; false if the last one has left before. */
   boolean enter() {
     return users.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
