@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
@@ -174,18 +176,33 @@ final class Peer {
     }
   }
 
-  /** Asks on a thread of its own. The attempt that waits then is told, which may be a later one. */
+  /** The attempt that waits when the answer comes is told, which may be a later one. */
   private void lookUp(Address address) {
+    if (!endpoint.port.lookingUp.containsKey(address)) {
+      askNameService(address);
+    }
+    endpoint.port.lookingUp.computeIfAbsent(address, unused -> new ArrayList<>()).add(this);
+    lookingUp = true;
+  }
+
+  /** On a thread of its own, for all members at this port. */
+  private void askNameService(Address address) {
     FutureTask<List<InetSocketAddress>> question = new FutureTask<>(address::lookUp);
     Runnable asking =
         () -> {
           question.run();
-          loop.execute(() -> lookedUp(question));
+          loop.execute(() -> tellAll(address, question));
         };
     Thread thread = endpoint.port.options.threads().newThread(asking);
     thread.setName("election-socket-name-" + address.host());
     thread.start();
-    lookingUp = true;
+  }
+
+  /** One task for each, so that beats go between them. */
+  private void tellAll(Address address, FutureTask<List<InetSocketAddress>> question) {
+    for (Peer waiting : Objects.requireNonNull(endpoint.port.lookingUp.remove(address))) {
+      loop.execute(() -> waiting.lookedUp(question));
+    }
   }
 
   private void lookedUp(FutureTask<List<InetSocketAddress>> question) {

@@ -21,6 +21,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,6 +66,9 @@ final class Port implements EventLoop.Ready {
 
   private static final Map<InetSocketAddress, Port> OPEN = new HashMap<>();
 
+  /** Where the addresses of open ports have led, so that further members ask no name service. */
+  private static final Map<Address, InetSocketAddress> PLACES = new ConcurrentHashMap<>();
+
   /** By when a port that was closed here can be opened again. */
   private static Deadline letGo = Deadline.after(Duration.ZERO);
 
@@ -91,6 +95,9 @@ final class Port implements EventLoop.Ready {
 
   /** By the address that refuses: the peer whose member goes on trying it, for all members here. */
   final Map<String, Peer> trying = new ConcurrentHashMap<>();
+
+  /** The peers that wait for the name service, by the address that it is asked about. */
+  final Map<Address, List<Peer>> lookingUp = new HashMap<>();
 
   /** The memory that the backlogs of all connections take. */
   long backlogBytes;
@@ -128,7 +135,8 @@ final class Port implements EventLoop.Ready {
     Hello own = new Hello(context.group(), context.self().id(), context.incarnation());
     Address address =
         options.bind().isPresent() ? options.bind().get() : Address.read(context.self().address());
-    InetSocketAddress wanted = resolve(address);
+    InetSocketAddress known = PLACES.get(address);
+    InetSocketAddress wanted = known != null ? known : resolve(address);
     OPENING.lock();
     try {
       Port port = OPEN.get(wanted);
@@ -180,7 +188,9 @@ final class Port implements EventLoop.Ready {
                  + " on loopback")
                 .formatted(Address.text(port.where)));
       }
-      OPEN.put(port.where, port);
+      // Not by the socket's own word: it says [::] for 0.0.0.0.
+      OPEN.put(new InetSocketAddress(wanted.getAddress(), port.where.getPort()), port);
+      PLACES.put(address, wanted);
       opened = true;
       return port;
     } finally {
@@ -399,7 +409,8 @@ final class Port implements EventLoop.Ready {
       }
       tls.ifPresent(secured -> secured.dismiss(endpoint.own));
       if (endpoints.isEmpty()) {
-        OPEN.remove(where, this);
+        OPEN.values().remove(this);
+        PLACES.values().retainAll(OPEN.keySet());
         letGo = Deadline.after(LET_GO);
         closeServer();
         loop.beginClose();

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +34,33 @@ class LookUpTest {
     }
     questions.add(body);
     return new Thread(() -> {});
+  }
+
+  @Test
+  @DisplayName("serves all members at a port that wait for it")
+  void shared() throws Exception {
+    Options patient = TlsMember.PATIENT;
+    SocketTransport provider =
+        new SocketTransport(
+            new Options(
+                patient.bind(), patient.tls(), patient.limits(), patient.patience(), this::make));
+    Member a = Member.of("a", Ports.freeAddress());
+    Member b = Member.of("b", Ports.freeAddress());
+    Member named = Member.of("b", "localhost:" + Address.parse(b.address()).port());
+    try (Node x = Node.serve(provider, "x", a, 1);
+        Node y = Node.serve(provider, "y", a, 1);
+        Node ofX = Node.serve(new SocketTransport(), "x", b, 1);
+        Node ofY = Node.serve(new SocketTransport(), "y", b, 1)) {
+      x.transport.send(named, Node.heartbeat(1), Node.PATIENCE, new Awaited());
+      y.transport.send(named, Node.heartbeat(2), Node.PATIENCE, new Awaited());
+      CompletableFuture<Integer> asked = new CompletableFuture<>();
+      y.transport.port.loop.execute(() -> asked.complete(questions.size()));
+      assertEquals(1, asked.get(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+
+      questions.remove().run();
+
+      Node.awaitThat("both are heard", () -> !ofX.origins.isEmpty() && !ofY.origins.isEmpty());
+    }
   }
 
   @Test

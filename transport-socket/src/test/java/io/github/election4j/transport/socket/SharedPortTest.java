@@ -76,6 +76,22 @@ class SharedPortTest {
   }
 
   @Test
+  @DisplayName("share it also if they listen at all addresses of the machine, or by a name")
+  void sharedByOtherWords() throws Exception {
+    for (String host : List.of("0.0.0.0", "localhost")) {
+      Member member = Member.of("a", Ports.freeAddress());
+      SocketTransport provider =
+          SocketTransport.builder()
+              .bind(host + ":" + Address.parse(member.address()).port())
+              .build();
+      try (Node one = Node.serve(provider, "x", member, 1);
+          Node other = Node.serve(provider, "y", member, 1)) {
+        assertSame(one.transport.port, other.transport.port);
+      }
+    }
+  }
+
+  @Test
   @DisplayName("have one connection to a process with all of their peers, and one from it")
   void oneConnection() throws Exception {
     List<Node> here = serve(first);
