@@ -31,4 +31,37 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>thorough</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <!-- Attacks, floods and evidence once more, with ten elections at each port. -->
+              <execution>
+                <id>shared-port</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>AdmissionTest,AttackTest,EvidenceTest,ForeignPeerTest,LimitsTest</include>
+                    <include>ListenerFuzzTest,ReconnectTest,RefusalTest,StrangersTest</include>
+                  </includes>
+                  <reportNameSuffix>shared-port</reportNameSuffix>
+                  <systemPropertyVariables>
+                    <neighbours>9</neighbours>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -23,6 +23,8 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,6 +47,10 @@ final class Node implements RequestHandler, AutoCloseable {
   /** A heartbeat of this round is answered when {@link #gate} opens. */
   static final long HELD_ROUND = 1_000_000;
 
+  /** So many other elections share the port of each member. The profile "thorough" sets it. */
+  private static final int NEIGHBOURS = Integer.getInteger("neighbours", 0);
+
+  private final List<Node> neighbours = new ArrayList<>();
   final SocketTransport provider;
   final Member member;
   final Endpoint transport;
@@ -74,6 +80,12 @@ final class Node implements RequestHandler, AutoCloseable {
       throws IOException {
     Node node = new Node(provider, group, member, incarnation);
     node.transport.serve(node);
+    // With TLS their certificates would have to name each group: see SharedPortTlsTest.
+    if (group.equals(GROUP) && node.transport.port.tls.isEmpty()) {
+      for (int other = 0; other < NEIGHBOURS; other++) {
+        node.neighbours.add(serve(provider, "neighbour-" + other, member, incarnation));
+      }
+    }
     return node;
   }
 
@@ -152,6 +164,12 @@ final class Node implements RequestHandler, AutoCloseable {
   @Override
   public void close() {
     gate.countDown();
+    freePort();
+  }
+
+  /** Ends it as its process would, with all elections at its port. */
+  void freePort() {
+    neighbours.forEach(Node::close);
     transport.close();
   }
 

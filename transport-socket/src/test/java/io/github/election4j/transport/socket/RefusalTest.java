@@ -63,7 +63,7 @@ class RefusalTest {
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());
       a.transport.peersChanged(List.of(named));
       assertEquals(1, a.callUntilAnswered(named, 1));
-      b.transport.close();
+      b.freePort();
       awaitEvidence(a);
       return List.copyOf(a.refusals);
     }
@@ -123,7 +123,7 @@ class RefusalTest {
       assertEquals(1, a.callUntilAnswered(b.member, 1));
       try (Stranger later = Stranger.greet(a, new Hello(Node.GROUP, "b", 2))) {
         assertEquals(Frame.Kind.HELLO, later.read().kind);
-        b.transport.close();
+        b.freePort();
         assertThrows(IOException.class, () -> a.call(b.member, 2));
       }
       awaitEvidence(a);
