@@ -178,10 +178,14 @@ final class Peer {
 
   /** The attempt that waits when the answer comes is told, which may be a later one. */
   private void lookUp(Address address) {
-    if (!endpoint.port.lookingUp.containsKey(address)) {
+    if (!endpoint.port.lookingUp.containsKey(address.toString())) {
       askNameService(address);
     }
-    endpoint.port.lookingUp.computeIfAbsent(address, unused -> new ArrayList<>()).add(this);
+    endpoint
+        .port
+        .lookingUp
+        .computeIfAbsent(address.toString(), unused -> new ArrayList<>())
+        .add(this);
     lookingUp = true;
   }
 
@@ -200,7 +204,8 @@ final class Peer {
 
   /** One task for each, so that beats go between them. */
   private void tellAll(Address address, FutureTask<List<InetSocketAddress>> question) {
-    for (Peer waiting : Objects.requireNonNull(endpoint.port.lookingUp.remove(address))) {
+    for (Peer waiting :
+        Objects.requireNonNull(endpoint.port.lookingUp.remove(address.toString()))) {
       loop.execute(() -> waiting.lookedUp(question));
     }
   }

@@ -66,8 +66,11 @@ final class Port implements EventLoop.Ready {
 
   private static final Map<InetSocketAddress, Port> OPEN = new HashMap<>();
 
-  /** Where the addresses of open ports have led, so that further members ask no name service. */
-  private static final Map<Address, InetSocketAddress> PLACES = new ConcurrentHashMap<>();
+  /**
+   * Where the addresses of open ports have led, so that further members ask no name service. By
+   * their text, because the first hash of a record slows the start.
+   */
+  private static final Map<String, InetSocketAddress> PLACES = new ConcurrentHashMap<>();
 
   /** By when a port that was closed here can be opened again. */
   private static Deadline letGo = Deadline.after(Duration.ZERO);
@@ -97,7 +100,7 @@ final class Port implements EventLoop.Ready {
   final Map<String, Peer> trying = new ConcurrentHashMap<>();
 
   /** The peers that wait for the name service, by the address that it is asked about. */
-  final Map<Address, List<Peer>> lookingUp = new HashMap<>();
+  final Map<String, List<Peer>> lookingUp = new HashMap<>();
 
   /** The memory that the backlogs of all connections take. */
   long backlogBytes;
@@ -135,7 +138,7 @@ final class Port implements EventLoop.Ready {
     Hello own = new Hello(context.group(), context.self().id(), context.incarnation());
     Address address =
         options.bind().isPresent() ? options.bind().get() : Address.read(context.self().address());
-    InetSocketAddress known = PLACES.get(address);
+    InetSocketAddress known = PLACES.get(address.toString());
     InetSocketAddress wanted = known != null ? known : resolve(address);
     OPENING.lock();
     try {
@@ -190,7 +193,7 @@ final class Port implements EventLoop.Ready {
       }
       // Not by the socket's own word: it says [::] for 0.0.0.0.
       OPEN.put(new InetSocketAddress(wanted.getAddress(), port.where.getPort()), port);
-      PLACES.put(address, wanted);
+      PLACES.put(address.toString(), wanted);
       opened = true;
       return port;
     } finally {
