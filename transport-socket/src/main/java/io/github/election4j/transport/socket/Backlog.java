@@ -58,7 +58,8 @@ final class Backlog {
 
   /**
    * Whether a frame waits that ends a repetition. A beat that has passed this frame must not count
-   * for the repetition (design, section 4 rule 16).
+   * for the repetition (design, section 4 rule 16). The key stays boxed, so most beats never read
+   * it.
    */
   boolean ends(Long correlation) {
     return !ends.isEmpty()

@@ -205,7 +205,7 @@ final class PortTls {
     private volatile Keys used = keys;
     private volatile Optional<SSLEngine> engine = Optional.empty();
 
-    /** The certificate of the other side, once the handshake is over. */
+    /** The proofs of the other side by group, once the handshake is over. */
     private volatile Optional<Function<String, Proof>> peer = Optional.empty();
 
     /** Bytes that have come and are not unwrapped, up to its position. */
