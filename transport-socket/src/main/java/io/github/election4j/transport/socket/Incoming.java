@@ -165,6 +165,8 @@ final class Incoming extends Link {
     for (Talk former : List.copyOf(endpoint.talks)) {
       if (former.isOn(this)) {
         former.end(false);
+        // Without this frame the caller would go on counting the replies that stood.
+        say(Trunk.leaving(former.number, "a later hello has replaced it"));
       }
     }
     // It repeats the question whether more groups can follow, which says yes.

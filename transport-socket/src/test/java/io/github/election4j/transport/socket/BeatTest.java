@@ -5,6 +5,7 @@
 package io.github.election4j.transport.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
@@ -214,5 +215,22 @@ class BeatTest {
       int count = first.sentNanos.size();
       awaitRepetitions(first, count + 2);
     }
+  }
+
+  @Test
+  @DisplayName("is not counted unheard after a call for another member has reached its address")
+  void callForAnotherMember() throws Exception {
+    Repeating receiver = send(1);
+    awaitRepetitions(receiver, 1);
+
+    Member replaced = Member.of("replaced", server.address());
+    assertThrows(IOException.class, () -> client.call(replaced, 2));
+
+    int later = receiver.sentNanos.size() + 5;
+    Node.awaitThat(
+        "it ends or goes on",
+        () -> receiver.news.contains("no more") || receiver.sentNanos.size() >= later);
+    int counted = receiver.sentNanos.size();
+    assertTrue(counted <= heard.getFirst().get(), "the caller counts beats that nobody heard");
   }
 }
