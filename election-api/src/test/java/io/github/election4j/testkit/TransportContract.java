@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
  * }
  * }</pre>
  */
-public abstract class TransportContract extends TransportCallContract {
+public abstract class TransportContract extends TransportRepetitionContract {
 
   @Test
   @DisplayName("A non-blocking transport also passes NonBlockingTransportContract")

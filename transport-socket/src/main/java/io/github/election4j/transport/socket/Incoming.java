@@ -253,8 +253,10 @@ final class Incoming extends Link {
     }
 
     private void endRepetition() {
-      if (standing.remove(correlation) != null) {
+      if (standing.containsKey(correlation)) {
+        // The frame first: an echo that left before it would count without being heard.
         say(Frame.refused(correlation, "it is not given again"));
+        standing.remove(correlation);
       }
     }
 

@@ -1,0 +1,270 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The part of {@link TransportContract} about repeated requests. A lease rests on one guarantee of
+ * {@link RequestHandler.Answer#replyAgain}: the caller counts no repetition that the handler has
+ * not heard before it ended the repetition. A transport that repeats nothing passes by answering
+ * each request once. Extend {@link TransportContract}, which includes it.
+ */
+public abstract class TransportRepetitionContract extends TransportCallContract {
+
+  private static final Duration INTERVAL = Duration.ofMillis(1);
+
+  /** The race between a repetition and its end is short, so many of them must meet. */
+  private static final int BATCHES = 60;
+
+  private static final int REQUESTS_PER_BATCH = 200;
+
+  private final Map<Long, Exchange> exchanges = new ConcurrentHashMap<>();
+  private final AtomicLong rounds = new AtomicLong();
+
+  /** One request that asks to be repeated, as the caller and the handler see it. */
+  private static class Exchange implements ReplyReceiver {
+
+    /** When the handler last heard the request. */
+    volatile long heardNanos;
+
+    /** What the handler knew right after the end: an engine bases its promise on this time. */
+    volatile long heardAtEndNanos;
+
+    volatile Optional<Runnable> endByHandler = Optional.empty();
+    volatile Optional<Runnable> endByCaller = Optional.empty();
+
+    /** When the latest repetition was sent that the caller has counted. */
+    volatile Optional<Long> countedNanos = Optional.empty();
+
+    volatile boolean answered;
+    volatile boolean over;
+
+    void hear() {
+      heardNanos = System.nanoTime();
+    }
+
+    void endAtHandler() {
+      endByHandler.ifPresent(Runnable::run);
+      heardAtEndNanos = heardNanos;
+    }
+
+    boolean isRepeatedOrOver() {
+      return over || (countedNanos.isPresent() && endByHandler.isPresent());
+    }
+
+    void assertCountedOnlyIfHeard() {
+      long unheardNanos = countedNanos.orElse(heardAtEndNanos) - heardAtEndNanos;
+      assertTrue(answered, "the request got no reply");
+      assertTrue(
+          unheardNanos <= 0,
+          "the caller counted a repetition that it sent %d ns after the last one that was heard"
+              .formatted(unheardNanos));
+    }
+
+    @Override
+    public Duration repeatEvery() {
+      return INTERVAL;
+    }
+
+    @Override
+    public void replied(Reply reply) {
+      answered = true;
+      over = true;
+    }
+
+    @Override
+    public void replied(Reply reply, Runnable end) {
+      answered = true;
+      endByCaller = Optional.of(end);
+    }
+
+    @Override
+    public void repliedAgain(long sentNanos) {
+      countedNanos = Optional.of(sentNanos);
+    }
+
+    @Override
+    public void repliesNoMore() {
+      over = true;
+    }
+
+    @Override
+    public void failed(IOException reason) {
+      over = true;
+    }
+  }
+
+  /** Offers to repeat each reply, whether or not the transport has asked for that. */
+  private final class RepeatingHandler implements RequestHandler {
+
+    @Override
+    public Reply handle(Request request, Origin origin) {
+      return granted(request);
+    }
+
+    @Override
+    public void receive(Request request, Origin origin, Answer answer) {
+      Exchange exchange = exchanges.get(round(request));
+      exchange.hear();
+      exchange.endByHandler = Optional.of(answer.replyAgain(granted(request), exchange::hear));
+    }
+  }
+
+  private Member serveRepeating() throws IOException {
+    Member member = Member.of("follower", freshAddress());
+    open(new TransportContext(GROUP, member, 1)).serve(new RepeatingHandler());
+    return member;
+  }
+
+  /** Returns when the request is being repeated, or has got its only reply. */
+  private Exchange begin(Transport caller, Member to, Exchange exchange) throws Exception {
+    send(caller, to, exchange);
+    awaitThat("the request is repeated or answered", exchange::isRepeatedOrOver);
+    return exchange;
+  }
+
+  private void send(Transport caller, Member to, Exchange exchange) throws Exception {
+    long round = rounds.incrementAndGet();
+    exchanges.put(round, exchange);
+    if (caller instanceof NonBlockingTransport sender) {
+      sender.send(to, heartbeat(round), LONG, exchange);
+    } else {
+      exchange.replied(get(async(() -> caller.call(to, heartbeat(round), LONG))));
+    }
+  }
+
+  /** Returns when a repetition that the caller sends from now on has arrived. */
+  private void awaitLaterRepetition(Transport caller, Member to) throws Exception {
+    assertTrue(begin(caller, to, new Exchange()).answered);
+  }
+
+  @Test
+  @DisplayName("The caller counts no repetition that races with its end by another thread")
+  void endRacesWithRepetitions() throws Exception {
+    Transport caller = serve("leader").transport();
+    Member follower = serveRepeating();
+    boolean repeats = begin(caller, follower, new Exchange()).countedNanos.isPresent();
+    for (int batch = 0; batch < (repeats ? BATCHES : 1); batch++) {
+      List<Exchange> all = new ArrayList<>();
+      for (int i = 0; i < REQUESTS_PER_BATCH; i++) {
+        all.add(new Exchange());
+        send(caller, follower, all.getLast());
+      }
+      awaitThat("all are repeated", () -> all.stream().allMatch(Exchange::isRepeatedOrOver));
+      endConcurrently(all);
+      awaitThat("the caller knows each end", () -> all.stream().allMatch(each -> each.over));
+      all.forEach(Exchange::assertCountedOnlyIfHeard);
+      exchanges.values().removeAll(all);
+    }
+  }
+
+  /** Platform threads that contend for the transport are descheduled in the middle of an end. */
+  private static void endConcurrently(List<Exchange> all) throws InterruptedException {
+    CountDownLatch start = new CountDownLatch(1);
+    List<Thread> threads = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += 25) {
+      List<Exchange> part = all.subList(from, from + 25);
+      Runnable ending =
+          () -> {
+            pass(start);
+            part.forEach(Exchange::endAtHandler);
+          };
+      threads.add(Thread.ofPlatform().start(ending));
+    }
+    start.countDown();
+    for (Thread thread : threads) {
+      assertTrue(thread.join(PATIENCE), "the end of a repetition blocks");
+    }
+  }
+
+  @Test
+  @DisplayName("The caller counts no repetition that is ended before the handler has recorded it")
+  void endOvertakesRepetition() throws Exception {
+    Transport caller = serve("leader").transport();
+    Member follower = serveRepeating();
+    Exchange overtaken =
+        new Exchange() {
+          private boolean ended;
+
+          /** Stands for a thread that is descheduled before it records the time. */
+          @Override
+          void hear() {
+            if (!ended && countedNanos.isPresent() && endByHandler.isPresent()) {
+              ended = true;
+              endAtHandler();
+            }
+            super.hear();
+          }
+        };
+    begin(caller, follower, overtaken);
+    awaitThat("the caller knows the end", () -> overtaken.over);
+    awaitLaterRepetition(caller, follower);
+    overtaken.assertCountedOnlyIfHeard();
+  }
+
+  @Test
+  @DisplayName("The handler hears no repetition that would be sent after the caller has ended it")
+  void endedByCaller() throws Exception {
+    Transport caller = serve("leader").transport();
+    Member follower = serveRepeating();
+    Exchange ended = begin(caller, follower, new Exchange());
+
+    ended.endByCaller.ifPresent(Runnable::run);
+
+    awaitLaterRepetition(caller, follower);
+    long heardNanos = ended.heardNanos;
+    awaitLaterRepetition(caller, follower);
+    assertEquals(heardNanos, ended.heardNanos);
+  }
+
+  @Test
+  @DisplayName("A call for another member at the same address makes no repetition count unheard")
+  void callForAnotherMember() throws Exception {
+    Transport caller = serve("leader").transport();
+    Member follower = serveRepeating();
+    Exchange repeated = begin(caller, follower, new Exchange());
+
+    Member replaced = Member.of("replaced", follower.address());
+    exchanges.put(0L, new Exchange());
+    Future<Reply> misdirected = async(() -> caller.call(replaced, heartbeat(0), SHORT));
+    awaitThat("the call has ended", misdirected::isDone);
+
+    awaitThat("the member is reached again", () -> isReached(caller, follower));
+    repeated.endAtHandler();
+    repeated.assertCountedOnlyIfHeard();
+  }
+
+  /** A transport may give up its connection after a call has met the wrong member. */
+  private boolean isReached(Transport caller, Member follower) {
+    try {
+      return begin(caller, follower, new Exchange()).answered;
+    } catch (Exception notYet) {
+      return false;
+    }
+  }
+}
