@@ -6,7 +6,6 @@ package io.github.election4j.core.runtime;
 
 import io.github.election4j.ElectionEvent.MembersChanged;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.Member;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input.AnsweredAgain;
 import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
@@ -64,9 +63,9 @@ final class Beats {
 
     private long toldNanos = NEVER;
 
-    private Repetition(Member peer, long round, Runnable end) {
-      this.peer = peer.id();
-      this.voter = peer.voter();
+    private Repetition(String peer, boolean voter, long round, Runnable end) {
+      this.peer = peer;
+      this.voter = voter;
       this.round = round;
       this.end = end;
     }
@@ -113,9 +112,11 @@ final class Beats {
   }
 
   /** The transport repeats a heartbeat until the action runs. */
-  Repetition begin(Member peer, long round, Runnable end) {
-    endTo(peer.id());
-    Repetition begun = new Repetition(peer, round, end);
+  Repetition begin(String peer, long round, Runnable end) {
+    endTo(peer);
+    // By the configuration in force, like needed: an observer's promotion may be under way to disk.
+    boolean voter = views.current().cluster().configuration().isVoter(peer);
+    Repetition begun = new Repetition(peer, voter, round, end);
     List<Repetition> all = new ArrayList<>(repetitions);
     all.add(begun);
     repetitions = List.copyOf(all);

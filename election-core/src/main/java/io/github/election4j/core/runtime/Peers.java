@@ -258,7 +258,7 @@ final class Peers {
         && beats.mayRepeat(heartbeat.request)
         && group.machine.counts(contact.member.id(), round)) {
       heartbeat.repetition =
-          Optional.of(beats.begin(contact.member, round, heartbeat.endOfRepetition));
+          Optional.of(beats.begin(contact.id(), round, heartbeat.endOfRepetition));
     } else {
       heartbeat.endOfRepetition.run();
     }

@@ -84,7 +84,7 @@ class BeatsTest {
 
   private void repeatTo(String... peers) {
     for (String peer : peers) {
-      begun.put(peer, beats.begin(Member.of(peer, peer + ":1"), 7, () -> ended.add(peer)));
+      begun.put(peer, beats.begin(peer, 7, () -> ended.add(peer)));
     }
   }
 

@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.runtime.HandDrivenGroup.Repeated;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.wire.Configuration;
@@ -19,8 +21,10 @@ import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -216,5 +220,48 @@ class RepeatedHeartbeatTest {
 
     assertEquals(1, ended.get());
     assertEquals(Role.FOLLOWER, member.role());
+  }
+
+  @Test
+  @DisplayName("an observer renews no lease while its promotion is being written")
+  void promotionOnSlowDisk() {
+    TestStore disk = new TestStore();
+    List<Member> promoted = new ArrayList<>(HandDrivenGroup.MEMBERS);
+    promoted.add(Member.of("d", "d"));
+    try (HandDrivenGroup leader = new HandDrivenGroup(disk, foundedWith(promoted, Set.of("d")))) {
+      leader.lead();
+      leader.answer("b", Heartbeat.class, Verdict.GRANTED);
+      leader.answer("d", Heartbeat.class, Verdict.GRANTED);
+      Await.until("the new term is written", () -> leader.configuration().id().term() == 1);
+      disk.hang();
+      leader.host().perform(new Input.MembersProposed(promoted));
+      Await.until("the promotion is being written", disk::isHanging);
+      leader.pass(HandDrivenGroup.HEARTBEAT);
+      ReplyReceiver toObserver = leader.repeatTo("d", ended::incrementAndGet);
+      Lease before = leader.host().views.current().lease();
+
+      leader.passUnnoticed(HandDrivenGroup.HEARTBEAT);
+      toObserver.repliedAgain(leader.nanoTime());
+
+      Lease after = leader.host().views.current().lease();
+      boolean wasRepeated = ended.get() == 0;
+      disk.release();
+      assertTrue(wasRepeated);
+      assertEquals(before, after);
+    }
+  }
+
+  /** A confirmed configuration in which the identity of each member is known. */
+  private static Configuration foundedWith(List<Member> members, Set<String> observers) {
+    return Members.founding(members)
+        .withId(HandDrivenGroup.FOUNDED.id())
+        .mapMembers(
+            each ->
+                new ConfigurationMember(
+                    each.id(),
+                    each.address(),
+                    each.priority(),
+                    !observers.contains(each.id()),
+                    each.id().equals("a") ? 99 : HandDrivenGroup.sender(each.id()).identity()));
   }
 }
