@@ -63,6 +63,7 @@ final class Backlog {
    */
   boolean ends(Long correlation) {
     return !ends.isEmpty()
-        && (ends.contains(correlation) || ends.contains(correlation | Trunk.LEAVES));
+        && (ends.contains(correlation)
+            || ends.contains(CorrelationId.endOfStream(CorrelationId.stream(correlation))));
   }
 }

@@ -88,6 +88,16 @@ final class Frame {
     return new Frame(Kind.REFUSED, correlation, text.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Tells the other side that a member leaves the connection, which others go on using. */
+  static Frame endOfStream(int stream, String reason) {
+    return refused(CorrelationId.endOfStream(stream), reason);
+  }
+
+  boolean endsStream() {
+    return kind == Kind.REFUSED
+        && correlation == CorrelationId.endOfStream(CorrelationId.stream(correlation));
+  }
+
   /** The reason in a frame of kind {@link Kind#REFUSED}, fit to be shown and logged. */
   String reason() {
     byte[] bounded = Arrays.copyOf(body, Math.min(body.length, 4 * MAX_REASON_CHARS));

@@ -34,6 +34,9 @@ record Hello(String group, String memberId, long incarnation) {
   /** The beginning of a refusal for a member of another group, by which the other side knows it. */
   private static final String OTHER_GROUP = "group is ";
 
+  /** The end of a refusal for a caller that expects another member, by which it knows it. */
+  private static final String OTHER_MEMBER = " is at this address";
+
   /** In place of an incarnation, to those who do not need to know it. */
   static final long NOT_TOLD = 0;
 
@@ -119,15 +122,35 @@ record Hello(String group, String memberId, long incarnation) {
    */
   static Hello answered(Frame answer, Hello own, Optional<String> expectedId, Optional<Proof> proof)
       throws ProtocolException {
+    if (answer.kind == Frame.Kind.REFUSED && answer.reason().endsWith(OTHER_MEMBER)) {
+      throw otherMember(answer.reason(), expectedId);
+    }
     Hello hello = read(answer);
     if (hello.isOperator() || expectedId.filter(id -> !id.equals(hello.memberId)).isPresent()) {
-      throw foreign(
-          "member '%s' is at this address; expected member '%s'"
-              .formatted(hello.memberId, PlainText.line(expectedId.orElse("?"))),
-          false);
+      throw otherMember(hello.isAtThisAddress(), expectedId);
     }
     hello.requireSpeaksWith(own, proof);
     return hello;
+  }
+
+  private String isAtThisAddress() {
+    return "member '" + memberId + "'" + OTHER_MEMBER;
+  }
+
+  private static ProtocolException otherMember(String found, Optional<String> expectedId) {
+    String expected = PlainText.line(expectedId.orElse("?"));
+    return foreign("%s; expected member '%s'".formatted(found, expected), false);
+  }
+
+  /** The refusal by this member of a hello that is meant for another one. */
+  ProtocolException notTheExpectedMember() {
+    return new ProtocolException(
+        Fault.IDENTITY,
+        isAtThisAddress()
+            + ", and the caller expects another member; unless that one was just replaced, correct"
+            + " its address",
+        isAtThisAddress(),
+        Optional.empty());
   }
 
   private static ProtocolException foreign(String detail, boolean ofOtherGroup) {

@@ -66,13 +66,13 @@ final class Incoming extends Link {
         close(new IOException(CLOSED));
       } else {
         end(false);
-        say(Trunk.leaving(number, CLOSED));
+        say(Frame.endOfStream(number, CLOSED));
       }
     }
 
     private void end(boolean byOtherSide) {
       talks.remove(number);
-      Trunk.ofMember(standing, number).clear();
+      CorrelationId.ofStream(standing, number).clear();
       endpoint.talks.remove(this);
       if (byOtherSide && !hello.isOperator()) {
         endpoint.parted(hello);
@@ -123,25 +123,27 @@ final class Incoming extends Link {
       answerBeat(frame);
       return;
     }
-    int number = isGreeting() ? 0 : Trunk.number(frame.correlation);
+    int number = isGreeting() ? 0 : CorrelationId.stream(frame.correlation);
     Talk talk = talks.get(number);
-    if (talk != null && Trunk.leaves(frame)) {
-      talk.end(true);
-    } else if (talk != null && frame.kind == Frame.Kind.REFUSED) {
-      standing.remove(frame.correlation);
-    } else if (talk != null) {
-      request(frame, talk);
-    } else if (isGreeting()) {
+    if (isGreeting()) {
       greet(frame, 0);
-    } else if (frame.kind == Frame.Kind.HELLO) {
+    } else if (talk == null && frame.kind == Frame.Kind.HELLO) {
       try {
         greet(frame, number);
       } catch (ProtocolException wrong) {
         say(Frame.refused(frame.correlation, wrong.told));
       }
-    } else if (!Trunk.leaves(frame)) {
+    } else if (talk == null) {
       // The other side has not learned that the member here has left.
-      say(Trunk.leaving(number, CLOSED));
+      if (!frame.endsStream()) {
+        say(Frame.endOfStream(number, CLOSED));
+      }
+    } else if (frame.endsStream()) {
+      talk.end(true);
+    } else if (frame.kind == Frame.Kind.REFUSED) {
+      standing.remove(frame.correlation);
+    } else {
+      request(frame, talk);
     }
   }
 
@@ -151,6 +153,9 @@ final class Incoming extends Link {
     Optional<Proof> proof = proof(endpoint.own.group());
     Hello.requireProof(proof, endpoint.own, Optional.empty());
     hello.requireSpeaksWith(endpoint.own, proof);
+    if (CorrelationId.expectsAnother(frame.correlation, endpoint.own.memberId())) {
+      throw endpoint.own.notTheExpectedMember();
+    }
     if (!endpoint.serves) {
       endpoint.whenServing(() -> takeAgain(frame));
       return;
@@ -166,7 +171,7 @@ final class Incoming extends Link {
       if (former.isOn(this)) {
         former.end(false);
         // Without this frame the caller would go on counting the replies that stood.
-        say(Trunk.leaving(former.number, "a later hello has replaced it"));
+        say(Frame.endOfStream(former.number, "a later hello has replaced it"));
       }
     }
     // It repeats the question whether more groups can follow, which says yes.

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -104,6 +105,8 @@ final class Port implements EventLoop.Ready {
 
   /** The memory that the backlogs of all connections take. */
   long backlogBytes;
+
+  private final AtomicLong lastCallNumber = new AtomicLong();
 
   private boolean listening;
 
@@ -245,6 +248,14 @@ final class Port implements EventLoop.Ready {
     } catch (SocketException unknown) {
       return true;
     }
+  }
+
+  /**
+   * A number that no other call of this port has, so that a reply or an echo names one request even
+   * if its stream number was used before. At 100,000 calls a second, 48 bits last for 89 years.
+   */
+  long nextCallNumber() {
+    return lastCallNumber.incrementAndGet();
   }
 
   /** The member of a group; if it has none here, any: it says that the group is wrong. */

@@ -27,26 +27,16 @@ import java.util.concurrent.ConcurrentSkipListMap;
  */
 final class Trunk extends Link {
 
-  /**
-   * The correlation id of the first hello, which asks whether further groups can follow, and of an
-   * answer that says yes. Older members do not look at it, and answer with 0.
-   */
-  static final long TAKES_MORE = 1;
-
-  private static final int NUMBER_SHIFT = 48;
-
   /** After so many intervals without an answer the other side is taken to be silent. */
   private static final int MOST_UNANSWERED = 20;
-
-  /** The lower part of a correlation id; all of it says in a refusal that a member leaves. */
-  static final long LEAVES = (1L << NUMBER_SHIFT) - 1;
 
   private final InetSocketAddress where;
 
   /** Those that have not left, by their numbers. */
   private final SequencedMap<Integer, Way> ways = new LinkedHashMap<>();
 
-  private int nextNumber;
+  /** The stream number that was assigned last. Only the first member of a connection gets 0. */
+  private int lastNumber = -1;
 
   /** Whether further members may join, as far as the other side has said. */
   private boolean takesMore = true;
@@ -84,7 +74,7 @@ final class Trunk extends Link {
       return;
     }
     // An attempt that has just failed has not told its members yet, and tells this one, too.
-    if (present != null && present.takesMore && (present.isOpen() || !present.hasConnected())) {
+    if (present != null && present.hasRoom() && (present.isOpen() || !present.hasConnected())) {
       present.add(way);
       return;
     }
@@ -98,31 +88,23 @@ final class Trunk extends Link {
     }
   }
 
+  private boolean hasRoom() {
+    return takesMore && ways.size() < CorrelationId.MAX_STREAM;
+  }
+
+  /**
+   * Gives a member the next free stream number. Numbers rotate, so one is used again as late as
+   * possible. Late replies for its earlier user match no call, because call numbers are unique.
+   */
   private void add(Way way) {
-    way.joins(this, (long) nextNumber << NUMBER_SHIFT);
-    ways.put(nextNumber, way);
-    nextNumber++;
+    do {
+      lastNumber = lastNumber == CorrelationId.MAX_STREAM ? 1 : lastNumber + 1;
+    } while (ways.containsKey(lastNumber));
+    way.joins(this, lastNumber);
+    ways.put(lastNumber, way);
     if (hasGreeted()) {
       greet(way);
     }
-  }
-
-  static int number(long correlation) {
-    return (int) (correlation >>> NUMBER_SHIFT);
-  }
-
-  static long callNumber(long correlation) {
-    return correlation & LEAVES;
-  }
-
-  /** Whether the member that a frame is about leaves the connection, which goes on. */
-  static boolean leaves(Frame frame) {
-    return frame.kind == Frame.Kind.REFUSED && callNumber(frame.correlation) == LEAVES;
-  }
-
-  /** Tells the other side that a member leaves. */
-  static Frame leaving(int number, String reason) {
-    return Frame.refused((long) number << NUMBER_SHIFT | LEAVES, reason);
   }
 
   /** The first member greets alone: a refusal of it ends the connection. */
@@ -164,15 +146,9 @@ final class Trunk extends Link {
     }
   }
 
-  /** The part of all that stands on a connection that belongs to one member. */
-  static <T> Map<Long, T> ofMember(NavigableMap<Long, T> standing, int number) {
-    long first = (long) number << NUMBER_SHIFT;
-    return standing.subMap(first, true, first | LEAVES, true);
-  }
-
   /** The replies to a member are not given again. */
   void repeatNone(int number) {
-    for (Long correlation : ofMember(standing, number).keySet()) {
+    for (Long correlation : CorrelationId.ofStream(standing, number).keySet()) {
       repeatNoMore(correlation);
     }
   }
@@ -225,16 +201,16 @@ final class Trunk extends Link {
       answeredBeat(frame.correlation);
       return;
     }
-    int number = hasGreeted() ? number(frame.correlation) : 0;
+    int number = hasGreeted() ? CorrelationId.stream(frame.correlation) : 0;
     Way way = ways.get(number);
     if (way == null) {
       // It has left, perhaps before the other side had read its greeting.
       if (frame.kind == Frame.Kind.HELLO) {
-        boolean unused = send(leaving(number, "it has left"));
+        boolean unused = send(Frame.endOfStream(number, "it has left"));
       }
     } else if (!hasGreeted()) {
       takeFirstGreeting(way, frame);
-    } else if (leaves(frame)) {
+    } else if (frame.endsStream()) {
       drop(way, new ProtocolException(Fault.GROUP, "it has left: " + frame.reason()), true);
     } else if (way.hasGreeted()) {
       way.take(frame);
@@ -250,7 +226,8 @@ final class Trunk extends Link {
 
   private void takeFirstGreeting(Way first, Frame frame) throws ProtocolException {
     first.greeted(frame);
-    takesMore = frame.correlation == TAKES_MORE;
+    // A member that cannot share connections answers with 0.
+    takesMore = frame.correlation != 0;
     greeted(Side.MEMBER);
     // Before the first can call: whoever joins from then on greets at once.
     for (Way next : List.copyOf(ways.values())) {
@@ -288,7 +265,7 @@ final class Trunk extends Link {
     if (ways.isEmpty()) {
       close(reason);
     } else if (hasGreeted()) {
-      boolean unused = send(leaving(way.number(), Failures.describe(reason)));
+      boolean unused = send(Frame.endOfStream(way.number(), Failures.describe(reason)));
     } else if (way.number() == 0) {
       close(new ProtocolException(Fault.GROUP, "the member that greeted has left"));
     }

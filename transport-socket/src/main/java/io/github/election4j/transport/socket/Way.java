@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -51,8 +50,8 @@ final class Way implements Peer.State {
 
   private Optional<Trunk> trunk = Optional.empty();
 
-  /** The number on the trunk: the upper part of the correlation ids of its frames. */
-  private long numberPart;
+  /** Its stream number on the trunk. */
+  private int number;
 
   private Optional<Hello> greeting = Optional.empty();
 
@@ -61,8 +60,6 @@ final class Way implements Peer.State {
 
   /** Those that have no reply, by the lower part of their correlation ids. */
   private final Map<Long, Call> calls = new ConcurrentHashMap<>();
-
-  private final AtomicLong lastCall = new AtomicLong();
 
   private volatile Optional<IOException> end = Optional.empty();
 
@@ -131,13 +128,13 @@ final class Way implements Peer.State {
     peer.notMade(reason, tried);
   }
 
-  void joins(Trunk connection, long part) {
+  void joins(Trunk connection, int streamNumber) {
     trunk = Optional.of(connection);
-    numberPart = part;
+    number = streamNumber;
   }
 
   int number() {
-    return Trunk.number(numberPart);
+    return number;
   }
 
   private Optional<Proof> proof() {
@@ -147,7 +144,7 @@ final class Way implements Peer.State {
   /** Says who this side is, if the other side has proved to be the peer where it must. */
   void greet() throws ProtocolException {
     Hello.requireProof(proof(), endpoint.own, Optional.of(peer.member.id()));
-    Frame hello = endpoint.own.toFrame(numberPart == 0 ? Trunk.TAKES_MORE : numberPart);
+    Frame hello = endpoint.own.toFrame(CorrelationId.ofHello(number, peer.member.id()));
     boolean unused = trunk.orElseThrow().send(hello);
   }
 
@@ -174,9 +171,9 @@ final class Way implements Peer.State {
    */
   void send(Call call) {
     call.limit();
-    long number = lastCall.incrementAndGet();
-    calls.put(number, call);
-    call.waitsAt(this, number);
+    long callNumber = endpoint.port.nextCallNumber();
+    calls.put(callNumber, call);
+    call.waitsAt(this, callNumber);
     // Read after the call is in the map: failCalls() writes, then goes through the map.
     if (end.isPresent()) {
       call.fail(end.get());
@@ -189,7 +186,9 @@ final class Way implements Peer.State {
     byte[] request = endpoint.codec.encode(call.request);
     boolean stands = call.repeatEvery().isPositive() && trunk.orElseThrow().takesMore();
     Frame.Kind kind = stands ? Frame.Kind.STANDING : Frame.Kind.REQUEST;
-    if (!trunk.orElseThrow().send(new Frame(kind, numberPart | call.number, request))) {
+    if (!trunk
+        .orElseThrow()
+        .send(new Frame(kind, CorrelationId.of(number, call.number), request))) {
       call.fail(new IOException("the connection ended, or takes no more: the peer does not read"));
     }
   }
@@ -206,7 +205,7 @@ final class Way implements Peer.State {
   }
 
   void take(Frame frame) throws IOException {
-    Optional<Call> call = Optional.ofNullable(calls.get(Trunk.callNumber(frame.correlation)));
+    Optional<Call> call = Optional.ofNullable(calls.get(CorrelationId.call(frame.correlation)));
     if (frame.kind == Frame.Kind.REFUSED) {
       if (frame.correlation == 0) {
         throw new IOException("it refuses this connection: " + frame.reason());
@@ -227,7 +226,7 @@ final class Way implements Peer.State {
 
   /** Ends its repetition for this side. From any thread. */
   private void takeBack(Call call) {
-    long correlation = numberPart | call.number;
+    long correlation = CorrelationId.of(number, call.number);
     if (trunk.orElseThrow().standing.remove(correlation) != null) {
       boolean unused = trunk.orElseThrow().send(Frame.refused(correlation, "it was taken back"));
     }

@@ -97,7 +97,8 @@ class AttackTest {
     Stranger ghost = greet(a, GHOST);
     assertEquals(Frame.Kind.HELLO, ghost.read().kind);
     for (long number = 1; number <= 100; number++) {
-      assertEquals(number << 48, ghost.send(GHOST.toFrame(number << 48)).read().correlation);
+      assertTrue(ghost.send(GHOST.toFrame(number << 48)).read().endsStream());
+      assertEquals(number << 48, ghost.read().correlation);
       assertTrue(a.transport.talks.size() <= 1);
     }
   }

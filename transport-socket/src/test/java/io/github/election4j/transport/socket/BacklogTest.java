@@ -155,7 +155,7 @@ class BacklogTest {
   /** A played leader, whose heartbeat stands. */
   private Stranger leader() throws IOException {
     Stranger leader = Stranger.connect(endpoint);
-    leader.send(new Hello(Node.GROUP, "b", 1).toFrame(Trunk.TAKES_MORE)).read();
+    leader.send(new Hello(Node.GROUP, "b", 1).toFrame(Frames.SHARES)).read();
     assertEquals(
         Frame.Kind.STANDING, leader.send(request(Frame.Kind.STANDING, STANDS)).read().kind);
     return leader;
@@ -165,7 +165,7 @@ class BacklogTest {
   private Stranger follower() throws IOException {
     Stranger follower = new Stranger(played.accept());
     follower.read();
-    follower.send(new Hello(Node.GROUP, "b", 1).toFrame(Trunk.TAKES_MORE));
+    follower.send(new Hello(Node.GROUP, "b", 1).toFrame(Frames.SHARES));
     endpoint.send(peer, Node.heartbeat(1), Node.PATIENCE, new Repeating());
     return follower.send(reply(Frame.Kind.STANDING, follower.read()));
   }
@@ -244,7 +244,7 @@ class BacklogTest {
   @Test
   @DisplayName("a leader counts no answer that has passed the leaving of its follower")
   void followerLeft() throws Exception {
-    assertNotCountedAfter(Trunk.leaving(0, "closed"));
+    assertNotCountedAfter(Frame.endOfStream(0, "closed"));
   }
 
   private void assertNotCountedAfter(Frame end) throws Exception {

@@ -218,19 +218,19 @@ class BeatTest {
   }
 
   @Test
-  @DisplayName("is not counted unheard after a call for another member has reached its address")
+  @DisplayName("goes on when a call for another member reaches its address, which is refused")
   void callForAnotherMember() throws Exception {
     Repeating receiver = send(1);
     awaitRepetitions(receiver, 1);
 
     Member replaced = Member.of("replaced", server.address());
-    assertThrows(IOException.class, () -> client.call(replaced, 2));
+    IOException refused = assertThrows(IOException.class, () -> client.call(replaced, 2));
 
-    int later = receiver.sentNanos.size() + 5;
-    Node.awaitThat(
-        "it ends or goes on",
-        () -> receiver.news.contains("no more") || receiver.sentNanos.size() >= later);
+    awaitRepetitions(receiver, receiver.sentNanos.size() + 5);
     int counted = receiver.sentNanos.size();
     assertTrue(counted <= heard.getFirst().get(), "the caller counts beats that nobody heard");
+    assertEquals(List.of("stands"), receiver.news);
+    String expected = "member 'server' is at this address; expected member 'replaced'";
+    assertTrue(refused.getMessage().endsWith(expected), refused::getMessage);
   }
 }

@@ -14,6 +14,11 @@ import java.util.Optional;
 /** Reads frames as somebody does who has nothing else to do. */
 final class Frames {
 
+  /**
+   * The correlation id of the first hello of a member that shares connections, and expects none.
+   */
+  static final long SHARES = 1;
+
   private Frames() {}
 
   /** Takes frames whose bodies are as long as this at most. */

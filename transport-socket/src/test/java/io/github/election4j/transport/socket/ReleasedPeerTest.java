@@ -53,9 +53,9 @@ class ReleasedPeerTest {
               + "0016000000010000000000000003000000000000000100000000000000000000000000000000000001",
           "00000015030000000000000002697420697320636c6f736564");
 
-  /** The first hello of this version asks whether more groups can follow. */
+  /** The correlation id of this version's hello says that it expects member 'b'. */
   private static final String ASKING =
-      CALLER.getFirst().replaceFirst("(.{10})0{16}", "$10000000000000001");
+      CALLER.getFirst().replaceFirst("(.{10})0{16}", "$10000000171beeff9");
 
   private static final WireCodec CODEC = new WireCodec("orders");
 

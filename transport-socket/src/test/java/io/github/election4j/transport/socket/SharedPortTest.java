@@ -326,7 +326,7 @@ class SharedPortTest {
             next.peersChanged(List.of(second));
             next.serve(busy);
           });
-      Frame answer = peer.send(new Hello("y", "b", 1).toFrame(Trunk.TAKES_MORE)).read();
+      Frame answer = peer.send(new Hello("y", "b", 1).toFrame(Frames.SHARES)).read();
       assertEquals(Frame.Kind.HELLO, answer.kind);
       assertTrue(
           loop.selector.keys().stream()
@@ -344,8 +344,8 @@ class SharedPortTest {
     opened.add(node);
     opened.add(Node.serve(new SocketTransport(), "y", first, 1));
     try (Stranger peer = Stranger.connect(node)) {
-      peer.send(new Hello("y", "b", 1).toFrame(Trunk.TAKES_MORE), Trunk.leaving(0, "it left"));
-      assertEquals(Trunk.TAKES_MORE, peer.read().correlation);
+      peer.send(new Hello("y", "b", 1).toFrame(Frames.SHARES), Frame.endOfStream(0, "it left"));
+      assertEquals(Frames.SHARES, peer.read().correlation);
       for (String group : List.of("x", "y")) {
         long number = (long) group.charAt(0) << 48;
         assertEquals(
