@@ -51,8 +51,8 @@ public interface ReplyReceiver {
    * calls {@link #repliedAgain} for each repetition.
    *
    * @param reply the reply; not null
-   * @param end ends the repetition. Any thread may run it, it does not block, and the other member
-   *     hears of no later repetition; not null
+   * @param end ends the repetition. Any thread may run it, and it does not block. The other member
+   *     hears of no repetition but those that are already being sent; not null
    */
   default void replied(Reply reply, Runnable end) {
     end.run();
@@ -60,12 +60,16 @@ public interface ReplyReceiver {
   }
 
   /**
-   * The reply was given again.
+   * The other member has confirmed a repetition of this request. A leader extends its lease by this
+   * call, so a transport must keep the guarantee of {@link RequestHandler.Answer#replyAgain}.
    *
-   * @param sentNanos when the request was sent again, by {@link System#nanoTime}
+   * @param sentNanos {@link System#nanoTime}, read before the repetition was sent
    */
   default void repliedAgain(long sentNanos) {}
 
-  /** The repetition has ended, by the other member or with the connection. */
+  /**
+   * The repetition has ended: the other member has ended it or confirms it no longer, or the
+   * connection was lost. A leader sends no heartbeat of its own to that member until this call.
+   */
   default void repliesNoMore() {}
 }

@@ -125,13 +125,24 @@ public interface RequestHandler {
     }
 
     /**
-     * Sends a reply that stands: it also answers each repetition of the request. The repetition
-     * ends when the returned action is run. Any thread may run it, and it does not block. A
-     * repetition whose {@code again} runs after that gets no reply.
+     * Sends a reply that also answers each repetition of the request, until the returned action
+     * runs. Any thread may run that action, and it does not block.
+     *
+     * <p><b>The guarantee that leases rest on.</b> A transport calls {@link
+     * ReplyReceiver#repliedAgain} for a repetition only if {@code again} has run for it, after it
+     * was sent, and if the action had not been run when {@code again} <em>had returned</em>. So a
+     * handler that writes the time to a volatile field in {@code again}, and reads the field after
+     * the action, knows a time at least as late as each repetition that the caller will ever count.
+     *
+     * <p>This must hold whatever message is lost or late, and wherever a thread is descheduled. So
+     * let the answer to a repetition name the requests that it confirms, and never take the absence
+     * of a refusal for a confirmation. {@code again} may still run during or shortly after the
+     * action; that repetition is not confirmed. {@code TransportContract} of the test kit checks
+     * the guarantee with real threads.
      *
      * @param reply the reply; not null
-     * @param again runs at each repetition before the reply is given again, on a thread of the
-     *     transport; must not block; not null
+     * @param again runs at each repetition before it is confirmed, on a thread of the transport,
+     *     for one repetition at a time; must not block; not null
      * @return ends the repetition; never null
      */
     default Runnable replyAgain(Reply reply, Runnable again) {

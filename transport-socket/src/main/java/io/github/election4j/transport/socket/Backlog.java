@@ -5,13 +5,11 @@
 package io.github.election4j.transport.socket;
 
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.Queue;
-import java.util.Set;
 
 /**
- * The frames of one connection that a busy loop has read and not taken yet. Beats pass them, so the
- * work of some elections costs the others no lease. Used by the loop's thread alone.
+ * The frames of one connection that a busy loop has read and not taken yet. Beats and echoes pass
+ * them, so the work of some elections costs the others no lease. Used by the loop's thread alone.
  */
 final class Backlog {
 
@@ -23,9 +21,6 @@ final class Backlog {
 
   private final Port port;
   private final Queue<Frame> frames = new ArrayDeque<>();
-
-  /** The correlation ids of the refusals among them, which end repetitions. */
-  private final Set<Long> ends = new HashSet<>();
 
   Backlog(Port port) {
     this.port = port;
@@ -42,28 +37,11 @@ final class Backlog {
   void add(Frame frame) {
     frames.add(frame);
     port.backlogBytes += OBJECT_BYTES + frame.size();
-    if (frame.kind == Frame.Kind.REFUSED) {
-      ends.add(frame.correlation);
-    }
   }
 
   Frame remove() {
     Frame frame = frames.remove();
     port.backlogBytes -= OBJECT_BYTES + frame.size();
-    if (frame.kind == Frame.Kind.REFUSED) {
-      ends.remove(frame.correlation);
-    }
     return frame;
-  }
-
-  /**
-   * Whether a frame waits that ends a repetition. A beat that has passed this frame must not count
-   * for the repetition (design, section 4 rule 16). The key stays boxed, so most beats never read
-   * it.
-   */
-  boolean ends(Long correlation) {
-    return !ends.isEmpty()
-        && (ends.contains(correlation)
-            || ends.contains(CorrelationId.endOfStream(CorrelationId.stream(correlation))));
   }
 }

@@ -29,6 +29,9 @@ final class CorrelationId {
   /** Set in a hello whose lower 32 bits are the CRC-32 of the member id that the caller expects. */
   private static final long EXPECTS_MEMBER = 1L << 32;
 
+  /** Added in the answer to such a hello by a member that answers beats with echoes. */
+  private static final long ECHOES = 1L << 33;
+
   private CorrelationId() {}
 
   static long of(int stream, long call) {
@@ -63,6 +66,28 @@ final class CorrelationId {
    * ids have the same checksum, the caller still notices the wrong id in the answer.
    */
   static boolean expectsAnother(long hello, String memberId) {
-    return (hello & EXPECTS_MEMBER) != 0 && hello != ofHello(stream(hello), memberId);
+    return expectsMember(hello) && hello != ofHello(stream(hello), memberId);
+  }
+
+  private static boolean expectsMember(long hello) {
+    return (hello & EXPECTS_MEMBER) != 0;
+  }
+
+  /**
+   * The id of the answer to a hello. A caller that expects no member is of an earlier release. It
+   * gets its id back unchanged, and no repetition, because it would count every echo for all calls.
+   */
+  static long ofAnswerTo(long hello) {
+    return expectsMember(hello) ? hello | ECHOES : hello;
+  }
+
+  /** Whether the answer to a first hello lets further members use the connection. */
+  static boolean agreesToShare(long answer) {
+    return answer != 0;
+  }
+
+  /** Whether the answer to a first hello lets requests be repeated on the connection. */
+  static boolean agreesToRepeat(long answer) {
+    return (answer & ECHOES) != 0;
   }
 }

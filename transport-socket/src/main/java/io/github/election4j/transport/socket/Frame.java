@@ -11,8 +11,10 @@ import io.github.election4j.wire.WireCodec;
 import io.github.election4j.wire.WireFormatException;
 import io.github.election4j.wire.WireLimits;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 
 /**
@@ -42,13 +44,12 @@ final class Frame {
      * end of a repetition, from either side.
      */
     REFUSED(3),
-    /** A request or a reply that stands: each {@link #BEAT} repeats it. */
-    STANDING(4),
-    /**
-     * All requests that stand on this connection are made again, and with the same frame from the
-     * other side all replies given again. The correlation id is the moment at which it was sent.
-     */
-    BEAT(5);
+    /** A request that the caller offers to repeat, or the reply that accepts the offer. */
+    REPEATED(4),
+    /** Makes the requests again whose correlation ids are its body. Its own id numbers it. */
+    BEAT(5),
+    /** Answers the beat of its id. The body is a bitmap of the positions that it confirms. */
+    ECHO(6);
 
     private static final Kind[] BY_CODE = values();
 
@@ -61,7 +62,7 @@ final class Frame {
 
     static Kind of(byte code) throws ProtocolException {
       if (code < 0 || code >= BY_CODE.length) {
-        throw new ProtocolException("frame has kind %d; expected 0 to 5".formatted(code));
+        throw new ProtocolException("frame has kind %d; expected 0 to 6".formatted(code));
       }
       return BY_CODE[code];
     }
@@ -79,8 +80,27 @@ final class Frame {
     this.body = body;
   }
 
-  static Frame beat(long sentNanos) {
-    return new Frame(Kind.BEAT, sentNanos, new byte[0]);
+  static Frame beat(long number, long... namedCalls) {
+    ByteBuffer body = ByteBuffer.allocate(Long.BYTES * namedCalls.length);
+    body.asLongBuffer().put(namedCalls);
+    return new Frame(Kind.BEAT, number, body.array());
+  }
+
+  /** The correlation ids of the requests that a beat repeats. */
+  LongBuffer namedCalls() throws ProtocolException {
+    if (body.length % Long.BYTES != 0) {
+      throw new ProtocolException(
+          "beat has %d bytes; expected a multiple of %d".formatted(body.length, Long.BYTES));
+    }
+    return ByteBuffer.wrap(body).asLongBuffer();
+  }
+
+  static Frame echo(long beatNumber, BitSet confirmedPositions) {
+    return new Frame(Kind.ECHO, beatNumber, confirmedPositions.toByteArray());
+  }
+
+  BitSet confirmedPositions() {
+    return BitSet.valueOf(body);
   }
 
   static Frame refused(long correlation, String reason) {

@@ -17,9 +17,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -72,7 +70,7 @@ final class Incoming extends Link {
 
     private void end(boolean byOtherSide) {
       talks.remove(number);
-      CorrelationId.ofStream(standing, number).clear();
+      repeatedReplies.removeStream(number);
       endpoint.talks.remove(this);
       if (byOtherSide && !hello.isOperator()) {
         endpoint.parted(hello);
@@ -85,8 +83,10 @@ final class Incoming extends Link {
    */
   Optional<Hello> greeter = Optional.empty();
 
-  /** What to run before replies are given again, by the correlation ids of those. */
-  private final NavigableMap<Long, Runnable> standing = new ConcurrentSkipListMap<>();
+  private final RepeatedReplies repeatedReplies = new RepeatedReplies(this::say);
+
+  /** Whether the first hello came from a caller that counts only what an echo confirms. */
+  private boolean repeats;
 
   /** By the numbers under which the other side has greeted, see {@link Trunk}. */
   private final Map<Integer, Talk> talks = new HashMap<>();
@@ -107,20 +107,10 @@ final class Incoming extends Link {
     port.requireProof(this);
   }
 
-  /** The handlers first: when the answer leaves, all of them have heard. */
-  private void answerBeat(Frame beat) {
-    for (Map.Entry<Long, Runnable> each : standing.entrySet()) {
-      if (!backlog.ends(each.getKey())) {
-        each.getValue().run();
-      }
-    }
-    requireReader(sendNow(beat));
-  }
-
   @Override
   void take(Frame frame) throws IOException {
-    if (frame.kind == Frame.Kind.BEAT && hasGreeted()) {
-      answerBeat(frame);
+    if (frame.kind == Frame.Kind.BEAT && repeats) {
+      requireReader(sendNow(repeatedReplies.echo(frame)));
       return;
     }
     int number = isGreeting() ? 0 : CorrelationId.stream(frame.correlation);
@@ -141,7 +131,7 @@ final class Incoming extends Link {
     } else if (frame.endsStream()) {
       talk.end(true);
     } else if (frame.kind == Frame.Kind.REFUSED) {
-      standing.remove(frame.correlation);
+      repeatedReplies.remove(frame.correlation);
     } else {
       request(frame, talk);
     }
@@ -160,22 +150,22 @@ final class Incoming extends Link {
       endpoint.whenServing(() -> takeAgain(frame));
       return;
     }
+    long answerId = CorrelationId.ofAnswerTo(frame.correlation);
     if (isGreeting()) {
       boolean known = proof.isPresent() || endpoint.knows(hello.memberId());
       Side claimed = known ? Side.MEMBER : Side.UNKNOWN_MEMBER;
       port.admission.join(this, hello, hello.isOperator() ? Side.OPERATOR : claimed);
       endpoint.refusals.accepted();
+      repeats = CorrelationId.agreesToRepeat(answerId);
     }
     // One conversation with each member here: a stranger can greet without end.
     for (Talk former : List.copyOf(endpoint.talks)) {
       if (former.isOn(this)) {
         former.end(false);
-        // Without this frame the caller would go on counting the replies that stood.
         say(Frame.endOfStream(former.number, "a later hello has replaced it"));
       }
     }
-    // It repeats the question whether more groups can follow, which says yes.
-    say(endpoint.answerTo(hello, proof.isPresent()).toFrame(frame.correlation));
+    say(endpoint.answerTo(hello, proof.isPresent()).toFrame(answerId));
     Talk talk = new Talk(number, endpoint, hello, proof);
     talks.put(number, talk);
     endpoint.talks.add(talk);
@@ -185,7 +175,7 @@ final class Incoming extends Link {
   }
 
   private void request(Frame frame, Talk with) throws IOException {
-    if (frame.kind != Frame.Kind.REQUEST && frame.kind != Frame.Kind.STANDING) {
+    if (frame.kind != Frame.Kind.REQUEST && frame.kind != Frame.Kind.REPEATED) {
       throw new ProtocolException("frame is %s; expected REQUEST".formatted(frame.kind));
     }
     if (!(frame.message(with.endpoint.codec) instanceof Request request)) {
@@ -234,7 +224,7 @@ final class Incoming extends Link {
 
     Pending(Frame request, long size, Talk with) {
       this.correlation = request.correlation;
-      this.repeated = request.kind == Frame.Kind.STANDING;
+      this.repeated = repeats && request.kind == Frame.Kind.REPEATED;
       this.size = size;
       this.with = with;
     }
@@ -251,18 +241,18 @@ final class Incoming extends Link {
 
     @Override
     public Runnable replyAgain(Reply reply, Runnable again) {
-      // First: the other side counts each beat that it sends after the reply.
-      standing.put(correlation, again);
-      give(new Frame(Frame.Kind.STANDING, correlation, with.endpoint.codec.encode(reply)));
-      return this::endRepetition;
-    }
-
-    private void endRepetition() {
-      if (standing.containsKey(correlation)) {
-        // The frame first: an echo that left before it would count without being heard.
-        say(Frame.refused(correlation, "it is not given again"));
-        standing.remove(correlation);
+      if (!repeated) {
+        reply(reply);
+        return () -> {};
       }
+      Frame frame = new Frame(Frame.Kind.REPEATED, correlation, with.endpoint.codec.encode(reply));
+      if (!complete()) {
+        return () -> {};
+      }
+      // Before the reply leaves, so that the first beat finds the entry.
+      Runnable end = repeatedReplies.add(correlation, again);
+      say(frame);
+      return end;
     }
 
     @Override
@@ -291,11 +281,19 @@ final class Incoming extends Link {
     }
 
     private void give(Frame frame) {
-      if (given.compareAndSet(false, true)) {
-        bytes.giveBack(size);
-        requests.giveBack(1);
+      if (complete()) {
         say(frame);
       }
+    }
+
+    /** Releases the quota of the request. Returns false if it has been answered already. */
+    private boolean complete() {
+      boolean first = given.compareAndSet(false, true);
+      if (first) {
+        bytes.giveBack(size);
+        requests.giveBack(1);
+      }
+      return first;
     }
   }
 

@@ -29,7 +29,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * and reads. A sender writes by itself, which spares a switch to another thread and back; all that
  * it sends in one turn leaves together.
  */
-abstract class Link implements EventLoop.Ready {
+abstract class Link implements EventLoop.Ready, FrameSender {
 
   /** The other side, as far as limits go. */
   enum Side {
@@ -75,7 +75,7 @@ abstract class Link implements EventLoop.Ready {
 
   final Quota.Share requests;
   private final Frame.Reader reader;
-  final Backlog backlog;
+  private final Backlog backlog;
 
   /** Made before they are needed: an election waits for the first time that a connection ends. */
   private final Runnable tellingEnd = this::tellEnd;
@@ -304,7 +304,7 @@ abstract class Link implements EventLoop.Ready {
   private void takeOrKeep(Frame frame) throws IOException {
     boolean first = backlog.isEmpty();
     boolean waits = !first || (member && hasGreeted() && loop.isBusy() && backlog.hasRoom());
-    if (!waits || frame.kind == Frame.Kind.BEAT) {
+    if (!waits || frame.kind == Frame.Kind.BEAT || frame.kind == Frame.Kind.ECHO) {
       take(frame);
       return;
     }
@@ -384,8 +384,8 @@ abstract class Link implements EventLoop.Ready {
     }
   }
 
-  /** Sends a frame without blocking, from any thread; false if it takes none. */
-  boolean send(Frame frame) {
+  @Override
+  public boolean send(Frame frame) {
     boolean taken = put(frame);
     if (taken) {
       Turn.atEnd(flushing);
@@ -393,11 +393,8 @@ abstract class Link implements EventLoop.Ready {
     return taken;
   }
 
-  /**
-   * Sends a frame and all that waits, without regard to the turn: leases depend on it. On the
-   * loop's thread.
-   */
-  boolean sendNow(Frame frame) {
+  @Override
+  public boolean sendNow(Frame frame) {
     boolean taken = put(frame);
     if (taken) {
       flush();

@@ -13,11 +13,9 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The connection that this process makes to another one, for all of its members that have a peer
@@ -26,9 +24,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * of the correlation ids of its frames. On the loop's thread.
  */
 final class Trunk extends Link {
-
-  /** After so many intervals without an answer the other side is taken to be silent. */
-  private static final int MOST_UNANSWERED = 20;
 
   private final InetSocketAddress where;
 
@@ -44,16 +39,10 @@ final class Trunk extends Link {
   /** Why nobody was there, for as long as that counts. */
   private Optional<IOException> refusal = Optional.empty();
 
-  /** The calls of all members here that each beat repeats, by their correlation ids. */
-  final NavigableMap<Long, Way.Call> standing = new ConcurrentSkipListMap<>();
+  /** Whether the other side answers beats. Written before any call can be sent. */
+  private boolean repeats;
 
-  /** How often they are repeated, if there are any. */
-  private Optional<Duration> beatEvery = Optional.empty();
-
-  /** When they were repeated last, and when the other side answered last. */
-  private long beatNanos;
-
-  private long answeredNanos;
+  final RepeatedCalls repeatedCalls;
 
   /** Since when calls have gone without a reply, if that was after something came. */
   private long unansweredSinceNanos = System.nanoTime();
@@ -61,6 +50,7 @@ final class Trunk extends Link {
   private Trunk(Port port, Way first) throws IOException {
     super(port, SocketChannel.open(), Optional.of(first.address));
     this.where = first.where();
+    this.repeatedCalls = new RepeatedCalls(port.loop, this);
   }
 
   /**
@@ -128,77 +118,14 @@ final class Trunk extends Link {
   }
 
   /** From any thread, after the first greeting. */
-  boolean takesMore() {
-    return takesMore;
-  }
-
-  /** Repeats a request as often as it asks for, or more often. */
-  void repeat(long correlation, Way.Call call) {
-    standing.put(correlation, call);
-    Duration every = call.repeatEvery();
-    boolean begins = beatEvery.isEmpty();
-    if (begins || every.compareTo(beatEvery.get()) < 0) {
-      beatEvery = Optional.of(every);
-    }
-    if (begins) {
-      answeredNanos = System.nanoTime();
-      awaitBeat();
-    }
-  }
-
-  /** The replies to a member are not given again. */
-  void repeatNone(int number) {
-    for (Long correlation : CorrelationId.ofStream(standing, number).keySet()) {
-      repeatNoMore(correlation);
-    }
-  }
-
-  void repeatNoMore(long correlation) {
-    Way.Call last = standing.remove(correlation);
-    if (last != null) {
-      last.repliesNoMore();
-    }
-  }
-
-  /** All connections of a process beat together, at the multiples of the interval. */
-  private void awaitBeat() {
-    long interval = beatEvery.orElseThrow().toNanos();
-    long now = System.nanoTime();
-    Deadline next = new Deadline(now + interval - Math.floorMod(now, interval));
-    EventLoop.Alarm unused = port.loop.at(next, this::beat);
-  }
-
-  private void beat() {
-    long now = System.nanoTime();
-    if (standing.isEmpty() || !isOpen()) {
-      beatEvery = Optional.empty();
-    } else if (now - answeredNanos > MOST_UNANSWERED * beatEvery.orElseThrow().toNanos()) {
-      beatEvery = Optional.empty();
-      // The members send their own requests next, and these fail with the cause.
-      standing.keySet().forEach(this::repeatNoMore);
-    } else {
-      beatNanos = now;
-      boolean unused = sendNow(Frame.beat(now));
-      awaitBeat();
-    }
-  }
-
-  private void answeredBeat(long sentNanos) throws ProtocolException {
-    if (sentNanos - beatNanos > 0) {
-      throw new ProtocolException("it answers a beat that was not sent");
-    }
-    answeredNanos = System.nanoTime();
-    for (Map.Entry<Long, Way.Call> each : standing.entrySet()) {
-      if (!backlog.ends(each.getKey())) {
-        each.getValue().repliedAgain(sentNanos);
-      }
-    }
+  boolean repeats() {
+    return repeats;
   }
 
   @Override
   void take(Frame frame) throws IOException {
-    if (frame.kind == Frame.Kind.BEAT && hasGreeted()) {
-      answeredBeat(frame.correlation);
+    if (frame.kind == Frame.Kind.ECHO && hasGreeted()) {
+      repeatedCalls.onEcho(frame);
       return;
     }
     int number = hasGreeted() ? CorrelationId.stream(frame.correlation) : 0;
@@ -226,8 +153,8 @@ final class Trunk extends Link {
 
   private void takeFirstGreeting(Way first, Frame frame) throws ProtocolException {
     first.greeted(frame);
-    // A member that cannot share connections answers with 0.
-    takesMore = frame.correlation != 0;
+    takesMore = CorrelationId.agreesToShare(frame.correlation);
+    repeats = CorrelationId.agreesToRepeat(frame.correlation);
     greeted(Side.MEMBER);
     // Before the first can call: whoever joins from then on greets at once.
     for (Way next : List.copyOf(ways.values())) {

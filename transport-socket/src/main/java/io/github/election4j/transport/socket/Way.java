@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -28,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -184,13 +184,16 @@ final class Way implements Peer.State {
 
   private void write(Call call) {
     byte[] request = endpoint.codec.encode(call.request);
-    boolean stands = call.repeatEvery().isPositive() && trunk.orElseThrow().takesMore();
-    Frame.Kind kind = stands ? Frame.Kind.STANDING : Frame.Kind.REQUEST;
+    Frame.Kind kind = offersRepetition(call) ? Frame.Kind.REPEATED : Frame.Kind.REQUEST;
     if (!trunk
         .orElseThrow()
         .send(new Frame(kind, CorrelationId.of(number, call.number), request))) {
       call.fail(new IOException("the connection ended, or takes no more: the peer does not read"));
     }
+  }
+
+  private boolean offersRepetition(Call call) {
+    return call.repeatEveryNanos > 0 && trunk.orElseThrow().repeats();
   }
 
   void forget(Call call) {
@@ -212,36 +215,37 @@ final class Way implements Peer.State {
       }
       call.ifPresent(
           waiting -> waiting.fail(new IOException("it gives no reply: " + frame.reason())));
-      trunk.orElseThrow().repeatNoMore(frame.correlation);
-    } else if (frame.kind != Frame.Kind.REPLY && frame.kind != Frame.Kind.STANDING) {
+      trunk.orElseThrow().repeatedCalls.onEnded(frame.correlation);
+    } else if (frame.kind != Frame.Kind.REPLY && frame.kind != Frame.Kind.REPEATED) {
       throw new ProtocolException("frame is %s; expected a reply".formatted(frame.kind));
-    } else if (call.isPresent()) {
-      replied(call.get(), frame);
-    } else if (frame.kind == Frame.Kind.STANDING) {
-      boolean unused = trunk.orElseThrow().send(Frame.refused(frame.correlation, "it is late"));
+    } else {
+      boolean delivered = call.isPresent() && deliver(call.get(), frame);
+      if (!delivered && frame.kind == Frame.Kind.REPEATED) {
+        trunk.orElseThrow().send(Frame.refused(frame.correlation, "the call has ended"));
+      }
     }
   }
 
-  // ---- calls that are repeated
-
-  /** Ends its repetition for this side. From any thread. */
-  private void takeBack(Call call) {
-    long correlation = CorrelationId.of(number, call.number);
-    if (trunk.orElseThrow().standing.remove(correlation) != null) {
-      boolean unused = trunk.orElseThrow().send(Frame.refused(correlation, "it was taken back"));
-    }
-  }
-
-  /** A wrong reply ends the call, and the connection too. */
-  private void replied(Call call, Frame frame) throws ProtocolException {
+  /** Returns false if the call has ended already. A wrong reply ends the connection, too. */
+  private boolean deliver(Call call, Frame frame) throws ProtocolException {
     try {
       Reply reply = read(endpoint.codec, frame, call.request);
-      if (frame.kind == Frame.Kind.STANDING) {
-        trunk.orElseThrow().repeat(frame.correlation, call);
-        call.succeed(reply, Optional.of(() -> takeBack(call)));
-      } else {
-        call.succeed(reply, Optional.empty());
+      boolean repeated = frame.kind == Frame.Kind.REPEATED;
+      if (repeated && !offersRepetition(call)) {
+        throw new ProtocolException("reply is REPEATED; expected REPLY to a request sent once");
       }
+      // Before the repetition begins: no receiver would ever end that of a call that has failed.
+      if (!call.end()) {
+        return false;
+      }
+      if (repeated) {
+        RepeatedCalls all = trunk.orElseThrow().repeatedCalls;
+        Runnable end = all.add(frame.correlation, call.repeatEveryNanos, call.receiver);
+        call.tell(to -> to.replied(reply, end));
+      } else {
+        call.tell(to -> to.replied(reply));
+      }
+      return true;
     } catch (ProtocolException wrong) {
       call.fail(wrong);
       throw wrong;
@@ -277,7 +281,7 @@ final class Way implements Peer.State {
       call.fail(reason);
     }
     if (trunk.isPresent()) {
-      trunk.get().repeatNone(number());
+      trunk.get().repeatedCalls.onStreamEnded(number);
     }
   }
 
@@ -317,6 +321,7 @@ final class Way implements Peer.State {
     final long begunNanos = System.nanoTime();
     private final Deadline deadline;
     private final ReplyReceiver receiver;
+    private final long repeatEveryNanos;
     private final EventLoop loop;
     private final AtomicBoolean over = new AtomicBoolean();
     private volatile EventLoop.Alarm timeout = EventLoop.Alarm.NONE;
@@ -326,15 +331,13 @@ final class Way implements Peer.State {
 
     private volatile long number;
 
-    /** When the reply came that stands. */
-    private long standsSinceNanos;
-
     Call(
         Member member, Request request, Deadline deadline, ReplyReceiver receiver, EventLoop loop) {
       this.member = member;
       this.request = request;
       this.deadline = deadline;
       this.receiver = receiver;
+      this.repeatEveryNanos = TimeUnit.NANOSECONDS.convert(receiver.repeatEvery());
       this.loop = loop;
     }
 
@@ -354,39 +357,6 @@ final class Way implements Peer.State {
       if (isOver()) {
         connection.forget(this);
       }
-    }
-
-    Duration repeatEvery() {
-      return receiver.repeatEvery();
-    }
-
-    /** Takes what ends the repetition, if the reply stands. */
-    void succeed(Reply reply, Optional<Runnable> endOfRepetition) {
-      if (!end()) {
-        return;
-      }
-      standsSinceNanos = System.nanoTime();
-      if (endOfRepetition.isPresent()) {
-        tell(to -> to.replied(reply, endOfRepetition.get()));
-      } else {
-        tell(to -> to.replied(reply));
-      }
-    }
-
-    /** A beat that was sent before the reply came may have met a member that did not repeat it. */
-    void repliedAgain(long sentNanos) {
-      try {
-        // Without a lambda, which each beat would make for each election.
-        if (sentNanos - standsSinceNanos >= 0) {
-          receiver.repliedAgain(sentNanos);
-        }
-      } catch (RuntimeException | Error failed) {
-        Log.SHARED.warning(RECEIVER_FAILED, failed);
-      }
-    }
-
-    void repliesNoMore() {
-      tell(ReplyReceiver::repliesNoMore);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -36,6 +37,7 @@ class BacklogTest {
 
   private static final int SLOW = 10;
   private static final long STANDS = 1;
+  private static final BitSet FIRST = BitSet.valueOf(new long[] {1});
   private static final WireCodec CODEC = new WireCodec(Node.GROUP);
 
   /** The calls of the handler and the receivers, in their order. */
@@ -84,7 +86,7 @@ class BacklogTest {
     }
   }
 
-  private final class Repeating implements ReplyReceiver {
+  private final class Beating implements ReplyReceiver {
 
     @Override
     public Duration repeatEvery() {
@@ -155,23 +157,25 @@ class BacklogTest {
   /** A played leader, whose heartbeat stands. */
   private Stranger leader() throws IOException {
     Stranger leader = Stranger.connect(endpoint);
-    leader.send(new Hello(Node.GROUP, "b", 1).toFrame(Frames.SHARES)).read();
+    leader.send(new Hello(Node.GROUP, "b", 1).toFrame(CorrelationId.ofHello(0, "a"))).read();
     assertEquals(
-        Frame.Kind.STANDING, leader.send(request(Frame.Kind.STANDING, STANDS)).read().kind);
+        Frame.Kind.REPEATED, leader.send(request(Frame.Kind.REPEATED, STANDS)).read().kind);
     return leader;
   }
 
   /** A played follower, whose reply stands. */
   private Stranger follower() throws IOException {
     Stranger follower = new Stranger(played.accept());
-    follower.read();
-    follower.send(new Hello(Node.GROUP, "b", 1).toFrame(Frames.SHARES));
-    endpoint.send(peer, Node.heartbeat(1), Node.PATIENCE, new Repeating());
-    return follower.send(reply(Frame.Kind.STANDING, follower.read()));
+    follower.send(
+        new Hello(Node.GROUP, "b", 1)
+            .toFrame(CorrelationId.ofAnswerTo(follower.read().correlation)));
+    endpoint.send(peer, Node.heartbeat(1), Node.PATIENCE, new Beating());
+    return follower.send(reply(Frame.Kind.REPEATED, follower.read()));
   }
 
   /** Replies to slow receivers, sends further frames, and answers a beat, all in one piece. */
-  private void answerBehindReplies(Stranger follower, Frame... between) throws IOException {
+  private void answerBehindReplies(Stranger follower, BitSet confirmed, Frame... between)
+      throws IOException {
     Frame beat = follower.read();
     List<Frame> frames = new ArrayList<>();
     for (int call = 0; call < SLOW; call++) {
@@ -184,14 +188,14 @@ class BacklogTest {
       }
     }
     frames.addAll(List.of(between));
-    follower.send(with(frames, beat));
+    follower.send(with(frames, Frame.echo(beat.correlation, confirmed)));
   }
 
   @Test
   @DisplayName("a beat passes requests")
   void passesRequests() throws Exception {
     try (Stranger leader = leader()) {
-      leader.send(with(slowRequests(), Frame.beat(7)));
+      leader.send(with(slowRequests(), Frame.beat(7, STANDS)));
       assertBeatPassed();
     }
   }
@@ -200,7 +204,7 @@ class BacklogTest {
   @DisplayName("the answer to a beat passes replies")
   void passesReplies() throws Exception {
     try (Stranger follower = follower()) {
-      answerBehindReplies(follower);
+      answerBehindReplies(follower, FIRST);
       assertBeatPassed();
     }
   }
@@ -216,7 +220,7 @@ class BacklogTest {
               endpoint.send(peer, Node.heartbeat(1), Duration.ofNanos(1), new Slow());
             }
             try {
-              follower.send(beat);
+              follower.send(Frame.echo(beat.correlation, FIRST));
             } catch (IOException broken) {
               order.add(broken.toString());
             }
@@ -226,30 +230,10 @@ class BacklogTest {
   }
 
   @Test
-  @DisplayName("a follower hears no beat that has passed the end of its repetition")
-  void endedByLeader() throws Exception {
-    try (Stranger leader = leader()) {
-      leader.send(with(slowRequests(), Frame.refused(STANDS, "taken back"), Frame.beat(7)));
-      awaitWork();
-      assertEquals(Collections.nCopies(SLOW, "work"), order);
-    }
-  }
-
-  @Test
-  @DisplayName("a leader counts no answer that has passed the end of its repetition")
-  void endedByFollower() throws Exception {
-    assertNotCountedAfter(Frame.refused(STANDS, "not given again"));
-  }
-
-  @Test
-  @DisplayName("a leader counts no answer that has passed the leaving of its follower")
-  void followerLeft() throws Exception {
-    assertNotCountedAfter(Frame.endOfStream(0, "closed"));
-  }
-
-  private void assertNotCountedAfter(Frame end) throws Exception {
+  @DisplayName("an echo that passes the end of a repetition counts only what it confirms")
+  void echoPassesEnd() throws Exception {
     try (Stranger follower = follower()) {
-      answerBehindReplies(follower, end);
+      answerBehindReplies(follower, new BitSet(), Frame.refused(STANDS, "ended"));
       awaitWork();
       Node.awaitThat("it is told", () -> order.contains("no more"));
       assertEquals(0, Collections.frequency(order, "beat"), order::toString);
@@ -274,7 +258,7 @@ class BacklogTest {
       flood.add(request(Frame.Kind.REQUEST, 2));
     }
     try (Stranger leader = leader()) {
-      leader.send(with(flood, request(Frame.Kind.STANDING, 3)));
+      leader.send(with(flood, request(Frame.Kind.REPEATED, 3)));
       while (leader.read().correlation != 3) {
         assertTrue(mostBytes.get() < Backlog.MOST_BYTES * 5 / 4, mostBytes::toString);
       }

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
@@ -31,7 +30,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A request that is repeated")
 class BeatTest {
 
-  private static final Duration INTERVAL = Duration.ofMillis(5);
+  /** A repetition ends after 20 intervals without an echo, which a busy machine must not reach. */
+  private static final Duration INTERVAL = Duration.ofMillis(25);
 
   private final List<Runnable> ends = new CopyOnWriteArrayList<>();
   private final List<AtomicInteger> heard = new CopyOnWriteArrayList<>();
@@ -59,44 +59,6 @@ class BeatTest {
     }
   }
 
-  private static final class Repeating implements ReplyReceiver {
-
-    private final List<String> news = new CopyOnWriteArrayList<>();
-    private final List<Long> sentNanos = new CopyOnWriteArrayList<>();
-    private volatile Runnable end = () -> {};
-
-    @Override
-    public Duration repeatEvery() {
-      return INTERVAL;
-    }
-
-    @Override
-    public void replied(Reply reply) {
-      news.add("replied");
-    }
-
-    @Override
-    public void replied(Reply reply, Runnable endOfRepetition) {
-      end = endOfRepetition;
-      news.add("stands");
-    }
-
-    @Override
-    public void repliedAgain(long atNanos) {
-      sentNanos.add(atNanos);
-    }
-
-    @Override
-    public void repliesNoMore() {
-      news.add("no more");
-    }
-
-    @Override
-    public void failed(IOException reason) {
-      news.add("failed");
-    }
-  }
-
   @BeforeEach
   void open() throws Exception {
     client = Node.serve("client");
@@ -112,7 +74,7 @@ class BeatTest {
   }
 
   private Repeating send(long round) {
-    Repeating receiver = new Repeating();
+    Repeating receiver = new Repeating(INTERVAL);
     client.transport.send(server, Node.heartbeat(round), Node.PATIENCE, receiver);
     return receiver;
   }
@@ -128,7 +90,7 @@ class BeatTest {
     Repeating receiver = send(1);
     awaitRepetitions(receiver, 5);
 
-    assertEquals(List.of("stands"), receiver.news);
+    assertEquals(List.of("repeated"), receiver.news);
     assertTrue(heard.getFirst().get() >= 5);
     List<Long> sent = new ArrayList<>(receiver.sentNanos);
     assertEquals(sent.stream().distinct().sorted().toList(), sent);
@@ -148,7 +110,7 @@ class BeatTest {
     int count = receiver.sentNanos.size();
     awaitRepetitions(send(2), 3);
     assertEquals(count, receiver.sentNanos.size());
-    assertEquals(List.of("stands", "no more"), receiver.news);
+    assertEquals(List.of("repeated", "no more"), receiver.news);
   }
 
   @Test
@@ -165,7 +127,7 @@ class BeatTest {
     awaitRepetitions(send(3), 3);
     assertEquals(2, answered);
     assertEquals(count, heard.getFirst().get());
-    assertEquals(List.of("stands"), receiver.news);
+    assertEquals(List.of("repeated"), receiver.news);
   }
 
   @Test
@@ -181,7 +143,7 @@ class BeatTest {
     Node.awaitThat("it is told", () -> first.news.contains("no more"));
     int count = heard.getLast().get();
     awaitRepetitions(second, second.sentNanos.size() + 3);
-    assertEquals(List.of("stands"), second.news);
+    assertEquals(List.of("repeated"), second.news);
     // An answer that was under way belongs to a beat that was heard before the count.
     Node.awaitThat("it is still heard", () -> heard.getLast().get() - count >= 3);
   }
@@ -205,7 +167,7 @@ class BeatTest {
       otherServing.serve(new Agreeing());
       Repeating first = send(1);
       awaitRepetitions(first, 1);
-      Repeating second = new Repeating();
+      Repeating second = new Repeating(INTERVAL);
       other.transport.send(server, Node.heartbeat(1), Node.PATIENCE, second);
       awaitRepetitions(second, 3);
 
@@ -229,8 +191,31 @@ class BeatTest {
     awaitRepetitions(receiver, receiver.sentNanos.size() + 5);
     int counted = receiver.sentNanos.size();
     assertTrue(counted <= heard.getFirst().get(), "the caller counts beats that nobody heard");
-    assertEquals(List.of("stands"), receiver.news);
+    assertEquals(List.of("repeated"), receiver.news);
     String expected = "member 'server' is at this address; expected member 'replaced'";
     assertTrue(refused.getMessage().endsWith(expected), refused::getMessage);
+  }
+
+  @Test
+  @DisplayName("does not wait for the beat of a request with a longer interval")
+  void shorterInterval() throws Exception {
+    Repeating slow = new Repeating(Duration.ofDays(36_500));
+    client.transport.send(server, Node.heartbeat(1), Node.PATIENCE, slow);
+    Node.awaitThat("its beat is scheduled", () -> slow.news.contains("repeated"));
+
+    awaitRepetitions(send(2), 2);
+  }
+
+  @Test
+  @DisplayName("is confirmed also if there are more than one beat can name")
+  void severalBeats() throws Exception {
+    List<Repeating> all = new ArrayList<>();
+    for (int round = 0; round <= RepeatedCalls.MAX_CALLS_PER_BEAT; round++) {
+      all.add(send(round));
+    }
+
+    awaitRepetitions(all.getLast(), 2);
+    awaitRepetitions(all.getFirst(), all.getFirst().sentNanos.size() + 1);
+    assertTrue(all.stream().noneMatch(each -> each.sentNanos.isEmpty()));
   }
 }

@@ -56,7 +56,7 @@ class FrameTest {
   @DisplayName("of an unknown kind is refused")
   void unknownKind() {
     byte[] bytes = Frame.refused(1, "reason").toBytes();
-    bytes[4] = 6;
+    bytes[4] = 7;
     assertThrows(ProtocolException.class, () -> read(bytes, 1_000));
   }
 

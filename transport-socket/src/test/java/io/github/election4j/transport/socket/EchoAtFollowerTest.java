@@ -1,0 +1,169 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import io.github.election4j.wire.WireCodec;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Design, section 4 rule 16, against a leader that the test plays frame by frame. */
+@DisplayName("A follower's transport")
+class EchoAtFollowerTest {
+
+  private static final Hello LEADER = new Hello(Node.GROUP, "a", 1);
+  private static final byte[] HEARTBEAT = new WireCodec(Node.GROUP).encode(Node.heartbeat(1));
+  private static final Reply GRANTED = Node.granted(Node.heartbeat(1));
+
+  private final BlockingQueue<RequestHandler.Answer> answers = new LinkedBlockingQueue<>();
+
+  /** The correlation ids of the repetitions that the handler has heard. */
+  private final List<Long> heard = new CopyOnWriteArrayList<>();
+
+  private Endpoint follower;
+  private Stranger leader;
+
+  @BeforeEach
+  void open() throws IOException {
+    Member self = Member.of("b", Ports.freeAddress());
+    follower = (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, self, 1));
+    follower.serve(
+        new RequestHandler() {
+          @Override
+          public Reply handle(Request request, Origin origin) {
+            return GRANTED;
+          }
+
+          @Override
+          public void receive(Request request, Origin origin, Answer answer) {
+            answers.add(answer);
+          }
+        });
+    leader = Stranger.connect(follower);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    leader.close();
+    follower.close();
+  }
+
+  private void greet() throws IOException {
+    Frame answer = leader.send(LEADER.toFrame(CorrelationId.ofHello(0, "b"))).read();
+    assertTrue(CorrelationId.agreesToRepeat(answer.correlation));
+  }
+
+  private RequestHandler.Answer offer(long correlation) throws Exception {
+    leader.send(new Frame(Frame.Kind.REPEATED, correlation, HEARTBEAT));
+    return answers.poll(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  private Runnable repeat(long correlation) throws Exception {
+    return offer(correlation).replyAgain(GRANTED, () -> heard.add(correlation));
+  }
+
+  /** Sends a beat, and returns the positions that its echo confirms. */
+  private List<Integer> beat(long... calls) throws IOException {
+    Frame frame = leader.send(Frame.beat(7, calls)).read();
+    while (frame.kind != Frame.Kind.ECHO) {
+      frame = leader.read();
+    }
+    assertEquals(7, frame.correlation);
+    return frame.confirmedPositions().stream().boxed().toList();
+  }
+
+  @Test
+  @DisplayName("hears and confirms the requests that a beat names and whose replies are repeated")
+  void confirmsNamedOnly() throws Exception {
+    greet();
+    repeat(1);
+    repeat(2).run();
+    repeat(3);
+    repeat(4);
+
+    assertEquals(List.of(0, 3), beat(1, 2, 99, 4));
+    assertEquals(List.of(1L, 4L), heard);
+  }
+
+  @Test
+  @DisplayName("does not confirm a reply that ends while its handler hears the beat")
+  void endsDuringBeat() throws Exception {
+    greet();
+    AtomicReference<Runnable> end = new AtomicReference<>();
+    end.set(offer(1).replyAgain(GRANTED, () -> end.get().run()));
+
+    assertEquals(List.of(), beat(1));
+  }
+
+  @Test
+  @DisplayName("confirms nothing of a stream that a second hello has replaced")
+  void secondHello() throws Exception {
+    greet();
+    repeat(1);
+
+    leader.send(LEADER.toFrame(CorrelationId.ofHello(1, "b")));
+    while (leader.read().kind != Frame.Kind.HELLO) {
+      assertEquals(List.of(), heard);
+    }
+
+    assertEquals(List.of(), beat(1));
+  }
+
+  @Test
+  @DisplayName("keeps no leader alive by the beats of others, after a reply to an ended stream")
+  void replyAfterEndOfStream() throws Exception {
+    greet();
+    RequestHandler.Answer late = offer(1);
+    leader.send(Frame.endOfStream(0, "left"), LEADER.toFrame(CorrelationId.ofHello(1, "b")));
+    long other = CorrelationId.of(1, 2);
+    repeat(other);
+
+    late.replyAgain(GRANTED, () -> heard.add(1L));
+
+    assertEquals(List.of(0), beat(other));
+    assertEquals(List.of(other), heard);
+  }
+
+  @Test
+  @DisplayName("confirms no request that it has refused before")
+  void refusedBefore() throws Exception {
+    greet();
+    RequestHandler.Answer answer = offer(1);
+    answer.refuse("refused first");
+    answer.replyAgain(GRANTED, () -> heard.add(1L));
+
+    assertEquals(List.of(), beat(1));
+  }
+
+  @Test
+  @DisplayName("gives an earlier release plain replies, and answers none of its beats")
+  void earlierRelease() throws Exception {
+    assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation);
+
+    repeat(1);
+
+    assertEquals(Frame.Kind.REPLY, leader.read().kind);
+    leader.send(Frame.beat(7));
+    assertThrows(IOException.class, leader::read);
+    assertEquals(List.of(), heard);
+  }
+}

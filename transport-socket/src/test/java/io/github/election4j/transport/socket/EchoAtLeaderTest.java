@@ -1,0 +1,180 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.wire.WireCodec;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.LongBuffer;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongUnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Design, section 4 rule 16, against a follower that the test plays frame by frame. */
+@DisplayName("A leader's transport")
+class EchoAtLeaderTest {
+
+  private static final Duration INTERVAL = Duration.ofMillis(250);
+  private static final byte[] GRANTED =
+      new WireCodec(Node.GROUP).encode(Node.granted(Node.heartbeat(1)));
+
+  private ServerSocket played;
+  private Member peer;
+  private Node leader;
+  private Stranger follower;
+
+  @BeforeEach
+  void open() throws IOException {
+    played = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    peer = Member.of("b", "127.0.0.1:" + played.getLocalPort());
+    leader = Node.serve("a");
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    leader.close();
+    follower.close();
+    played.close();
+  }
+
+  private void connect(LongUnaryOperator answerToHello) throws IOException {
+    leader.transport.peersChanged(List.of(peer));
+    follower = new Stranger(played.accept());
+    long hello = follower.read().correlation;
+    follower.send(new Hello(Node.GROUP, "b", 1).toFrame(answerToHello.applyAsLong(hello)));
+  }
+
+  private Frame next(Frame.Kind kind) throws IOException {
+    Frame frame = follower.read();
+    return frame.kind == kind ? frame : next(kind);
+  }
+
+  /** Sends a request whose reply is repeated, and returns its correlation id. */
+  private long repeat(Repeating receiver) throws IOException, TimeoutException {
+    leader.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, receiver);
+    long correlation = next(Frame.Kind.REPEATED).correlation;
+    follower.send(new Frame(Frame.Kind.REPEATED, correlation, GRANTED));
+    Node.awaitThat("it is repeated", () -> receiver.news.contains("repeated"));
+    return correlation;
+  }
+
+  private Frame nextBeatOf(long... calls) throws IOException {
+    Frame beat = next(Frame.Kind.BEAT);
+    return beat.namedCalls().equals(LongBuffer.wrap(calls)) ? beat : nextBeatOf(calls);
+  }
+
+  private void echo(Frame beat, long bits) throws IOException {
+    follower.send(Frame.echo(beat.correlation, BitSet.valueOf(new long[] {bits})));
+  }
+
+  /** Returns when the leader has processed all that the follower has sent. */
+  private void awaitProcessed() throws Exception {
+    Awaited reply = new Awaited();
+    leader.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, reply);
+    follower.send(new Frame(Frame.Kind.REPLY, next(Frame.Kind.REQUEST).correlation, GRANTED));
+    assertEquals(Node.granted(Node.heartbeat(1)), reply.await());
+  }
+
+  @Test
+  @DisplayName("counts the calls that an echo confirms, and ends the others without a refusal")
+  void countsSetBitsOnly() throws Exception {
+    connect(CorrelationId::ofAnswerTo);
+    Repeating silent = new Repeating(INTERVAL);
+    Repeating confirmed = new Repeating(INTERVAL);
+
+    echo(nextBeatOf(repeat(silent), repeat(confirmed)), 0b10);
+
+    awaitProcessed();
+    assertEquals(List.of(), silent.sentNanos);
+    assertEquals(List.of("repeated", "no more"), silent.news);
+    assertEquals(1, confirmed.sentNanos.size());
+  }
+
+  @Test
+  @DisplayName("counts an echo from before its beat was sent, and only once")
+  void countsFromTheBeat() throws Exception {
+    connect(CorrelationId::ofAnswerTo);
+    Repeating receiver = new Repeating(INTERVAL);
+    Frame beat = nextBeatOf(repeat(receiver));
+    long arrivedNanos = System.nanoTime();
+
+    echo(beat, 1);
+    echo(beat, 1);
+
+    awaitProcessed();
+    assertEquals(1, receiver.sentNanos.size());
+    assertTrue(arrivedNanos - receiver.sentNanos.getFirst() >= 0);
+  }
+
+  @Test
+  @DisplayName("lets no bit confirm the call that had its position in another beat")
+  void positionIsUsedAgain() throws Exception {
+    connect(CorrelationId::ofAnswerTo);
+    Repeating earlier = new Repeating(INTERVAL);
+    Frame earlierBeat = nextBeatOf(repeat(earlier));
+    earlier.end.run();
+    Repeating later = new Repeating(INTERVAL);
+    Frame laterBeat = nextBeatOf(repeat(later));
+
+    echo(earlierBeat, 1);
+    awaitProcessed();
+    assertEquals(List.of(), later.sentNanos);
+
+    echo(laterBeat, 1);
+    awaitProcessed();
+    assertEquals(1, later.sentNanos.size());
+    assertEquals(List.of(), earlier.sentNanos);
+  }
+
+  @Test
+  @DisplayName("counts no beat that comes back in place of an echo, as earlier releases send it")
+  void beatIsNoEcho() throws Exception {
+    connect(CorrelationId::ofAnswerTo);
+    Repeating receiver = new Repeating(INTERVAL);
+
+    follower.send(nextBeatOf(repeat(receiver)));
+
+    Node.awaitThat("the connection ends", () -> receiver.news.contains("no more"));
+    assertEquals(List.of(), receiver.sentNanos);
+  }
+
+  @Test
+  @DisplayName("ends the repetitions of a follower that sends no echo")
+  void silentFollower() throws Exception {
+    connect(CorrelationId::ofAnswerTo);
+    Repeating receiver = new Repeating(Duration.ofMillis(1));
+
+    repeat(receiver);
+
+    Node.awaitThat("it ends", () -> receiver.news.contains("no more"));
+    assertEquals(List.of(), receiver.sentNanos);
+  }
+
+  @Test
+  @DisplayName("sends plain requests to an earlier release, and refuses a repeated reply of it")
+  void earlierRelease() throws Exception {
+    connect(hello -> hello);
+    Repeating receiver = new Repeating(INTERVAL);
+
+    leader.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, receiver);
+    Frame request = follower.read();
+    follower.send(new Frame(Frame.Kind.REPEATED, request.correlation, GRANTED));
+
+    assertEquals(Frame.Kind.REQUEST, request.kind);
+    Node.awaitThat("the call has ended", () -> !receiver.news.isEmpty());
+    assertEquals(List.of("failed"), receiver.news);
+  }
+}
