@@ -24,7 +24,8 @@ record Acknowledgements(
     long electorateSince,
     List<Answer> answered,
     long heartbeatDueNanos,
-    Set<String> repeating) {
+    Set<String> repeating)
+    implements Confirmations {
 
   /**
    * The leader reads the time before any byte of the round is sent, because the lease counts from
@@ -199,15 +200,10 @@ record Acknowledgements(
     return index >= 0 && answered.get(index).round.number >= round;
   }
 
-  /**
-   * When the newest round was sent that a voter has answered. The leader answers its own rounds at
-   * once.
-   */
-  long momentOf(String voter, String leader, long never) {
-    if (voter.equals(leader)) {
-      return sent.getLast().sentAtNanos;
-    }
-    int index = indexOf(voter);
+  /** An answer from before the last change of voters does not count. */
+  @Override
+  public long confirmedSentNanos(String peer, long never) {
+    int index = indexOf(peer);
     boolean current = index >= 0 && answered.get(index).round.number >= electorateSince;
     return current ? answered.get(index).round.sentAtNanos : never;
   }

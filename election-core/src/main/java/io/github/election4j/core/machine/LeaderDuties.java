@@ -245,8 +245,10 @@ final class LeaderDuties {
 
   private long latestQuorumMoment(
       Configuration configuration, Acknowledgements rounds, long never) {
+    // The leader answers its own rounds at once.
+    long own = rounds.sent().getLast().sentAtNanos();
     return Quorum.latestMoment(
-        configuration, node.settings.minimumQuorum(), rounds, node.self, never);
+        configuration, node.settings.minimumQuorum(), rounds, node.self, own, never);
   }
 
   /**

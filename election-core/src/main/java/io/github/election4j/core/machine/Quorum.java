@@ -30,14 +30,15 @@ final class Quorum {
   }
 
   /**
-   * When the newest round was sent that a quorum has answered. The leader answers its own rounds at
-   * once. {@code never} stands for a voter without an answer, and for no quorum.
+   * When the newest round was sent that a quorum has answered. The leader's own answer counts from
+   * {@code leaderNanos}. {@code never} stands for a voter without an answer, and for no quorum.
    */
   static long latestMoment(
       Configuration configuration,
       int minimumQuorum,
-      Acknowledgements rounds,
+      Confirmations peers,
       String leader,
+      long leaderNanos,
       long never) {
     // Sorted by the distance from one moment, because the clock may overflow.
     List<ConfigurationMember> members = configuration.members();
@@ -46,7 +47,11 @@ final class Quorum {
     for (int i = 0; i < members.size(); i++) {
       ConfigurationMember member = members.get(i);
       if (member.voter()) {
-        moments[voters++] = rounds.momentOf(member.id(), leader, never) - never;
+        moments[voters++] =
+            (member.id().equals(leader)
+                    ? leaderNanos
+                    : peers.confirmedSentNanos(member.id(), never))
+                - never;
       }
     }
     int quorum = size(configuration, minimumQuorum);

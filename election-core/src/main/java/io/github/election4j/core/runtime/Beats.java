@@ -5,11 +5,12 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.ElectionEvent.MembersChanged;
-import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.machine.Confirmations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input.AnsweredAgain;
 import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
 import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.LeaseRenewal;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.PeerRequest;
@@ -28,21 +29,18 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The answers of a quorum renew the lease that readers see, and the machine hears of them with
  * its next input. So a beat costs no step, however many elections there are. Used within steps
- * alone, except for {@link #answered}.
+ * alone, except for {@link #answered}, {@link #isStalled} and {@link #confirmedSentNanos}.
  */
-final class Beats {
+final class Beats implements Confirmations {
 
   private final Views views;
   private final Clocks clocks;
   private final long intervalNanos;
   private final long leaseNanos;
-  private final int minimumQuorum;
+  private final LeaseRenewal renewal;
 
   /** Replaced as a whole. */
   private volatile List<Repetition> repetitions = List.of();
-
-  /** How many other voters complete a quorum. */
-  private volatile int needed;
 
   private int peers;
 
@@ -54,7 +52,6 @@ final class Beats {
     private static final long NEVER = System.nanoTime() - TimeUnit.DAYS.toNanos(36_500);
 
     private final String peer;
-    private final boolean voter;
     private final long round;
     private final Runnable end;
 
@@ -63,26 +60,24 @@ final class Beats {
 
     private long toldNanos = NEVER;
 
-    private Repetition(String peer, boolean voter, long round, Runnable end) {
+    private Repetition(String peer, long round, Runnable end) {
       this.peer = peer;
-      this.voter = voter;
       this.round = round;
       this.end = end;
     }
   }
 
-  Beats(Views views, Clocks clocks, ElectionSettings settings) {
+  Beats(String self, Views views, Clocks clocks, MachineSettings settings) {
     this.views = views;
     this.clocks = clocks;
     lookedNanos = clocks.nanoTime();
-    intervalNanos = settings.timing().heartbeatInterval().toNanos();
-    leaseNanos = MachineSettings.of(settings).leaseNanos();
-    minimumQuorum = settings.minimumQuorum();
+    intervalNanos = settings.timing().heartbeatNanos();
+    leaseNanos = settings.leaseNanos();
+    renewal = new LeaseRenewal(self, settings);
   }
 
   /** Takes note of what the machine shows: without a lease nothing is repeated. */
   void shown(NodeView view) {
-    needed = Math.max(minimumQuorum, view.cluster().configuration().quorum()) - 1;
     peers = view.cluster().configuration().members().size() - 1;
     if (!view.lease().held() && !repetitions.isEmpty()) {
       endAll();
@@ -114,9 +109,7 @@ final class Beats {
   /** The transport repeats a heartbeat until the action runs. */
   Repetition begin(String peer, long round, Runnable end) {
     endTo(peer);
-    // By the configuration in force, like needed: an observer's promotion may be under way to disk.
-    boolean voter = views.current().cluster().configuration().isVoter(peer);
-    Repetition begun = new Repetition(peer, voter, round, end);
+    Repetition begun = new Repetition(peer, round, end);
     List<Repetition> all = new ArrayList<>(repetitions);
     all.add(begun);
     repetitions = List.copyOf(all);
@@ -161,31 +154,34 @@ final class Beats {
   }
 
   /**
-   * A peer has answered a beat. The answers of a quorum to one beat renew the lease. If the
-   * election stands still, the other members must not take this one for their leader.
+   * Whether the election has not run for several leases. Its repetitions must end then, or the
+   * followers would go on hearing a leader that does nothing.
    */
-  void answered(Repetition repetition, long sentNanos) {
-    long nowNanos = clocks.nanoTime();
-    if (nowNanos - lookedNanos > Group.STANDS_STILL * leaseNanos) {
-      repetition.end.run();
-      return;
-    }
+  boolean isStalled(long nowNanos) {
+    return nowNanos - lookedNanos > Group.STANDS_STILL * leaseNanos;
+  }
+
+  /** A peer has confirmed a beat, which may renew the published lease. */
+  void answered(Repetition repetition, long sentNanos, long nowNanos) {
     repetition.sentNanos = sentNanos;
-    long earliest = sentNanos;
-    int voters = 0;
+    // Safety: read before the repetitions, which a change of members ends before it publishes.
+    NodeView view = views.current();
+    // One renewal for each beat is enough, so peers that confirm after the quorum cost no work.
+    if (Lease.untilNanos(sentNanos, leaseNanos) - view.lease().untilNanos() >= intervalNanos / 2) {
+      views.renew(view, renewal.renew(view, this, nowNanos), nowNanos);
+    }
+  }
+
+  @Override
+  public long confirmedSentNanos(String peer, long neverNanos) {
     List<Repetition> all = repetitions;
     // By index: each beat of each election comes here, and an iterator would be garbage.
     for (int i = 0; i < all.size(); i++) {
-      Repetition each = all.get(i);
-      long sent = each.sentNanos;
-      if (each.voter && sentNanos - sent < intervalNanos / 2) {
-        voters++;
-        earliest = sent - earliest < 0 ? sent : earliest;
+      if (all.get(i).peer.equals(peer)) {
+        return all.get(i).sentNanos;
       }
     }
-    if (voters >= needed) {
-      views.renewLease(Lease.untilNanos(earliest, leaseNanos), intervalNanos / 2, nowNanos);
-    }
+    return neverNanos;
   }
 
   /** Whether there are answers that the machine has not heard of. Shows that the election lives. */

@@ -10,6 +10,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.spi.NonBlockingTransport;
@@ -75,7 +76,7 @@ final class Peers {
     this.log = group.log;
     this.patienceNanos = patienceNanos;
     heartbeatInterval = group.settings.timing().heartbeatInterval();
-    beats = new Beats(group.views, group.clocks, group.settings);
+    beats = new Beats(group.self, group.views, group.clocks, MachineSettings.of(group.settings));
     turn = group.threads.host.campaigns.new Turn(group.steps, group.settings, this::ask);
   }
 
@@ -372,8 +373,11 @@ final class Peers {
       if (!observations.answeredAgain(now - sentNanos)) {
         observations.answeredLate(contact.id(), now - sentNanos);
       }
-      if (repetition.isPresent()) {
-        beats.answered(repetition.get(), sentNanos);
+      long clockNanos = group.clocks.nanoTime();
+      if (beats.isStalled(clockNanos)) {
+        endOfRepetition.run();
+      } else if (repetition.isPresent()) {
+        beats.answered(repetition.get(), sentNanos, clockNanos);
       }
     }
 

@@ -51,20 +51,12 @@ final class Views {
   }
 
   /**
-   * Shows a later end of the lease, unless the lease is over. An end that is hardly later changes
-   * nothing: the machine shows it with its next step.
+   * Replaces a view by its renewal, unless a step has published another view meanwhile. The next
+   * confirmation then renews that one, by its own configuration.
    */
-  void renewLease(long untilNanos, long leastNanos, long nowNanos) {
-    NodeView view = current();
-    Lease lease = view.lease();
-    if (!lease.isValid(nowNanos) || untilNanos - lease.untilNanos() < leastNanos) {
-      return;
-    }
-    Lease renewed = new Lease(true, lease.fromNanos(), untilNanos);
-    // If it fails, a step shows something newer, and the next beat renews that.
-    if (current.compareAndSet(
-        view, new NodeView(view.role(), view.term(), view.leader(), renewed, view.cluster()))) {
-      margin.noted(lease, renewed, nowNanos);
+  void renew(NodeView view, NodeView renewed, long nowNanos) {
+    if (!renewed.lease().equals(view.lease()) && current.compareAndSet(view, renewed)) {
+      margin.noted(view.lease(), renewed.lease(), nowNanos);
     }
   }
 

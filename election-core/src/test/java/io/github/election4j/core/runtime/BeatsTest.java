@@ -23,7 +23,6 @@ import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,13 +44,13 @@ class BeatsTest {
   private final Map<String, Beats.Repetition> begun = new HashMap<>();
   private final List<String> ended = new ArrayList<>();
 
-  /** Long enough for the test, and renewed from later moments alone. */
-  private final long firstEnd = start + Duration.ofHours(1).toNanos();
+  private final long firstEnd = start + LEASE;
 
   private final Views views = new Views(view(new Lease(true, start, firstEnd), "a", "b", "c"));
   private long now = start;
   private final Beats beats =
       new Beats(
+          "a",
           views,
           new Clocks() {
             @Override
@@ -64,7 +63,7 @@ class BeatsTest {
               return Instant.EPOCH;
             }
           },
-          ElectionSettings.DEFAULTS);
+          MachineSettings.of(ElectionSettings.DEFAULTS));
 
   private static NodeView view(Lease lease, String... ids) {
     Configuration members =
@@ -88,13 +87,14 @@ class BeatsTest {
     }
   }
 
-  /** Beats begin when the first lease ends, so that each may renew it. */
+  /** The beats of different connections leave a moment apart. */
   private long sentNanos(String peer, long beat) {
-    return firstEnd + beat * INTERVAL + peer.charAt(0);
+    return start + beat * INTERVAL + peer.charAt(0);
   }
 
   private void answer(String peer, long beat) {
-    beats.answered(begun.get(peer), sentNanos(peer, beat));
+    now = start + beat * INTERVAL + INTERVAL / 10;
+    beats.answered(begun.get(peer), sentNanos(peer, beat), now);
   }
 
   private Beat sent(String peer, long beat) {
@@ -120,8 +120,9 @@ class BeatsTest {
     answer("d", 1);
     assertEquals(sentNanos("b", 1) + LEASE, leaseEnd());
     answer("c", 1);
-    answer("c", 2);
     assertEquals(sentNanos("b", 1) + LEASE, leaseEnd());
+    answer("c", 2);
+    assertEquals(sentNanos("d", 1) + LEASE, leaseEnd());
     answer("e", 2);
     assertEquals(sentNanos("c", 2) + LEASE, leaseEnd());
   }
@@ -160,7 +161,8 @@ class BeatsTest {
     repeatTo("b");
     assertEquals(List.of("b"), ended);
 
-    beats.answered(first, sentNanos("b", 1));
+    now = sentNanos("b", 1);
+    beats.answered(first, now, now);
     assertFalse(beats.hasEnded(first));
 
     assertFalse(beats.haveNews());
@@ -170,16 +172,12 @@ class BeatsTest {
   }
 
   @Test
-  @DisplayName("all end if the election stands still")
-  void standsStill() {
-    repeatTo("b");
+  @DisplayName("the election counts as stalled when it has not run for five leases")
+  void stalled() {
     assertFalse(beats.haveNews());
-    now = start + 5 * LEASE;
-    answer("b", 1);
-    assertEquals(List.of(), ended);
-    now++;
-    answer("b", 2);
-    assertEquals(List.of("b"), ended);
+
+    assertFalse(beats.isStalled(start + 5 * LEASE));
+    assertTrue(beats.isStalled(start + 5 * LEASE + 1));
   }
 
   @Test

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.core.machine.Confirmations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
@@ -29,6 +30,9 @@ public interface MachineUnderTest {
   boolean counts(String peer, long round);
 
   boolean keepsAnswer(Input input);
+
+  /** {@link io.github.election4j.core.machine.LeaseRenewal} with this machine's settings. */
+  NodeView renew(NodeView view, Confirmations confirmations, long nowNanos);
 
   /** The same machine; each input and its effects pass through a function of a test's. */
   default MachineUnderTest through(BiFunction<Input, List<Effect>, List<Effect>> filter) {
@@ -57,6 +61,11 @@ public interface MachineUnderTest {
       @Override
       public boolean keepsAnswer(Input input) {
         return machine.keepsAnswer(input);
+      }
+
+      @Override
+      public NodeView renew(NodeView view, Confirmations confirmations, long nowNanos) {
+        return machine.renew(view, confirmations, nowNanos);
       }
     };
   }

@@ -6,6 +6,7 @@ package io.github.election4j.core.simulation;
 
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
+import io.github.election4j.core.machine.Confirmations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
@@ -47,6 +48,7 @@ public final class MutantLoader extends ClassLoader {
           Input.class,
           Effect.class,
           Cause.class,
+          Confirmations.class,
           NodeView.class,
           Lease.class,
           MachineSettings.class,

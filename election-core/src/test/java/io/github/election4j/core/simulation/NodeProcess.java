@@ -10,13 +10,11 @@ import io.github.election4j.Role;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
-import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Cluster.World;
 import io.github.election4j.core.simulation.Messenger.CallTimeouts;
 import io.github.election4j.core.simulation.Messenger.Delivery;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
-import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
@@ -211,33 +209,21 @@ final class NodeProcess {
     }
   }
 
-  /** The latest beats that a quorum has answered renew it, unless it is over. */
   private void renewLease() {
-    long now = now();
-    Configuration members = view.cluster().configuration();
-    int needed = Math.max(members.quorum(), node.settings().minimumQuorum()) - 1;
-    // The clock may overflow: ages can be compared.
-    List<Long> ages =
-        repeated.values().stream()
-            .filter(heartbeat -> members.isVoter(heartbeat.peer()))
-            .flatMap(heartbeat -> heartbeat.latest().stream())
-            .map(beat -> now - beat.sentNanos())
-            .sorted()
-            .toList();
-    Lease lease = view.lease();
-    if (needed > 0 && ages.size() >= needed && lease.isValid(now)) {
-      long until = now - ages.get(needed - 1) + node.settings().leaseNanos();
-      if (until - lease.untilNanos() > 0) {
-        stepNanos = now;
-        show(
-            new NodeView(
-                view.role(),
-                view.term(),
-                view.leader(),
-                new Lease(true, lease.fromNanos(), until),
-                view.cluster()));
-      }
+    NodeView renewed = machine.renew(view, this::confirmedSentNanos, now());
+    if (!renewed.lease().equals(view.lease())) {
+      stepNanos = now();
+      show(renewed);
     }
+  }
+
+  private long confirmedSentNanos(String peer, long neverNanos) {
+    return repeated.values().stream()
+        .filter(heartbeat -> heartbeat.peer().equals(peer))
+        .flatMap(heartbeat -> heartbeat.latest().stream())
+        .mapToLong(Beat::sentNanos)
+        .findFirst()
+        .orElse(neverNanos);
   }
 
   /** What the machine has not heard of. An answer that came after the lease counts no more. */

@@ -4,9 +4,11 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.core.machine.Confirmations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.LeaseRenewal;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
@@ -25,6 +27,7 @@ import java.util.random.RandomGenerator;
 public final class RealMachine implements MachineUnderTest {
 
   private final ElectionMachine machine;
+  private final LeaseRenewal renewal;
 
   public RealMachine(
       NodeIdentity identity,
@@ -33,6 +36,7 @@ public final class RealMachine implements MachineUnderTest {
       Configuration founders,
       RandomGenerator random) {
     machine = new ElectionMachine(identity, settings, loaded, founders, random);
+    renewal = new LeaseRenewal(identity.self().id(), settings);
   }
 
   @Override
@@ -58,5 +62,10 @@ public final class RealMachine implements MachineUnderTest {
   @Override
   public boolean keepsAnswer(Input input) {
     return machine.keepsAnswer(input);
+  }
+
+  @Override
+  public NodeView renew(NodeView view, Confirmations confirmations, long nowNanos) {
+    return renewal.renew(view, confirmations, nowNanos);
   }
 }
