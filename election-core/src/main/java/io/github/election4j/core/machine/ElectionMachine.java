@@ -269,13 +269,17 @@ public final class ElectionMachine {
   /**
    * A very late wake-up means that this process stood still. It first processes the received
    * messages, and waits for one heartbeat before it considers its leader silent (design, section 4
-   * rule 11). Without a leader that it trusts it is merely busy, and waiting would keep it so.
+   * rule 11). It does not wait for a leader that it suspects or has only been told of: no heartbeat
+   * is expected, and nodes that are always late would refuse each other's pre-votes without end.
    */
   private void noteLateness(long nowNanos) {
     long limit = node.settings.timing().heartbeatNanos();
     if (armedNanos.isPresent() && nowNanos - armedNanos.getAsLong() > limit) {
       armedNanos = OptionalLong.empty();
-      boolean trusts = node.leader().isPresent() && !node.leader().get().suspected();
+      boolean trusts =
+          node.leader().isPresent()
+              && node.leader().get().heard()
+              && !node.leader().get().suspected();
       if (!(node.role() instanceof Leader) && trusts && node.quorum() > 1) {
         node.wait(node.waits().quietUntil(nowNanos + limit));
       }

@@ -340,8 +340,14 @@ final class SenderCheck {
         new Hints(leaderHint(), founders.listFor(request, verdict), Optional.empty()));
   }
 
+  /**
+   * Only a leader that this node has heard itself. Two nodes that passed on what the other one said
+   * would name a dead leader without end (design, section 3 rule 4).
+   */
   private Optional<LeaderHint> leaderHint() {
-    return node.leader().map(contact -> new LeaderHint(contact.term(), contact.id()));
+    return node.leader()
+        .filter(LeaderContact::heard)
+        .map(contact -> new LeaderHint(contact.term(), contact.id()));
   }
 
   /** The answer to a member, with the leader and a newer configuration if it may not know them. */
