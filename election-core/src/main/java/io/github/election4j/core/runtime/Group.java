@@ -298,7 +298,8 @@ final class Group {
     }
   }
 
-  private void wakeUp() {
+  /** The timer is due. It is postponed while pre-votes wait for their turn or their replies. */
+  void wakeUp() {
     postponed = peers.areQuestionsPending();
     if (!postponed) {
       run(new Input.TimerFired());
@@ -326,16 +327,12 @@ final class Group {
       }
       OptionalLong jump = suspensions.jump();
       if (jump.isPresent()) {
-        take(new Input.ClockJumped(jump.getAsLong()), clocks.nanoTime());
+        takeAfterBeats(new Input.ClockJumped(jump.getAsLong()));
       }
-      boolean hasNews = responses.areRepeated() ? hasHeard(input) : hasAnswers();
-      // That may postpone what the timer is for.
-      if (!hasNews || !(input instanceof Input.TimerFired)) {
-        take(input, clocks.nanoTime());
-      }
+      takeAfterBeats(input);
       if (postponed && !peers.areQuestionsPending()) {
         postponed = false;
-        take(new Input.TimerFired(), clocks.nanoTime());
+        takeAfterBeats(new Input.TimerFired());
       }
     } catch (Throwable fault) {
       // Whatever it was: the member fails, not the process (design, section 3 rule 9).
@@ -345,6 +342,19 @@ final class Group {
       if (hasEnded()) {
         release();
       }
+    }
+  }
+
+  /**
+   * Gives the machine what beats have brought, then the input. Every input of a running member must
+   * come this way: it ends a repeated reply that the input may change, and a follower that skipped
+   * it could vote without knowing its latest promise (design, section 4 rule 16).
+   */
+  private void takeAfterBeats(Input input) {
+    boolean hasNews = responses.areRepeated() ? hasHeard(input) : hasAnswers();
+    // The news has armed the timer again, mostly for later.
+    if (!hasNews || !(input instanceof Input.TimerFired)) {
+      take(input, clocks.nanoTime());
     }
   }
 

@@ -376,6 +376,9 @@ final class Peers {
       long clockNanos = group.clocks.nanoTime();
       if (beats.isStalled(clockNanos)) {
         endOfRepetition.run();
+        // The transport does not report an end by this side. A sole voter keeps its lease through
+        // the stall, and would otherwise never send this peer another heartbeat.
+        repliesNoMore();
       } else if (repetition.isPresent()) {
         beats.answered(repetition.get(), sentNanos, clockNanos);
       }

@@ -35,14 +35,37 @@ final class Responses {
   /** The request that the present step answers. */
   private long answering;
 
-  /** Ends the repetition of the leader's heartbeat and this member's answer. */
-  private Optional<Runnable> repetition = Optional.empty();
+  private Optional<RepeatedReply> repeated = Optional.empty();
 
-  /** When the heartbeat was repeated last. Written by the thread that reads all requests. */
-  private volatile long heardNanos;
+  /**
+   * The reply to the leader's heartbeat, while the transport repeats it. Each has its own times,
+   * because the transport may still report a beat of one that has ended.
+   */
+  private final class RepeatedReply {
 
-  /** When the heartbeat was repeated that the machine knows of. */
-  private long toldNanos;
+    private final Heartbeat heartbeat;
+    private final Peers.Contact leader;
+    private Runnable end = () -> {};
+
+    /** When the latest beat came. Volatile: the guarantee of {@code replyAgain} depends on that. */
+    private volatile long heardNanos = clocks.nanoTime();
+
+    /** When the latest beat came that the machine knows of. */
+    private long toldNanos = heardNanos;
+
+    RepeatedReply(Heartbeat heartbeat, Peers.Contact leader) {
+      this.heartbeat = heartbeat;
+      this.leader = leader;
+    }
+
+    /** Runs on the transport's thread for each election and beat, so it touches few objects. */
+    private void onBeat() {
+      heardNanos = clocks.nanoTime();
+      long now = System.nanoTime();
+      leader.met(now);
+      observations.heardAgain(heartbeat, now);
+    }
+  }
 
   private record Asked(
       PeerRequest request, String origin, RequestHandler.Answer answer, long cameNanos) {}
@@ -83,12 +106,9 @@ final class Responses {
         && !writes
         && request instanceof Heartbeat heartbeat
         && peer.isPresent()) {
-      toldNanos = clocks.nanoTime();
-      heardNanos = toldNanos;
-      Peers.Contact leader = peer.get();
-      repetition =
-          Optional.of(
-              waiting.answer().replyAgain(respond.reply(), () -> hearAgain(heartbeat, leader)));
+      RepeatedReply reply = new RepeatedReply(heartbeat, peer.get());
+      repeated = Optional.of(reply);
+      reply.end = waiting.answer().replyAgain(respond.reply(), reply::onBeat);
     } else {
       waiting.answer().reply(respond.reply());
     }
@@ -98,41 +118,33 @@ final class Responses {
     observations.answered(request, waiting.origin(), verdict, waiting.cameNanos());
   }
 
-  /** On the thread that reads all requests, for each election. So it touches few objects. */
-  private void hearAgain(Heartbeat heartbeat, Peers.Contact leader) {
-    heardNanos = clocks.nanoTime();
-    long now = System.nanoTime();
-    leader.met(now);
-    observations.heardAgain(heartbeat, now);
-  }
-
   /** Whether the transport gives an answer again. */
   boolean areRepeated() {
-    return repetition.isPresent();
+    return repeated.isPresent();
   }
 
-  /** How much later than the machine knows the leader was heard. */
+  /** The time from the latest beat that the machine knows of to the latest one that has come. */
   long aheadNanos() {
-    return heardNanos - toldNanos;
+    RepeatedReply reply = repeated.orElseThrow();
+    return reply.heardNanos - reply.toldNanos;
   }
 
   /**
-   * When the heartbeat was repeated last, if the machine has not heard of it. The repetition ends
-   * first if the machine might answer otherwise after the input.
+   * When the latest beat came, if the machine does not know of it. Ends the repetition first if the
+   * input may change the reply. A timer cannot, if a new beat takes its place.
    */
   OptionalLong newsBefore(Input input) {
-    if (input instanceof Input.TimerFired
-        ? heardNanos == toldNanos
-        : !group.machine.keepsAnswer(input)) {
-      repetition.orElseThrow().run();
-      repetition = Optional.empty();
+    RepeatedReply reply = repeated.orElseThrow();
+    if (input instanceof Input.TimerFired ? aheadNanos() == 0 : !group.machine.keepsAnswer(input)) {
+      reply.end.run();
+      repeated = Optional.empty();
     }
-    // Read after the end: the leader counts no repetition that comes later.
-    long heard = heardNanos;
-    if (heard == toldNanos) {
+    // Safety: read after the end, or the leader could count a beat that our promise omits.
+    long heard = reply.heardNanos;
+    if (heard == reply.toldNanos) {
       return OptionalLong.empty();
     }
-    toldNanos = heard;
+    reply.toldNanos = heard;
     return OptionalLong.of(heard);
   }
 
@@ -140,6 +152,6 @@ final class Responses {
   void close() {
     asked.values().forEach(waiting -> waiting.answer().refuse(TAKES_NO_PART));
     asked.clear();
-    repetition.ifPresent(Runnable::run);
+    repeated.ifPresent(reply -> reply.end.run());
   }
 }

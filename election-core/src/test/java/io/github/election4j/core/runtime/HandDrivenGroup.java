@@ -304,7 +304,7 @@ final class HandDrivenGroup implements AutoCloseable {
   }
 
   /** A leader's heartbeat that its transport repeats. */
-  static final class Repeated implements RequestHandler.Answer {
+  static class Repeated implements RequestHandler.Answer {
 
     /** Runs at each repetition; empty until the answer stands. */
     volatile Optional<Runnable> again = Optional.empty();

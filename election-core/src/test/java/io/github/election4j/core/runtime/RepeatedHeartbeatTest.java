@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.Members;
@@ -20,7 +21,9 @@ import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -249,6 +252,77 @@ class RepeatedHeartbeatTest {
       assertTrue(wasRepeated);
       assertEquals(before, after);
     }
+  }
+
+  @Test
+  @DisplayName("a sole voter sends its observer heartbeats again after a stall has ended them")
+  void soleVoterAfterStall() {
+    Configuration members = foundedWith(HandDrivenGroup.MEMBERS.subList(0, 2), Set.of("b"));
+    try (HandDrivenGroup leader = new HandDrivenGroup(new TestStore(), members)) {
+      Await.until(
+          "it leads",
+          () -> {
+            leader.pass(HandDrivenGroup.HEARTBEAT);
+            return leader.host().views.current().lease().held();
+          });
+      ReplyReceiver toObserver = leader.repeatTo("b", ended::incrementAndGet);
+      long sentBefore = leader.unanswered("b", Heartbeat.class);
+
+      leader.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(Group.STANDS_STILL));
+      toObserver.repliedAgain(leader.nanoTime());
+      leader.pass(HandDrivenGroup.HEARTBEAT);
+
+      assertEquals(1, ended.get());
+      assertTrue(leader.unanswered("b", Heartbeat.class) > sentBefore);
+    }
+  }
+
+  @Test
+  @DisplayName("a follower ends the repetition before a postponed timer, too")
+  void postponedTimer() {
+    Group group = member.host();
+    follow();
+    occupyAllCampaigns(group);
+    member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
+    group.steps.take(group::wakeUp);
+    member.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE);
+    Repeated heartbeat =
+        new Repeated() {
+          /** The process pauses for an election timeout between the reply and the timer. */
+          @Override
+          public Runnable replyAgain(Reply reply, Runnable hearing) {
+            member.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
+            return super.replyAgain(reply, hearing);
+          }
+        };
+
+    group.receive(member.heartbeat("b", 7), Input.Caller.UNKNOWN, heartbeat);
+    group.perform(new Input.PeerSuspected("nobody"));
+
+    assertEquals(Role.PRE_CANDIDATE, member.role());
+    assertTrue(heartbeat.ended, "the reply is repeated although the member follows nobody");
+  }
+
+  /** Makes the pre-votes of a member wait, so that its timer is postponed. */
+  private static void occupyAllCampaigns(Group group) {
+    Host host = group.threads.host;
+    for (int other = 0; other < Campaigns.MOST; other++) {
+      Steps steps = new Steps(host, MemberLog.ofNobody());
+      host.campaigns.new Turn(steps, group.settings, () -> true).await(true, false);
+    }
+  }
+
+  @Test
+  @DisplayName("a beat that races with the end of one repetition does not count for the next")
+  void lateBeatOfEndedRepetition() {
+    Repeated first = follow();
+    member.hear(member.heartbeat("b", 7));
+    member.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
+
+    first.again.orElseThrow().run();
+    member.pass(Duration.ZERO);
+
+    assertEquals(Role.PRE_CANDIDATE, member.role());
   }
 
   /** A confirmed configuration in which the identity of each member is known. */
