@@ -5,6 +5,8 @@
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,18 +27,29 @@ final class Image {
    * killed (without UsePerfData there is none in the folder for temporary files). What the virtual
    * machine itself has to say must not stand among the events on the standard output. A process
    * without memory ends, for its supervisor to start it again, rather than go on with some of its
-   * threads.
-   *
-   * <p>A small young generation and a trimmed native heap save a sixth of the memory of a member at
-   * rest. A cache also remembers which methods were hot, and the virtual machine would compile them
-   * at each start: a quarter of the time to the first leader. JDK 21 does not know all of these.
+   * threads. Every supported JVM takes these options.
    */
-  private static final String JVM_OPTIONS =
+  private static final String REQUIRED_OPTIONS =
       "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xmx64m -Xmn4m"
-          + " -XX:+IgnoreUnrecognizedVMOptions -XX:TrimNativeHeapInterval=10000"
-          + " -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
           + " -XX:+ExitOnOutOfMemoryError -XX:+DisplayVMOutputToStderr"
           + " -Xlog:disable -Xlog:all=warning:stderr";
+
+  /**
+   * Tuning that depends on the JDK release and the platform. {@link #jvmOptions} tries each entry,
+   * because {@code IgnoreUnrecognizedVMOptions} does not cover options that jlink stores.
+   *
+   * <p>{@code TrimNativeHeapInterval} needs glibc; with the small young generation it saves a sixth
+   * of an idle member's memory. {@code -AOTReplayTraining} needs JDK 25; without it the JVM
+   * compiles the cache's hot methods at each start, a quarter of the time to the first leader.
+   */
+  private static final List<String> OPTIONAL_OPTIONS =
+      List.of(
+          "-XX:TrimNativeHeapInterval=10000",
+          "-XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining");
+
+  /** The launcher removes these variables, so trial starts must run without them too. */
+  private static final List<String> OPTION_VARIABLES =
+      List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS");
 
   /**
    * The launcher that jlink can write stays the parent of the Java process: a signal sent to it
@@ -132,9 +145,54 @@ final class Image {
     for (String cache : List.of("election.aot", "operator.aot", "tls.aot")) {
       Files.deleteIfExists(image.resolveSibling(cache));
     }
-    link(image, roots, jars);
+    link(image, roots, jars, jvmOptions());
     forgetNamesSoon(image.resolve("conf/security/java.security"));
+    // Before writeLauncher: the script "election" takes an image with a launcher as complete.
+    requireStarts(image, roots.get(0));
     writeLauncher(image.resolve("bin").resolve(command), roots.get(0));
+  }
+
+  /** Returns the required options, and each optional one that this JVM takes silently. */
+  private static String jvmOptions() throws IOException, InterruptedException {
+    Path jdk = Path.of(System.getProperty("java.home"));
+    String options = REQUIRED_OPTIONS;
+    for (String optional : OPTIONAL_OPTIONS) {
+      String extended = options + " " + optional;
+      Exit trial = runJava(jdk, List.of((extended + " --version").split(" ")));
+      if (trial.status() == 0 && trial.errors().isEmpty()) {
+        options = extended;
+      } else {
+        System.out.printf("Linking without '%s': this JVM rejects it or warns.%n", optional);
+      }
+    }
+    return options;
+  }
+
+  /** Runs the command with {@code --version}, so that a broken image fails the build. */
+  private static void requireStarts(Path image, String main)
+      throws IOException, InterruptedException {
+    Exit exit = runJava(image, List.of("--module", main, "--version"));
+    if (exit.status() != 0) {
+      throw new IllegalStateException(
+          "the image '%s' does not start: '--version' ended with status %d, expected 0. Check the JVM options and modules in Image.java against this output:%n%s"
+              .formatted(image, exit.status(), exit.errors()));
+    }
+    System.err.print(exit.errors());
+  }
+
+  /** The exit status of a process, and its standard error. */
+  private record Exit(int status, String errors) {}
+
+  private static Exit runJava(Path home, List<String> arguments)
+      throws IOException, InterruptedException {
+    List<String> words = new ArrayList<>();
+    words.add(home.resolve("bin/java").toString());
+    words.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(words).redirectOutput(Redirect.DISCARD);
+    builder.environment().keySet().removeAll(OPTION_VARIABLES);
+    Process process = builder.start();
+    String errors = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Exit(process.waitFor(), errors);
   }
 
   /**
@@ -148,7 +206,7 @@ final class Image {
         StandardOpenOption.APPEND);
   }
 
-  private static void link(Path image, List<String> roots, List<String> jars) {
+  private static void link(Path image, List<String> roots, List<String> jars, String options) {
     // Services are not followed by jlink: whoever provides one is a root, too.
     List<String> modules =
         new ArrayList<>(roots.stream().map(root -> root.replaceFirst("/.*", "")).toList());
@@ -165,7 +223,7 @@ final class Image {
             "--add-modules",
             String.join(",", modules),
             "--add-options",
-            JVM_OPTIONS,
+            options,
             "--strip-debug",
             "--no-header-files",
             "--no-man-pages",
