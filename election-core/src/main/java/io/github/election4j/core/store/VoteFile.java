@@ -62,7 +62,10 @@ interface VoteFile extends Closeable {
    */
   final class OnDisk implements VoteFile {
 
-    /** Beyond the slots, so that others can read them where locks are mandatory. */
+    /**
+     * Beyond a file that has not grown, so that others can read it where locks are mandatory. All
+     * releases must lock the same byte to exclude each other.
+     */
     static final long LOCKED_POSITION = VoteSlots.SMALLEST_FILE + 1_024L;
 
     private final Path path;
@@ -94,7 +97,8 @@ interface VoteFile extends Closeable {
 
     @Override
     public void force() throws IOException {
-      // The size does not change after the file was made, so there is no metadata to force.
+      // force(false) is fdatasync: it makes a grown file's size durable too, and skips only
+      // metadata that a read does not need, such as the modification time.
       channel.force(false);
       // Data in a file without a name is lost after a restart.
       if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS) || !key(path).equals(key)) {

@@ -16,11 +16,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -30,7 +32,9 @@ import java.util.zip.CRC32C;
  * grow, and nothing moves.
  *
  * <p>With several elections, changed records follow the newest save of all until its slot is full.
- * So a write is as long as the change.
+ * So a write is as long as the change. The space for these changes is preallocated with {@link
+ * #FILLER}, so that a truncated file and a damaged last change differ from a slot with fewer
+ * changes.
  */
 final class VoteSlots implements Closeable {
 
@@ -45,13 +49,23 @@ final class VoteSlots implements Closeable {
   /** Changes begin at multiples of this, so that a torn write harms none before it. */
   static final int PAGE = 4_096;
 
+  /** The content of pages without a change. Not 0x00 or 0xFF, which failing disks return. */
+  private static final byte FILLER = 0x5A;
+
   /** The encoded record of an election that has saved none. */
   private static final byte[] NONE = {};
 
   private final Path path;
   private final VoteFile file;
+  private final Consumer<String> warnings;
   private final String memberId;
   private final Map<String, byte[]> records;
+
+  /**
+   * The length of each slot that is known to be durable. It is not taken from the file's size,
+   * which after a failed fsync may be in the page cache only.
+   */
+  private final int[] reserved = {BLOCK, BLOCK};
 
   /** The number of the newest save of all records. */
   private long sequence;
@@ -68,10 +82,17 @@ final class VoteSlots implements Closeable {
    * @throws IOException if there is none, or if the file shows that a save was lost
    */
   VoteSlots(Path path, VoteFile file) throws IOException {
+    this(path, file, warning -> MemberLog.ofNobody().warning(warning));
+  }
+
+  /** Opens the file, and reports possibly lost saves to {@code warnings} instead of the log. */
+  VoteSlots(Path path, VoteFile file, Consumer<String> warnings) throws IOException {
     this.path = path;
     this.file = file;
+    this.warnings = warnings;
     List<ByteBuffer> slots = readSlots();
-    Save newest = newest(slots);
+    List<Save> saves = readSaves(slots);
+    Save newest = newest(saves, slots);
     memberId = newest.memberId();
     records = newest.records();
     begin(newest);
@@ -81,7 +102,17 @@ final class VoteSlots implements Closeable {
       end = pageAfter(end + next.get().size());
     }
     requireNoChange(slot, end, sequence);
-    write(newest.slot(), 0, slot.slice(0, Math.min(end, slot.capacity())));
+    if (endsInDamage(newest, slot)) {
+      warnings.accept(
+          "the last change in '%s' cannot be read, the votes before it are taken; this is expected after a crash during a save, otherwise check the disk: it may have lost a vote"
+              .formatted(path));
+    }
+    ByteBuffer intact = slot.slice(0, Math.min(end, slot.capacity()));
+    write(newest.slot(), 0, newest.preallocated() ? withFiller(intact, limit) : intact);
+    if (!newest.preallocated() || saves.size() == 1) {
+      // The next save is one of all records: it adds the filler, or replaces the unreadable slot.
+      limit = 0;
+    }
   }
 
   /**
@@ -141,18 +172,38 @@ final class VoteSlots implements Closeable {
         write(some.slot(), end, some.encode().clear());
         end = pageAfter(end + some.size());
       } else {
-        Save all = new Save(sequence + 1, memberId, records);
-        write(all.slot(), 0, all.encode().clear());
-        begin(all);
+        writeAll();
       }
     }
   }
 
-  /** Changes follow this save, unless a release may read it that would miss them. */
+  private void writeAll() throws IOException {
+    Save all = new Save(sequence + 1, memberId, records, records.size() > 1);
+    int length = all.slotLength();
+    if (length > reserved[all.slot()]) {
+      // The file grows in an fsync of its own. Otherwise a crash could leave the save in a file
+      // that is too short for it, which readSaves refuses as truncated.
+      write(all.slot(), length - 1, ByteBuffer.wrap(new byte[] {FILLER}));
+      reserved[all.slot()] = length;
+    }
+    write(all.slot(), 0, withFiller(all.encode().clear(), length));
+    begin(all);
+  }
+
+  /** Returns {@code bytes}, followed by {@link #FILLER} if they are shorter than {@code length}. */
+  private static ByteBuffer withFiller(ByteBuffer bytes, int length) {
+    if (bytes.remaining() >= length) {
+      return bytes;
+    }
+    byte[] filled = new byte[length];
+    Arrays.fill(filled, FILLER);
+    return ByteBuffer.wrap(filled).put(bytes).clear();
+  }
+
   private void begin(Save all) {
     sequence = all.sequence();
     end = pageAfter(all.size());
-    limit = all.records().size() > 1 ? Math.max(BLOCK, 2 * end) : 0;
+    limit = all.slotLength();
   }
 
   private static int pageAfter(int position) {
@@ -214,31 +265,63 @@ final class VoteSlots implements Closeable {
     return slots;
   }
 
-  private Save newest(List<ByteBuffer> slots) throws IOException {
-    Optional<Save> even = read(slots.get(0), 0).filter(save -> save.slot() == 0);
-    Optional<Save> odd = read(slots.get(1), 0).filter(save -> save.slot() == 1);
-    if (even.isEmpty() || odd.isEmpty()) {
-      Save only =
-          even.or(() -> odd).orElseThrow(() -> damaged("neither of its two slots can be read"));
-      requireNoChange(slots.get(1 - only.slot()), PAGE, only.sequence() + 1);
-      if (only.sequence() > 0) {
-        // A crash during a save leaves this. At any other time the disk has lost a save, and
-        // nothing tells the two apart.
-        MemberLog.ofNobody()
-            .warning(
-                "one slot of '%s' cannot be read, save %d is taken; this follows a crash during a save, otherwise see to the disk"
-                    .formatted(path, only.sequence()));
+  /** Returns the readable saves of all records, that of slot 0 first. */
+  private List<Save> readSaves(List<ByteBuffer> slots) throws IOException {
+    List<Save> saves = new ArrayList<>();
+    for (int slot = 0; slot < 2; slot++) {
+      Optional<Save> found = read(slots.get(slot), 0);
+      if (found.isEmpty() || found.get().slot() != slot) {
+        continue;
       }
-      return only;
+      Save save = found.get();
+      int length = slots.get(slot).capacity();
+      if (save.preallocated() && length < save.slotLength()) {
+        throw damaged(
+            "it is truncated, the slot of save %d has %d bytes; expected %d"
+                .formatted(save.sequence(), length, save.slotLength()));
+      }
+      saves.add(save);
     }
-    long ahead = odd.get().sequence() - even.get().sequence();
-    if (Math.abs(ahead) != 1) {
+    return saves;
+  }
+
+  private Save newest(List<Save> saves, List<ByteBuffer> slots) throws IOException {
+    if (saves.isEmpty()) {
+      throw damaged("neither of its two slots can be read");
+    }
+    Save even = saves.getFirst();
+    Save odd = saves.getLast();
+    if (saves.size() == 2 && Math.abs(odd.sequence() - even.sequence()) != 1) {
       // A torn write leaves a slot that cannot be read: one that is left behind was never written.
       throw damaged(
           "its slots have the saves %d and %d; expected two that follow each other"
-              .formatted(even.get().sequence(), odd.get().sequence()));
+              .formatted(even.sequence(), odd.sequence()));
     }
-    return ahead > 0 ? odd.get() : even.get();
+    Save newest = odd.sequence() > even.sequence() ? odd : even;
+    requireNoChange(slots.get(1 - newest.slot()), PAGE, newest.sequence() + 1);
+    if (saves.size() == 1 && newest.sequence() > 0) {
+      // A crash during a save leaves this. At any other time the disk has lost a save, and
+      // nothing tells the two apart.
+      warnings.accept(
+          "one slot of '%s' cannot be read, save %d is taken; this follows a crash during a save, otherwise see to the disk"
+              .formatted(path, newest.sequence()));
+    }
+    return newest;
+  }
+
+  /** Whether the slot has a torn or damaged change at {@code end}, behind the readable ones. */
+  private boolean endsInDamage(Save all, ByteBuffer slot) {
+    if (!all.preallocated()) {
+      // Without filler, any bytes of the slot's earlier saves may follow the last change.
+      return end < Math.min(limit, slot.capacity())
+          && Save.isDamaged(slot.slice(end, slot.capacity() - end));
+    }
+    for (int position = end; position < limit; position++) {
+      if (slot.get(position) != FILLER) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Optional<Save> changeAt(ByteBuffer slot, int position) throws IOException {
@@ -291,16 +374,37 @@ final class VoteSlots implements Closeable {
    * byte); the length of the rest (four bytes); the sequence number (eight bytes); and for each
    * election the group, the member id and the record, each after its length (four bytes). A record
    * of length 0 is none. Version 1 has one election, and all releases read it; version 2 has more.
+   *
+   * @param preallocated whether this save of all records was written with filler up to {@link
+   *     #slotLength}. It is encoded as {@link #PREALLOCATED} in place of the first byte of the
+   *     first election's member id. Readers of version 2 take the id from the last election and
+   *     compute the position of the first change from the records, so they ignore this mark, and
+   *     would miss changes if the mark made the save longer.
    */
-  record Save(long sequence, String memberId, Map<String, byte[]> records) {
+  record Save(long sequence, String memberId, Map<String, byte[]> records, boolean preallocated) {
 
     private static final int MAGIC = 0x45344A53;
     private static final int CHECKED_FROM = 2 * Integer.BYTES;
     private static final int HEADER_SIZE = CHECKED_FROM + Byte.BYTES + Integer.BYTES;
     private static final int NEWEST_VERSION = 2;
 
+    /** Never occurs in UTF-8, so no member id begins with it. */
+    private static final byte PREALLOCATED = (byte) 0xFF;
+
+    Save(long sequence, String memberId, Map<String, byte[]> records) {
+      this(sequence, memberId, records, false);
+    }
+
     private int slot() {
       return (int) (sequence % 2);
+    }
+
+    /**
+     * The length that this save of all records and its changes may take. It is 0 for one election,
+     * because releases that read only version 1 would miss changes.
+     */
+    private int slotLength() {
+      return records.size() > 1 ? Math.max(BLOCK, 2 * pageAfter(size())) : 0;
     }
 
     private int size() {
@@ -320,9 +424,14 @@ final class VoteSlots implements Closeable {
       ByteBuffer save = ByteBuffer.allocate(roundUp(size, SECTOR));
       save.putInt(MAGIC).putInt(0).put((byte) (records.size() == 1 ? 1 : NEWEST_VERSION));
       save.putInt(size - HEADER_SIZE).putLong(sequence);
+      boolean mark = preallocated && member.length > 0;
       for (Map.Entry<String, byte[]> each : records.entrySet()) {
         byte[] group = each.getKey().getBytes(StandardCharsets.UTF_8);
         save.putInt(group.length).put(group).putInt(member.length).put(member);
+        if (mark) {
+          save.put(save.position() - member.length, PREALLOCATED);
+          mark = false;
+        }
         save.putInt(each.getValue().length).put(each.getValue());
       }
       return save.putInt(Integer.BYTES, checksum(save, size)).rewind().limit(size);
@@ -334,17 +443,11 @@ final class VoteSlots implements Closeable {
      * @throws WireFormatException if a newer release has written it
      */
     static Optional<Save> decode(ByteBuffer slot) throws WireFormatException {
-      if (slot.remaining() < HEADER_SIZE || slot.getInt() != MAGIC) {
+      if (!hasMagic(slot) || !hasValidChecksum(slot)) {
         return Optional.empty();
       }
-      int checksum = slot.getInt();
-      int version = slot.get();
+      int version = slot.position(CHECKED_FROM).get();
       int size = slot.getInt();
-      if (size < Long.BYTES
-          || size > slot.remaining()
-          || checksum != checksum(slot, HEADER_SIZE + size)) {
-        return Optional.empty();
-      }
       if (version < 1 || version > NEWEST_VERSION) {
         throw new WireFormatException(
             WireFormatException.Fault.UNKNOWN_VERSION,
@@ -357,23 +460,45 @@ final class VoteSlots implements Closeable {
       }
     }
 
+    /** Whether the bytes begin with a save of which either the magic or the rest is damaged. */
+    private static boolean isDamaged(ByteBuffer bytes) {
+      return hasMagic(bytes) != hasValidChecksum(bytes);
+    }
+
+    private static boolean hasMagic(ByteBuffer bytes) {
+      return bytes.limit() >= HEADER_SIZE && bytes.getInt(0) == MAGIC;
+    }
+
+    private static boolean hasValidChecksum(ByteBuffer bytes) {
+      if (bytes.limit() < HEADER_SIZE) {
+        return false;
+      }
+      int size = bytes.getInt(HEADER_SIZE - Integer.BYTES);
+      return size >= Long.BYTES
+          && size <= bytes.limit() - HEADER_SIZE
+          && bytes.getInt(Integer.BYTES) == checksum(bytes, HEADER_SIZE + size);
+    }
+
     private static Save decodeBody(ByteBuffer body) throws WireFormatException {
       long sequence = body.getLong();
       if (sequence < 0) {
         throw badValue("save has the number %d; expected at least 0".formatted(sequence));
       }
       String memberId;
+      boolean marked = false;
       Map<String, byte[]> records = new HashMap<>();
       do {
         String group = name(body);
-        memberId = name(body);
+        byte[] member = part(body, WireLimits.MAX_NAME_BYTES);
+        marked |= member.length > 0 && member[0] == PREALLOCATED;
+        memberId = new String(member, StandardCharsets.UTF_8);
         byte[] record = part(body, WireLimits.MAX_RECORD_BYTES);
         if (record.length > 0) {
           VoteRecord unused = VoteRecordCodec.decode(record);
         }
         records.put(group, record);
       } while (body.hasRemaining());
-      return new Save(sequence, memberId, records);
+      return new Save(sequence, memberId, records, marked && records.size() > 1);
     }
 
     private static String name(ByteBuffer body) throws WireFormatException {
