@@ -211,7 +211,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
         new Exchange() {
           private boolean ended;
 
-          /** Stands for a thread that is descheduled before it records the time. */
+          // Stands for a thread that is descheduled before it records the time.
           @Override
           void hear() {
             if (!ended && countedNanos.isPresent() && endByHandler.isPresent()) {
