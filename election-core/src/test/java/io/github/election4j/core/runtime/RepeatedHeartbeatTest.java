@@ -288,7 +288,7 @@ class RepeatedHeartbeatTest {
     member.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE);
     Repeated heartbeat =
         new Repeated() {
-          /** The process pauses for an election timeout between the reply and the timer. */
+          // The process pauses for an election timeout between the reply and the timer.
           @Override
           public Runnable replyAgain(Reply reply, Runnable hearing) {
             member.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
