@@ -184,7 +184,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
         serve("a", request -> round(request) == 1 ? grantedAfter(gate, request) : granted(request));
     Peer caller = serve("b");
     Told other = send(caller, answerer.member(), heartbeat(1), LONG);
-    awaitThat("the other request has arrived", () -> answerer.handler().begun.get() == 1);
+    Await.until("the other request has arrived", () -> answerer.handler().begun.get() == 1);
     Queue<Told> sent = new ConcurrentLinkedQueue<>();
     Future<Boolean> stillInterrupted =
         async(
@@ -279,7 +279,7 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     for (int round = 0; round < 16; round++) {
       pending.add(send(caller, silent.member(), heartbeat(round), Duration.ofDays(1)));
     }
-    awaitThat("all requests have arrived", () -> silent.handler().begun.get() >= 16);
+    Await.until("all requests have arrived", () -> silent.handler().begun.get() >= 16);
     caller.transport().close();
     pending.add(send(caller, silent.member(), heartbeat(16), Duration.ofDays(1)));
     for (Told told : pending) {

@@ -186,7 +186,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
             "a", request -> round(request) == 1 ? grantedAfter(second, request) : granted(request));
     Peer caller = serve("b");
     Future<Reply> slow = callAsync(caller, answerer.member(), heartbeat(1), LONG);
-    awaitThat("the first request has arrived", () -> answerer.handler().begun.get() > 0);
+    Await.until("the first request has arrived", () -> answerer.handler().begun.get() > 0);
     assertEquals(2, round(get(callAsync(caller, answerer.member(), heartbeat(2), LONG))));
     assertFalse(slow.isDone());
     second.countDown();
@@ -342,7 +342,7 @@ public abstract class TransportCallContract extends TransportCloseContract {
               return caller.transport().call(answerer.member(), heartbeat(1), LONG);
             });
     Future<Reply> other = callAsync(caller, answerer.member(), heartbeat(2), LONG);
-    awaitThat("both requests have arrived", () -> answerer.handler().begun.get() >= 2);
+    Await.until("both requests have arrived", () -> answerer.handler().begun.get() >= 2);
     waiting.get().interrupt();
     ExecutionException failed = assertThrows(ExecutionException.class, () -> get(interrupted));
     assertInstanceOf(InterruptedException.class, failed.getCause());

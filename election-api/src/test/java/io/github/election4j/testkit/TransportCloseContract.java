@@ -40,7 +40,7 @@ public abstract class TransportCloseContract extends TransportHarness {
     for (int round = 0; round < 16; round++) {
       pending.add(callAsync(caller, silent.member(), heartbeat(round), Duration.ofDays(1)));
     }
-    awaitThat("all requests have arrived", () -> silent.handler().begun.get() >= 16);
+    Await.until("all requests have arrived", () -> silent.handler().begun.get() >= 16);
     caller.transport().close();
     pending.forEach(TransportHarness::assertFailsWithIo);
   }
@@ -100,7 +100,7 @@ public abstract class TransportCloseContract extends TransportHarness {
     for (int i = 0; i < 8; i++) {
       callers.add(async(() -> callUntil(stop, caller, closing.member())));
     }
-    awaitThat("calls are under way", () -> closing.handler().begun.get() >= 100);
+    Await.until("calls are under way", () -> closing.handler().begun.get() >= 100);
     closing.transport().close();
     int begun = closing.handler().begun.get();
     for (int round = 0; round < 5; round++) {
@@ -176,8 +176,8 @@ public abstract class TransportCloseContract extends TransportHarness {
     own.set(closing.transport());
     Peer caller = serve("b");
     Future<Reply> repliedOrNot = callThatArrives(caller, closing, Duration.ofSeconds(2));
-    awaitThat("close has returned in the handler", () -> closed.getCount() == 0);
-    awaitThat("the call has ended", repliedOrNot::isDone);
+    Await.until("close has returned in the handler", () -> closed.getCount() == 0);
+    Await.until("the call has ended", repliedOrNot::isDone);
     assertFailsWithIo(async(() -> closing.transport().call(caller.member(), heartbeat(2), LONG)));
     assertDoesNotThrow(() -> open(new TransportContext(GROUP, closing.member(), 2)));
   }
@@ -208,7 +208,7 @@ public abstract class TransportCloseContract extends TransportHarness {
     Member other = Member.of("b", freshAddress());
     peer.transport().close();
     assertDoesNotThrow(() -> peer.transport().peersChanged(List.of(other)));
-    awaitThat("all threads have ended", () -> liveThreads().isEmpty());
+    Await.until("all threads have ended", () -> liveThreads().isEmpty());
   }
 
   @Test
@@ -224,7 +224,7 @@ public abstract class TransportCloseContract extends TransportHarness {
       }
     }
     peers.forEach(peer -> peer.transport().close());
-    awaitThat("all threads have ended", () -> liveThreads().isEmpty());
+    Await.until("all threads have ended", () -> liveThreads().isEmpty());
   }
 
   /** A reply that waits for a latch. */

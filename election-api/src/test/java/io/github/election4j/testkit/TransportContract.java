@@ -277,7 +277,7 @@ public abstract class TransportContract extends TransportRepetitionContract {
   private void expectEvidence(Peer watcher, String memberId, Evidence kind) {
     Suspicion expected = new Suspicion(memberId, kind);
     if (reportedEvidence().contains(kind)) {
-      awaitThat(
+      Await.until(
           "%s was reported; there was %s".formatted(expected, watcher.handler().suspicions),
           () -> watcher.handler().suspicions.contains(expected));
     }

@@ -280,7 +280,8 @@ public abstract class TransportHarness {
     long start = System.nanoTime();
     while (System.nanoTime() - start < PATIENCE.toNanos()) {
       Future<Reply> call = callAsync(from, to.member(), heartbeat(1), timeout);
-      awaitThat("the request has arrived or failed", () -> arrived.getAsBoolean() || call.isDone());
+      Await.until(
+          "the request has arrived or failed", () -> arrived.getAsBoolean() || call.isDone());
       if (arrived.getAsBoolean()) {
         return call;
       }
@@ -321,17 +322,6 @@ public abstract class TransportHarness {
   static void assertFailsWithIo(Future<?> call) {
     ExecutionException failed = assertThrows(ExecutionException.class, () -> get(call));
     assertInstanceOf(IOException.class, failed.getCause());
-  }
-
-  /** Waits until a condition holds, for {@link #PATIENCE} at most. */
-  static void awaitThat(String what, BooleanSupplier condition) {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - start > PATIENCE.toNanos()) {
-        fail("after %s it was still not so that %s".formatted(PATIENCE, what));
-      }
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 
   /** Waits at a latch within a handler, where no checked exception may pass. */

@@ -144,7 +144,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   /** Returns when the request is being repeated, or has got its only reply. */
   private Exchange begin(Transport caller, Member to, Exchange exchange) throws Exception {
     send(caller, to, exchange);
-    awaitThat("the request is repeated or answered", exchange::isRepeatedOrOver);
+    Await.until("the request is repeated or answered", exchange::isRepeatedOrOver);
     return exchange;
   }
 
@@ -175,9 +175,9 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
         all.add(new Exchange());
         send(caller, follower, all.getLast());
       }
-      awaitThat("all are repeated", () -> all.stream().allMatch(Exchange::isRepeatedOrOver));
+      Await.until("all are repeated", () -> all.stream().allMatch(Exchange::isRepeatedOrOver));
       endConcurrently(all);
-      awaitThat("the caller knows each end", () -> all.stream().allMatch(each -> each.over));
+      Await.until("the caller knows each end", () -> all.stream().allMatch(each -> each.over));
       all.forEach(Exchange::assertCountedOnlyIfHeard);
       exchanges.values().removeAll(all);
     }
@@ -222,7 +222,7 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
           }
         };
     begin(caller, follower, overtaken);
-    awaitThat("the caller knows the end", () -> overtaken.over);
+    Await.until("the caller knows the end", () -> overtaken.over);
     awaitLaterRepetition(caller, follower);
     overtaken.assertCountedOnlyIfHeard();
   }
@@ -252,9 +252,9 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     Member replaced = Member.of("replaced", follower.address());
     exchanges.put(0L, new Exchange());
     Future<Reply> misdirected = async(() -> caller.call(replaced, heartbeat(0), SHORT));
-    awaitThat("the call has ended", misdirected::isDone);
+    Await.until("the call has ended", misdirected::isDone);
 
-    awaitThat("the member is reached again", () -> isReached(caller, follower));
+    Await.until("the member is reached again", () -> isReached(caller, follower));
     repeated.endAtHandler();
     repeated.assertCountedOnlyIfHeard();
   }
