@@ -69,7 +69,8 @@ public interface ReplyReceiver {
 
   /**
    * The repetition has ended: the other member has ended it or confirms it no longer, or the
-   * connection was lost. A leader sends no heartbeat of its own to that member until this call.
+   * connection was lost. A leader sends no heartbeat of its own to that member until this call. It
+   * does not come when the receiver itself has ended the repetition.
    */
   default void repliesNoMore() {}
 }

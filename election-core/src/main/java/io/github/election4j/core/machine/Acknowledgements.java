@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * The rounds of heartbeats that a leader has sent, and the newest one that each peer has answered.
  * Immutable. Answers to rounds before {@code electorateSince} belong to another configuration. The
- * {@code repeating} peers need no heartbeat of the leader, because the transport repeats one.
+ * {@code repeating} peers have confirmed a repeated heartbeat since their last plain reply.
  */
 record Acknowledgements(
     List<SentRound> sent,

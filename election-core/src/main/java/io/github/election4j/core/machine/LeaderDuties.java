@@ -299,7 +299,7 @@ final class LeaderDuties {
     for (int i = 0; i < members.size(); i++) {
       String peer = members.get(i).id();
       boolean lately = rounds.hasAnsweredWithin(silence, peer, nowNanos);
-      if (!peer.equals(node.self) && !(lately && rounds.repeating().contains(peer))) {
+      if (!peer.equals(node.self) && !(lately && isRepeatedTo(leading, peer))) {
         if (!mayBeSilent || lately) {
           return rounds.heartbeatDueNanos();
         }
@@ -312,6 +312,17 @@ final class LeaderDuties {
     return anySilent
         ? rounds.heartbeatDueNanos() + silence - node.settings.timing().heartbeatNanos()
         : nowNanos + node.settings.promiseNanos();
+  }
+
+  /**
+   * Whether the transport still repeats the heartbeat to a peer. Giving up the lease and changing
+   * the configuration end all repetitions without an input. A leader that overlooked that would
+   * fall silent, and lose its followers while its tasks still use their grace.
+   */
+  private boolean isRepeatedTo(Leader leading, String peer) {
+    return leading.rounds().repeating().contains(peer)
+        && leading.tenure().wasAnnounced()
+        && leading.rounds().isHeldBy(peer, node.configuration().id());
   }
 
   /** Whether it is active with a lease that ends, and has no farewell to send. */

@@ -25,7 +25,8 @@ public final class LeaseRenewal {
 
   /**
    * The view with the lease that the confirmations give, or the same instance if they give no
-   * longer one. An expired lease stays expired, because readers may have acted on its end.
+   * longer one. A lease that has expired at {@code nowNanos} stays expired, because readers may
+   * have acted on its end.
    */
   public NodeView renew(NodeView view, Confirmations confirmations, long nowNanos) {
     Lease lease = view.lease();

@@ -256,6 +256,7 @@ final class Peers {
     Contact contact = heartbeat.contact;
     long round = heartbeat.request.header().round();
     if (!closed
+        && !heartbeat.repetitionEnded
         && beats.mayRepeat(heartbeat.request)
         && group.machine.counts(contact.member.id(), round)) {
       heartbeat.repetition =
@@ -266,6 +267,7 @@ final class Peers {
   }
 
   private void repetitionEnded(Attempt heartbeat) {
+    heartbeat.repetitionEnded = true;
     if (heartbeat.repetition.isEmpty()) {
       return;
     }
@@ -311,6 +313,9 @@ final class Peers {
 
     /** Present when the machine has accepted the answer that is repeated. */
     private volatile Optional<Beats.Repetition> repetition = Optional.empty();
+
+    /** Another thread of the transport may report the end before the repetition has begun here. */
+    private boolean repetitionEnded;
 
     Attempt(Contact contact, PeerRequest request, Duration timeout, boolean repeats) {
       this.contact = contact;

@@ -32,8 +32,8 @@ import java.util.zip.CRC32C;
  * grow, and nothing moves.
  *
  * <p>With several elections, changed records follow the newest save of all until its slot is full.
- * So a write is as long as the change. The space for these changes is preallocated with {@link
- * #FILLER}, so that a truncated file and a damaged last change differ from a slot with fewer
+ * So most writes are as long as their change. The space for these changes is preallocated with
+ * {@link #FILLER}, so that a truncated file and a damaged last change differ from a slot with fewer
  * changes.
  */
 final class VoteSlots implements Closeable {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
 import io.github.election4j.wire.Configuration;
@@ -18,6 +19,7 @@ import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -273,6 +275,33 @@ class HeartbeatTest {
     a.step(answeredAgain(a, "b"));
     a.pass(MachineDriver.HEARTBEAT);
     assertEquals(List.of("b", "c"), a.asked(PeerRequest.Heartbeat.class));
+  }
+
+  @Test
+  @DisplayName("Design 4 rule 16: a leader that hands over sends heartbeats until its tasks end")
+  void handOverEndsRepetition() {
+    MachineDriver a = MachineDriver.confirmed("a", "b", "c");
+    a.step(answeredAgain(a, "b", "c"));
+
+    a.step(new Input.ResignAsked(Optional.empty()));
+    a.pass(MachineDriver.HEARTBEAT);
+
+    assertEquals(List.of("b", "c"), a.asked(PeerRequest.Heartbeat.class));
+  }
+
+  @Test
+  @DisplayName("Design 4 rule 16: a leader sends heartbeats while peers write new members")
+  void changeEndsRepetition() {
+    MachineDriver a = MachineDriver.confirmed("a", "b", "c");
+    a.step(answeredAgain(a, "b", "c"));
+    List<Member> wanted = new ArrayList<>(a.members());
+    wanted.set(2, wanted.get(2).withPriority(5));
+    a.step(new Input.MembersProposed(wanted));
+    int sent = a.effects(Effect.Call.class).size();
+
+    a.pass(MachineDriver.HEARTBEAT);
+
+    assertEquals(sent + 2, a.effects(Effect.Call.class).size());
   }
 
   @Test

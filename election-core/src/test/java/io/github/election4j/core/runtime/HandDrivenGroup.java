@@ -44,6 +44,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * The host of member {@code a}, with all that it has but time and peers: its clocks are advanced by
@@ -289,11 +290,17 @@ final class HandDrivenGroup implements AutoCloseable {
    * returns what hears of it.
    */
   ReplyReceiver repeatTo(String peer, Runnable end) {
+    return repeatTo(peer, receiver -> {}, end);
+  }
+
+  /** Likewise; another thread of the transport acts just before the reply is delivered. */
+  ReplyReceiver repeatTo(String peer, Consumer<ReplyReceiver> beforeReply, Runnable end) {
     while (true) {
       Sent asked = sent(peer, Heartbeat.class);
       long term = asked.request().header().term();
       if (asked.receiver().repeatEvery().isPositive()) {
         PeerReply reply = reply(asked, sender(peer), Verdict.GRANTED, term, Hints.NONE);
+        beforeReply.accept(asked.receiver());
         asked.receiver().replied(reply, end);
         awaitTurn();
         return asked.receiver();

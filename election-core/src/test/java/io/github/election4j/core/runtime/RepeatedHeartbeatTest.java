@@ -213,6 +213,18 @@ class RepeatedHeartbeatTest {
   }
 
   @Test
+  @DisplayName("a leader notices the end of a repetition that comes before its beginning")
+  void endBeforeBeginning() {
+    member.lead();
+    ReplyReceiver unused = member.repeatTo("b", ReplyReceiver::repliesNoMore, () -> {});
+    long sentBefore = member.unanswered("b", Heartbeat.class);
+
+    member.pass(HandDrivenGroup.HEARTBEAT);
+
+    assertEquals(sentBefore + 1, member.unanswered("b", Heartbeat.class));
+  }
+
+  @Test
   @DisplayName("a leader ends the repetition with its lease")
   void leaseEnds() {
     member.lead();
