@@ -1,0 +1,137 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.safety;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * What an episode works with, and the steps that episodes share. Times are in election timeouts.
+ */
+record EpisodeContext(
+    Topology topology,
+    Cluster cluster,
+    Network network,
+    Faults faults,
+    History history,
+    RandomGenerator random) {
+
+  /** A group must recover within this time after the last fault and the last stall. */
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
+
+  /** After this time with stalls the round is abandoned without a verdict on liveness. */
+  private static final Duration ABANDON_TIMEOUT = Duration.ofSeconds(90);
+
+  /** Ends a round early: there is a violation, or the cluster did not recover. */
+  static final class RoundEnded extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  Duration timeouts(double min, double max) {
+    return topology.timeouts(random.nextDouble(min, max));
+  }
+
+  void pass(double min, double max) {
+    Time.pass(timeouts(min, max));
+  }
+
+  boolean oneIn(int count) {
+    return random.nextInt(count) == 0;
+  }
+
+  /** The voters' hosts that match {@code filter}, in seeded order. */
+  List<Integer> voters(IntPredicate filter) {
+    List<Integer> hosts =
+        new ArrayList<>(IntStream.range(0, topology.voters()).filter(filter).boxed().toList());
+    Collections.shuffle(hosts, random);
+    return hosts;
+  }
+
+  /** Picks a host that matches {@code filter}, and tries to make it lead some groups or all. */
+  int chooseLeader(IntPredicate filter) {
+    int leader = voters(host -> filter.test(host) && !cluster.isWitness(host)).getFirst();
+    int wanted = random.nextBoolean() ? topology.elections() : 1;
+    for (int attempt = 0; attempt < 3 && groupsLedBy(leader) < wanted; attempt++) {
+      faults.transferTo(leader);
+      Time.await(topology.timeouts(3), () -> groupsLedBy(leader) >= wanted);
+    }
+    // The heartbeats of a new leader are repeated only after its configuration is confirmed.
+    pass(0.8, 1.2);
+    return leader;
+  }
+
+  private int groupsLedBy(int host) {
+    long recently = System.nanoTime() - topology.timeouts(2).toNanos();
+    return Collections.frequency(history.leadersActiveAfter(recently).values(), cluster.id(host));
+  }
+
+  /**
+   * Cuts {@code leader} off from so many voters that it has a quorum only with {@code pivot}. The
+   * voters that are cut off have a quorum with {@code pivot} too, so safety depends on that member.
+   */
+  void partitionAround(int leader, int pivot) {
+    List<Integer> others = voters(host -> host != leader && host != pivot);
+    others.subList(0, topology.voters() / 2).forEach(host -> cut(leader, host));
+  }
+
+  /** Cuts two hosts off from each other, by a seeded kind of fault. */
+  void cut(int one, int other) {
+    if (random.nextBoolean()) {
+      faults.drop(one, other);
+    } else {
+      faults.stall(one, other);
+      faults.stall(other, one);
+    }
+  }
+
+  /** Waits a limited time for the wanted members; the episode goes on without them. */
+  void awaitMembers() {
+    Time.await(topology.timeouts(8), () -> cluster.unconfirmedGroups().isEmpty());
+  }
+
+  /**
+   * Heals all faults, and waits until each group has an active leader and the wanted members.
+   *
+   * @throws RoundEnded if the round has a violation, or the cluster does not recover
+   */
+  void recover() throws IOException {
+    faults.heal();
+    cluster.publishMembers();
+    long healed = System.nanoTime();
+    while (!Time.await(Duration.ofSeconds(1), () -> pendingGroups(healed).isEmpty())) {
+      long now = System.nanoTime();
+      List<String> pending = pendingGroups(healed);
+      if (!pending.isEmpty()
+          && now - Math.max(healed, history.lastStallNanos()) > RECOVERY_TIMEOUT.toNanos()) {
+        history.add(
+            new Violation(
+                Violation.Kind.NO_PROGRESS,
+                "%s: no active leader or no confirmed members %d s after the faults"
+                    .formatted(pending, (now - healed) / 1_000_000_000)));
+      }
+      if (!history.violations().isEmpty() || now - healed > ABANDON_TIMEOUT.toNanos()) {
+        throw new RoundEnded();
+      }
+    }
+    if (!history.violations().isEmpty()) {
+      throw new RoundEnded();
+    }
+  }
+
+  private List<String> pendingGroups(long healedNanos) {
+    Set<String> led = history.leadersActiveAfter(healedNanos).keySet();
+    List<String> unconfirmed = cluster.unconfirmedGroups();
+    return topology.groups().stream()
+        .filter(group -> !led.contains(group) || unconfirmed.contains(group))
+        .toList();
+  }
+}

@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.safety;
+
+import io.github.election4j.Member;
+import java.io.IOException;
+import java.util.List;
+
+/** Episodes that change the members, and then make the leader's lease depend on the change. */
+final class MembershipEpisodes {
+
+  private MembershipEpisodes() {}
+
+  /** A follower loses its disk and returns under a new id at its old address. */
+  static void replace(EpisodeContext context) throws IOException {
+    int leader = context.chooseLeader(host -> true);
+    int replaced = context.voters(host -> host != leader).getFirst();
+    replaceMember(context, replaced);
+    context.awaitMembers();
+    context.pass(1, 5);
+    context.partitionAround(leader, replaced);
+    context.pass(3, 5);
+  }
+
+  /** Replaces the member on {@code host}, in one change or by a removal and an addition. */
+  static void replaceMember(EpisodeContext context, int host) throws IOException {
+    Cluster cluster = context.cluster();
+    // Host 0 has a slow disk for certain, so promote needs it as a leader.
+    boolean witness = context.oneIn(3) && host != 0 && context.voters(cluster::isWitness).isEmpty();
+    List<String> removed = List.of(cluster.uninstall(host));
+    Member successor = cluster.install(host).withPriority(witness ? 0 : Member.DEFAULT_PRIORITY);
+    context.faults().restart(host);
+    cluster.jvm(host).orElseThrow().awaitReady();
+    if (context.oneIn(3)) {
+      context.faults().changeMembers("remove", removed, List.of());
+      context.awaitMembers();
+    }
+    context.faults().changeMembers("replace", removed, List.of(successor));
+  }
+
+  /** An observer is added whose address leads to a follower. */
+  static void alias(EpisodeContext context) {
+    int leader = context.chooseLeader(host -> true);
+    int target = context.voters(host -> host != leader).getFirst();
+    String address = context.network().alias(target);
+    Member alias = Member.of("x" + context.random().nextInt(1_000_000), address).asObserver();
+    context.faults().changeMembers("alias", List.of(), List.of(alias));
+    context.pass(1, 4);
+    context.partitionAround(leader, target);
+    context.pass(3, 5);
+    context.faults().changeMembers("remove", List.of(alias.id()), List.of());
+  }
+
+  /**
+   * An observer is promoted while the leader's disk is slow. During the write the leader is cut off
+   * from a quorum of the old voters, but not from the observer.
+   */
+  static void promote(EpisodeContext context) throws IOException {
+    Cluster cluster = context.cluster();
+    Faults faults = context.faults();
+    int spare = context.topology().voters();
+    Member promoted = cluster.install(spare);
+    faults.changeMembers("add-observer", List.of(), List.of(promoted.asObserver()));
+    context.recover();
+    int leader = context.chooseLeader(cluster::hasSlowDisk);
+
+    // The promotion of an absent observer waits, and is written when its first reply comes.
+    if (!context.oneIn(5)) {
+      faults.drop(leader, spare);
+      faults.reset(leader, spare);
+      context.pass(2, 3);
+    }
+    long slowWrites = context.history().slowWrites();
+    faults.slowDisk(leader, context.timeouts(8, 12));
+    faults.changeMembers("promote", List.of(), List.of(promoted));
+    context.pass(0.3, 0.8);
+    faults.restore(leader, spare);
+    Time.await(context.topology().timeouts(8), () -> context.history().slowWrites() > slowWrites);
+    context.pass(0.3, 1);
+
+    List<Integer> followers = context.voters(host -> host != leader);
+    followers
+        .subList(0, context.topology().voters() / 2 + 1)
+        .forEach(host -> context.cut(leader, host));
+    if (context.oneIn(2)) {
+      // The pause delays the timer that would make the leader step down.
+      context.pass(0.4, 0.7);
+      faults.pause(leader);
+      context.pass(0.4, 0.8);
+      faults.resume(leader);
+    }
+    context.pass(2, 3);
+    context.recover();
+    faults.changeMembers("remove", List.of(cluster.uninstall(spare)), List.of());
+  }
+}

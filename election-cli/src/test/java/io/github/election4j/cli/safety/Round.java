@@ -1,0 +1,130 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.safety;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.StringJoiner;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One cluster from its founding to its end, with a few episodes. The seed fixes the topology, the
+ * episodes and their faults, but not the scheduling, so a race may need several runs of its seed.
+ */
+final class Round {
+
+  private static final int EPISODES_OF_ONE_KIND = 3;
+  private static final int MAX_PRINTED_VIOLATIONS = 5;
+
+  private final long seed;
+  private final Options options;
+  private final Summary summary;
+  private final SplittableRandom random;
+  private final Topology topology;
+  private final History history;
+  private String phase = "founding";
+
+  Round(long seed, Options options, Summary summary) {
+    this.seed = seed;
+    this.options = options;
+    this.summary = summary;
+    random = new SplittableRandom(seed);
+    topology = Topology.draw(random, options.elections());
+    history = new History(topology.groups());
+  }
+
+  /** Adds the result to the summary, and returns one line about it. Keeps the logs of a failure. */
+  String run() throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    Path directory = Files.createTempDirectory("election-judge-");
+    boolean completed;
+    List<String> log;
+    try (Network network = new Network(topology.hosts());
+        Cluster cluster = new Cluster(topology, drawHosts(), network, history, directory)) {
+      Faults faults = new Faults(cluster, network, summary);
+      completed = runEpisodes(cluster, network, faults);
+      log = faults.log();
+    }
+    List<Violation> violations = history.violations();
+    summary.countRound(history.leaderships(), !completed && violations.isEmpty());
+    String result = completed ? "ok" : "abandoned in " + phase;
+    if (violations.isEmpty()) {
+      delete(directory);
+    } else {
+      Files.write(directory.resolve("faults.log"), log);
+      summary.addFinding(describe(violations, directory));
+      result = violations.getFirst().kind() + " in " + phase;
+    }
+    return "seed %d, %s, %d leaderships, %d s: %s"
+        .formatted(
+            seed,
+            topology,
+            history.leaderships(),
+            (System.nanoTime() - start) / 1_000_000_000,
+            result);
+  }
+
+  /** Host 0 always has a slow disk; most others use the library's own vote store. */
+  private List<Cluster.Host> drawHosts() {
+    return IntStream.range(0, topology.hosts())
+        .mapToObj(
+            host -> new Cluster.Host(options.classPath(host), host == 0 || random.nextInt(4) == 0))
+        .toList();
+  }
+
+  private List<Episode> drawEpisodes() {
+    if (options.episode().isPresent()) {
+      return Collections.nCopies(EPISODES_OF_ONE_KIND, options.episode().get());
+    }
+    List<Episode> episodes = new ArrayList<>(List.of(Episode.values()));
+    episodes.add(Episode.RANDOM);
+    Collections.shuffle(episodes, random);
+    return episodes;
+  }
+
+  /** Returns whether all episodes were run. */
+  private boolean runEpisodes(Cluster cluster, Network network, Faults faults)
+      throws IOException, InterruptedException {
+    try {
+      cluster.installFounders();
+      new EpisodeContext(topology, cluster, network, faults, history, random).recover();
+      for (Episode episode : drawEpisodes()) {
+        phase = episode.toString();
+        faults.note("episode " + episode);
+        summary.countEpisode(episode);
+        // Each episode has its own generator, so that its draws do not depend on earlier timing.
+        EpisodeContext context =
+            new EpisodeContext(topology, cluster, network, faults, history, random.split());
+        episode.run(context);
+        context.recover();
+      }
+      return true;
+    } catch (EpisodeContext.RoundEnded ended) {
+      return false;
+    }
+  }
+
+  private String describe(List<Violation> violations, Path directory) {
+    StringJoiner text = new StringJoiner("\n  ");
+    text.add("%d violations in %s; logs in %s".formatted(violations.size(), phase, directory));
+    violations.stream().limit(MAX_PRINTED_VIOLATIONS).forEach(each -> text.add(each.toString()));
+    return text.add("repeat: benchmarks/tool soak 0 " + seed + options.format()).toString();
+  }
+
+  private static void delete(Path directory) throws IOException {
+    try (Stream<Path> tree = Files.walk(directory)) {
+      for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}
