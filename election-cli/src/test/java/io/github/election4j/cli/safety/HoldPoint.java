@@ -18,7 +18,9 @@ enum HoldPoint {
   /** The transport calls {@code RequestHandler.receive}. */
   REQUEST("onRequest"),
   /** The transport calls {@code ReplyReceiver.replied}. */
-  REPLY("onReply");
+  REPLY("onReply"),
+  /** The engine calls {@code NonBlockingTransport.send} on a thread of its own, such as a timer. */
+  SEND("onSend");
 
   final String method;
 
@@ -35,4 +37,6 @@ enum HoldPoint {
   static void onRequest() {}
 
   static void onReply() {}
+
+  static void onSend() {}
 }

@@ -26,6 +26,9 @@ final class InstrumentedTransport {
     Object intercept(String method, Object[] arguments, Callable<Object> target) throws Exception;
   }
 
+  /** Set on the threads on which the transport has delivered a request or a reply. */
+  private static final ThreadLocal<Boolean> TRANSPORT_THREAD = ThreadLocal.withInitial(() -> false);
+
   private InstrumentedTransport() {}
 
   static TransportProvider provider() {
@@ -45,7 +48,12 @@ final class InstrumentedTransport {
         (method, arguments, target) -> {
           switch (method) {
             case "serve" -> arguments[0] = handler((RequestHandler) arguments[0]);
-            case "send" -> arguments[3] = receiver((ReplyReceiver) arguments[3]);
+            case "send" -> {
+              arguments[3] = receiver((ReplyReceiver) arguments[3]);
+              if (!TRANSPORT_THREAD.get()) {
+                HoldPoint.onSend();
+              }
+            }
             default -> {}
           }
           return target.call();
@@ -58,7 +66,10 @@ final class InstrumentedTransport {
         receiver,
         (method, arguments, target) -> {
           switch (method) {
-            case "replied" -> HoldPoint.onReply();
+            case "replied" -> {
+              TRANSPORT_THREAD.set(true);
+              HoldPoint.onReply();
+            }
             case "repliedAgain" -> HoldPoint.onRepeatedReply();
             default -> {}
           }
@@ -73,6 +84,7 @@ final class InstrumentedTransport {
         (method, arguments, target) -> {
           if (method.equals("receive")) {
             arguments[2] = answer((RequestHandler.Answer) arguments[2]);
+            TRANSPORT_THREAD.set(true);
             HoldPoint.onRequest();
           }
           return target.call();

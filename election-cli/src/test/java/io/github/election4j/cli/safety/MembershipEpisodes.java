@@ -57,7 +57,7 @@ final class MembershipEpisodes {
    * An observer is promoted while the leader's disk is slow. During the write the leader is cut off
    * from a quorum of the old voters, but not from the observer.
    */
-  static void promote(EpisodeContext context) throws IOException {
+  static void promote(EpisodeContext context) throws IOException, InterruptedException {
     Cluster cluster = context.cluster();
     Faults faults = context.faults();
     int spare = context.topology().voters();
@@ -80,19 +80,35 @@ final class MembershipEpisodes {
     Time.await(context.topology().timeouts(8), () -> context.history().slowWrites() > slowWrites);
     context.pass(0.3, 1);
 
-    List<Integer> followers = context.voters(host -> host != leader);
-    followers
-        .subList(0, context.topology().voters() / 2 + 1)
-        .forEach(host -> context.cut(leader, host));
-    if (context.oneIn(2)) {
-      // The pause delays the timer that would make the leader step down.
+    isolateWithLateTimer(context, leader);
+    context.recover();
+    faults.changeMembers("remove", List.of(cluster.uninstall(spare)), List.of());
+  }
+
+  /**
+   * Cuts {@code leader} off from a quorum of the voters, and delays the timer that would make it
+   * step down, by a held thread or by a pause of its process.
+   */
+  private static void isolateWithLateTimer(EpisodeContext context, int leader)
+      throws IOException, InterruptedException {
+    Faults faults = context.faults();
+    List<Integer> followers =
+        context.voters(host -> host != leader).subList(0, context.topology().voters() / 2 + 1);
+    if (context.oneIn(5)) {
+      followers.forEach(host -> context.cut(leader, host));
       context.pass(0.4, 0.7);
       faults.pause(leader);
       context.pass(0.4, 0.8);
       faults.resume(leader);
+    } else {
+      // After the resets the leader's timer sends plain heartbeats, and so reaches the hold point.
+      Runnable trigger =
+          () -> {
+            followers.forEach(host -> faults.drop(leader, host));
+            followers.forEach(host -> faults.reset(leader, host));
+          };
+      faults.hold(leader, HoldPoint.SEND, 1, trigger, context.topology().timeouts(1));
     }
-    context.pass(2, 3);
-    context.recover();
-    faults.changeMembers("remove", List.of(cluster.uninstall(spare)), List.of());
+    context.pass(2.5, 3.5);
   }
 }

@@ -42,7 +42,10 @@ final class Round {
     history = new History(topology.groups());
   }
 
-  /** Adds the result to the summary, and returns one line about it. Keeps the logs of a failure. */
+  /**
+   * Adds the result to the summary, and returns one line about it. Only a good round deletes its
+   * logs.
+   */
   String run() throws IOException, InterruptedException {
     long start = System.nanoTime();
     Path directory = Files.createTempDirectory("election-judge-");
@@ -56,11 +59,11 @@ final class Round {
     }
     List<Violation> violations = history.violations();
     summary.countRound(history.leaderships(), !completed && violations.isEmpty());
-    String result = completed ? "ok" : "abandoned in " + phase;
-    if (violations.isEmpty()) {
+    String result = completed ? "ok" : "abandoned in " + phase + "; logs in " + directory;
+    Files.write(directory.resolve("faults.log"), log);
+    if (violations.isEmpty() && completed) {
       delete(directory);
-    } else {
-      Files.write(directory.resolve("faults.log"), log);
+    } else if (!violations.isEmpty()) {
       summary.addFinding(describe(violations, directory));
       result = violations.getFirst().kind() + " in " + phase;
     }

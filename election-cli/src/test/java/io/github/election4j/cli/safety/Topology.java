@@ -23,12 +23,11 @@ import java.util.stream.IntStream;
 record Topology(int voters, int elections, boolean fast, boolean ranked) {
 
   static Topology draw(RandomGenerator random, OptionalInt elections) {
-    int drawnElections = random.nextBoolean() ? 1 : 50;
-    return new Topology(
-        random.nextInt(6) == 0 ? 5 : 3,
-        elections.orElse(drawnElections),
-        random.nextInt(4) == 0,
-        random.nextBoolean());
+    int voters = random.nextInt(6) == 0 ? 5 : 3;
+    int count = elections.orElse(random.nextBoolean() ? 1 : 50);
+    // On a busy machine, many fast elections lose their leaders before an episode can use them.
+    boolean fast = random.nextInt(count == 1 ? 4 : 12) == 0;
+    return new Topology(voters, count, fast, random.nextBoolean());
   }
 
   static Topology parse(String text) {
