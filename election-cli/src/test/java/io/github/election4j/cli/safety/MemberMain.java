@@ -14,6 +14,7 @@ import io.github.election4j.spi.TransportProvider;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -61,9 +62,12 @@ final class MemberMain {
     }
   }
 
-  private void start(Member self, List<Member> founders, Path directory, boolean useSlowDisk) {
+  private void start(Member self, List<Member> founders, Path directory, boolean useSlowDisk)
+      throws IOException {
     // Loads the class, so that the debugger can set breakpoints in it.
     HoldPoint.onRequest();
+    // The first look-up loads the resolver, which can take longer than the library waits for it.
+    InetAddress unused = InetAddress.getByName(self.address().split(":")[0]);
     TransportProvider transport = InstrumentedTransport.provider();
     List<String> groups = topology.groups();
     List<ElectionBuilder> builders = new ArrayList<>();
@@ -85,7 +89,7 @@ final class MemberMain {
     elections.addAll(Election.startAll(builders));
     for (int i = 0; i < groups.size(); i++) {
       String group = groups.get(i);
-      Registration unused =
+      Registration unusedTask =
           elections.get(i).whileLeader(leadership -> sampler.add(group, leadership));
       operators.put(group, new GroupOperator(group, elections.get(i)));
     }

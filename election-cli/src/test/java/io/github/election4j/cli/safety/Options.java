@@ -5,8 +5,6 @@
 package io.github.election4j.cli.safety;
 
 import io.github.election4j.Election;
-import io.github.election4j.spi.ElectionEngine;
-import io.github.election4j.transport.socket.SocketTransport;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -14,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,24 +53,18 @@ record Options(
         + (elections.isPresent() ? " -Djudge.elections=" + elections.getAsInt() : "");
   }
 
+  /** The class path of this JVM or, if it runs in a module, the library's modules. */
   private static String ownLibrary() {
-    return Stream.of(Election.class, SocketTransport.class, engine())
-        .map(Options::location)
+    if (!Election.class.getModule().isNamed()) {
+      return System.getProperty("java.class.path");
+    }
+    return Stream.of("", ".core", ".transport.socket")
+        .map(
+            suffix ->
+                ModuleLayer.boot().configuration().findModule("io.github.election4j" + suffix))
+        .map(
+            module -> Path.of(module.orElseThrow().reference().location().orElseThrow()).toString())
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  /** Inside a module, {@link ServiceLoader} would need a {@code uses} clause. */
-  private static Class<?> engine() {
-    return ModuleLayer.boot().modules().stream()
-        .flatMap(
-            module ->
-                module.getDescriptor().provides().stream()
-                    .filter(provides -> provides.service().equals(ElectionEngine.class.getName()))
-                    .<Class<?>>map(
-                        provides -> Class.forName(module, provides.providers().getFirst())))
-        .findFirst()
-        .orElseGet(
-            () -> ServiceLoader.load(ElectionEngine.class).findFirst().orElseThrow().getClass());
   }
 
   private static String location(Class<?> type) {

@@ -86,6 +86,10 @@ final class Relay implements AutoCloseable {
     reset(to);
   }
 
+  int port() {
+    return server.getLocalPort();
+  }
+
   void resetConnections() {
     sockets.forEach(this::reset);
   }
