@@ -81,10 +81,9 @@ final class GroupOperator {
           successor.isPresent()
               ? election.transferTo(successor.get(), CALL_TIMEOUT)
               : election.resign(CALL_TIMEOUT);
-    } catch (ElectionException
-        | TimeoutException
-        | InterruptedException
-        | IllegalStateException failed) {
+    } catch (ElectionException refused) {
+      MemberMain.log(group, "hand-over: " + refused);
+    } catch (TimeoutException | InterruptedException | IllegalStateException failed) {
       // The order may still be waiting in the member, so the reported range stays open.
       MemberMain.log(group, "hand-over: " + failed);
       return;

@@ -56,7 +56,7 @@ final class MemberMain {
         member.onCommand(line.split(" "));
       }
     } catch (IOException | InterruptedException | RuntimeException | Error failed) {
-      failed.printStackTrace();
+      System.getLogger("judge").log(System.Logger.Level.ERROR, "the member ends", failed);
     } finally {
       Runtime.getRuntime().halt(0);
     }

@@ -49,7 +49,7 @@ record Options(
 
   /** The options that a seed needs to give the same round again. */
   String format() {
-    return (episode.map(kind -> " -Djudge.episode=" + kind).orElse(""))
+    return episode.map(kind -> " -Djudge.episode=" + kind).orElse("")
         + (elections.isPresent() ? " -Djudge.elections=" + elections.getAsInt() : "");
   }
 
