@@ -44,6 +44,10 @@ record EpisodeContext(
     Time.pass(timeouts(min, max));
   }
 
+  <T> T pick(T[] choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+
   boolean oneIn(int count) {
     return random.nextInt(count) == 0;
   }

@@ -43,7 +43,7 @@ final class RandomEpisode {
       if (i == replaceAt) {
         MembershipEpisodes.replaceMember(context, host);
       } else {
-        inject(context, Action.values()[context.random().nextInt(Action.values().length)], host);
+        inject(context, context.pick(Action.values()), host);
       }
       context.pass(0, context.oneIn(2) ? 0.3 : 2.5);
     }
@@ -85,7 +85,7 @@ final class RandomEpisode {
   /** Holds a thread at any {@link HoldPoint}, and breaks a link of its host meanwhile. */
   private static void hold(EpisodeContext context, int host, int peer) throws InterruptedException {
     Faults faults = context.faults();
-    HoldPoint point = HoldPoint.values()[context.random().nextInt(HoldPoint.values().length)];
+    HoldPoint point = context.pick(HoldPoint.values());
     int steps = context.random().nextInt(1, MAX_STEPS + 1);
     Duration duration = context.timeouts(0.3, 2.5);
     // A reset makes the members send plain requests again, so that each point can be reached.
