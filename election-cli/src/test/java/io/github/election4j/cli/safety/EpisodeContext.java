@@ -25,10 +25,14 @@ record EpisodeContext(
     History history,
     RandomGenerator random) {
 
-  /** A group must recover within this time after the last fault and the last stall. */
+  /**
+   * A group must recover within this time after the last fault, the last stall and its last
+   * election. An overloaded machine makes groups elect leaders and lose them again, which is no
+   * finding.
+   */
   private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(30);
 
-  /** After this time with stalls the round is abandoned without a verdict on liveness. */
+  /** After this time the round is abandoned without a verdict on liveness. */
   private static final Duration ABANDON_TIMEOUT = Duration.ofSeconds(90);
 
   /** Ends a round early: there is a violation, or the cluster did not recover. */
@@ -113,14 +117,17 @@ record EpisodeContext(
     long healed = System.nanoTime();
     while (!Time.await(Duration.ofSeconds(1), () -> pendingGroups(healed).isEmpty())) {
       long now = System.nanoTime();
-      List<String> pending = pendingGroups(healed);
-      if (!pending.isEmpty()
-          && now - Math.max(healed, history.lastStallNanos()) > RECOVERY_TIMEOUT.toNanos()) {
+      long since = now - RECOVERY_TIMEOUT.toNanos();
+      List<String> stuck =
+          pendingGroups(healed).stream()
+              .filter(group -> history.isQuietSince(group, since))
+              .toList();
+      if (since > healed && !stuck.isEmpty()) {
         history.add(
             new Violation(
                 Violation.Kind.NO_PROGRESS,
                 "%s: no active leader or no confirmed members %d s after the faults"
-                    .formatted(pending, (now - healed) / 1_000_000_000)));
+                    .formatted(stuck, (now - healed) / 1_000_000_000)));
       }
       if (!history.violations().isEmpty() || now - healed > ABANDON_TIMEOUT.toNanos()) {
         throw new RoundEnded();

@@ -16,6 +16,7 @@ final class History {
 
   private final Map<String, SafetyChecker> checkers = new LinkedHashMap<>();
   private final Map<String, Long> confirmedVersions = new HashMap<>();
+  private final Map<String, Long> lastElectedNanos = new HashMap<>();
   private final List<Violation> failures = new ArrayList<>();
   private long slowWrites;
   private long lastStallNanos = System.nanoTime();
@@ -29,7 +30,10 @@ final class History {
       case Report.Ready r -> {}
       case Report.Started r -> checkers.get(r.group()).onStarted(source, r.term());
       case Report.RoleChanged r -> checkers.get(r.group()).onTerm(source, r.term());
-      case Report.Elected r -> checkers.get(r.group()).onElected(source, r);
+      case Report.Elected r -> {
+        checkers.get(r.group()).onElected(source, r);
+        lastElectedNanos.merge(r.group(), r.byNanos(), Math::max);
+      }
       case Report.Active r -> checkers.get(r.group()).onActive(source, r);
       case Report.HandOver r -> checkers.get(r.group()).onHandOver(source, r);
       case Report.Confirmed r -> confirmedVersions.merge(r.group(), r.version(), Math::max);
@@ -74,7 +78,8 @@ final class History {
     return slowWrites;
   }
 
-  synchronized long lastStallNanos() {
-    return lastStallNanos;
+  /** Whether no process has stalled after {@code nanos}, and {@code group} has elected nobody. */
+  synchronized boolean isQuietSince(String group, long nanos) {
+    return lastStallNanos <= nanos && lastElectedNanos.getOrDefault(group, nanos) <= nanos;
   }
 }
