@@ -6,11 +6,11 @@ package benchmarks;
 
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.wire.PeerRequest;
 import java.util.ArrayDeque;
@@ -56,7 +56,7 @@ final class Beats {
               new NodeIdentity(member, 1, 10 + machines.size()),
               settings,
               Optional.empty(),
-              Members.founding(MEMBERS),
+              Configurations.founding(MEMBERS),
               new SplittableRandom(machines.size())));
     }
     machines.keySet().forEach(id -> due.add(new Due(id, new Input.Started())));

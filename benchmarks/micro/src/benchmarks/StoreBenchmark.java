@@ -5,7 +5,7 @@
 package benchmarks;
 
 import io.github.election4j.Member;
-import io.github.election4j.core.machine.Members;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.spi.VoteStore;
 import io.github.election4j.wire.VoteRecord;
@@ -41,7 +41,8 @@ public class StoreBenchmark {
   private static final VoteRecord RECORD =
       new VoteRecord(
           new VoteRecord.Ballot(1, Optional.of("a")),
-          Members.founding(Stream.of("a", "b", "c").map(id -> Member.of(id, id + ":1")).toList()),
+          Configurations.founding(
+              Stream.of("a", "b", "c").map(id -> Member.of(id, id + ":1")).toList()),
           150_000_000,
           1,
           10);

@@ -144,10 +144,10 @@ public final class MemberLog {
    */
   static final class LogQueue {
 
-    static final int MOST_LINES = 1_024;
+    static final int MAX_LINES = 1_024;
 
     /** Chatter takes no more than this, so that it never keeps out a warning. */
-    static final int MOST_CHATTER = MOST_LINES / 2;
+    static final int MAX_DEBUG_LINES = MAX_LINES / 2;
 
     private static final long IDLE_SECONDS = 10;
 
@@ -188,8 +188,8 @@ public final class MemberLog {
         return;
       }
       boolean chatter = level.getSeverity() < Level.INFO.getSeverity();
-      if (lines.size() < (chatter ? MOST_CHATTER : MOST_LINES)) {
-        take(() -> write(level, text, cause));
+      if (lines.size() < (chatter ? MAX_DEBUG_LINES : MAX_LINES)) {
+        enqueue(() -> write(level, text, cause));
         added.incrementAndGet();
       } else {
         leftOut.incrementAndGet();
@@ -203,7 +203,7 @@ public final class MemberLog {
         return true;
       }
       CountDownLatch written = new CountDownLatch(1);
-      take(
+      enqueue(
           () -> {
             try {
               // The process may end when this is told, so the counts are written first.
@@ -221,7 +221,7 @@ public final class MemberLog {
       }
     }
 
-    private void take(Runnable line) {
+    private void enqueue(Runnable line) {
       lines.add(line);
       if (alive.get() || !alive.compareAndSet(false, true)) {
         return;
@@ -318,9 +318,9 @@ public final class MemberLog {
       static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
       /** Invented names must not fill the memory: lines beyond this are written as they come. */
-      static final int MOST = 256;
+      static final int MAX_REMEMBERED = 256;
 
-      static final int MOST_OF_A_KIND = 10;
+      static final int MAX_OF_A_KIND = 10;
 
       /** A line with another term and the same words is a repetition. */
       private static final Pattern TERM = Pattern.compile(" term=\\S+");
@@ -350,7 +350,7 @@ public final class MemberLog {
         Said said = lately.get(words);
         if (said == null) {
           Said kind = said("kind " + DETAILS.matcher(words).replaceAll(""), "like it", nowNanos);
-          if (kind.written < MOST_OF_A_KIND) {
+          if (kind.written < MAX_OF_A_KIND) {
             kind.written++;
             Said unused = said(words, "times", nowNanos);
             return true;
@@ -364,7 +364,7 @@ public final class MemberLog {
 
       private Said said(String words, String again, long nowNanos) {
         Said said = lately.getOrDefault(words, new Said(again, nowNanos));
-        if (lately.size() < MOST) {
+        if (lately.size() < MAX_REMEMBERED) {
           lately.put(words, said);
         }
         return said;

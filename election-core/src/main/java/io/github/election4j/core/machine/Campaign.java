@@ -28,32 +28,36 @@ import java.util.Set;
  */
 final class Campaign {
 
-  private final Node node;
+  private final RaftState state;
   private final StepDown stepDown;
   private final LeaderDuties duties;
   private final Warnings warnings;
-  private final Founders founders;
+  private final BootstrapRules bootstrap;
 
   Campaign(
-      Node node, StepDown stepDown, LeaderDuties duties, Warnings warnings, Founders founders) {
-    this.node = node;
+      RaftState state,
+      StepDown stepDown,
+      LeaderDuties duties,
+      Warnings warnings,
+      BootstrapRules bootstrap) {
+    this.state = state;
     this.stepDown = stepDown;
     this.duties = duties;
     this.warnings = warnings;
-    this.founders = founders;
+    this.bootstrap = bootstrap;
   }
 
   // ---- timers
 
   void onTimer(Follower follower, long nowNanos) {
-    if (!Moments.isDue(follower.deadlineNanos(), nowNanos) || node.waits().isQuiet(nowNanos)) {
+    if (!NanoTime.isDue(follower.deadlineNanos(), nowNanos) || state.holds().isQuiet(nowNanos)) {
       return;
     }
-    boolean evidence = node.leader().map(LeaderContact::suspected).orElse(false);
+    boolean evidence = state.leader().map(LeaderContact::suspected).orElse(false);
     if (!evidence) {
       stepDown.forgetSilentLeader(nowNanos);
     }
-    if (node.mayCampaign()) {
+    if (state.mayCampaign()) {
       beginPreVote(
           nowNanos,
           Cause.NO_LEADER,
@@ -62,7 +66,7 @@ final class Campaign {
               : "the election timeout has passed");
     } else {
       stepDown.forgetSilentLeader(nowNanos);
-      node.remain(new Follower(node.drawDeadline(nowNanos)));
+      state.updateRoleState(new Follower(state.drawDeadline(nowNanos)));
       askForNews(nowNanos);
       warnIfNoTermIsLeft();
     }
@@ -70,19 +74,19 @@ final class Campaign {
 
   /** The last term of an era is never begun, because the next era must be above it. */
   private void warnIfNoTermIsLeft() {
-    if (Era.leftAfter(node.term()) == 0) {
+    if (Era.leftAfter(state.term()) == 0) {
       warnings.once(
-          node.self,
+          state.self,
           "last term",
           "no term is left after term %d before the next era, so nobody can be elected: stop all members and begin the next era with 'election recover'"
-              .formatted(node.term()));
+              .formatted(state.term()));
     }
   }
 
   void onTimer(Observer observer, long nowNanos) {
-    if (Moments.isDue(observer.deadlineNanos(), nowNanos)) {
+    if (NanoTime.isDue(observer.deadlineNanos(), nowNanos)) {
       stepDown.forgetSilentLeader(nowNanos);
-      node.remain(new Observer(node.drawDeadline(nowNanos)));
+      state.updateRoleState(new Observer(state.drawDeadline(nowNanos)));
       askForNews(nowNanos);
     }
   }
@@ -93,49 +97,49 @@ final class Campaign {
    * list. The question proposes no later term, so nobody grants it.
    */
   void askForNews(long nowNanos) {
-    Round round = Round.begin(node.nextRound(), nowNanos, 0);
-    RequestHeader header = node.header(round.number());
-    ask(round, new PreVoteRequest(header, node.term(), node.configuration()), 0);
+    Round round = Round.begin(state.nextRound(), nowNanos, 0);
+    RequestHeader header = state.header(round.number());
+    ask(round, new PreVoteRequest(header, state.term(), state.configuration()), 0);
   }
 
   void onTimer(PreCandidate pre, long nowNanos) {
-    if (node.waits().isQuiet(nowNanos)) {
+    if (state.holds().isQuiet(nowNanos)) {
       return;
     }
     boolean holdIsOver = pre.heldUntilNanos().isPresent() && !pre.isHeld(nowNanos);
-    if (holdIsOver || Moments.isDue(pre.deadlineNanos(), nowNanos)) {
+    if (holdIsOver || NanoTime.isDue(pre.deadlineNanos(), nowNanos)) {
       stepDown.forgetSilentLeader(nowNanos);
       beginPreVote(nowNanos, Cause.NO_LEADER, "the pre-vote is tried again");
-    } else if (Moments.isDue(pre.round().resendAtNanos(), nowNanos)) {
-      Round again = pre.round().resent(nowNanos, node.settings.timing().heartbeatNanos());
-      node.remain(pre.with(again));
+    } else if (NanoTime.isDue(pre.round().resendAtNanos(), nowNanos)) {
+      Round again = pre.round().resent(nowNanos, state.settings.timing().heartbeatNanos());
+      state.updateRoleState(pre.with(again));
       askForPreVotes(again);
     }
   }
 
   void onTimer(Candidate candidate, long nowNanos) {
-    if (Moments.isDue(candidate.deadlineNanos(), nowNanos)) {
-      if (node.isBallotDurable()) {
+    if (NanoTime.isDue(candidate.deadlineNanos(), nowNanos)) {
+      if (state.isBallotDurable()) {
         beginPreVote(nowNanos, Cause.TIMED_OUT, "the votes did not come in time");
       } else {
         // Another term would wait for the same write.
-        node.remain(candidate.until(node.drawDeadline(nowNanos)));
+        state.updateRoleState(candidate.until(state.drawDeadline(nowNanos)));
       }
-    } else if (Moments.isDue(candidate.round().resendAtNanos(), nowNanos)) {
-      Round again = candidate.round().resent(nowNanos, node.settings.timing().heartbeatNanos());
+    } else if (NanoTime.isDue(candidate.round().resendAtNanos(), nowNanos)) {
+      Round again = candidate.round().resent(nowNanos, state.settings.timing().heartbeatNanos());
       Candidate asking = candidate.with(again);
-      node.remain(asking);
+      state.updateRoleState(asking);
       askForVotes(asking, nowNanos);
     }
   }
 
   static long wakeAt(PreCandidate pre, long nowNanos) {
-    long wake = Moments.earlier(pre.deadlineNanos(), pre.round().resendAtNanos());
-    return pre.isHeld(nowNanos) ? Moments.earlier(wake, pre.heldUntilNanos().getAsLong()) : wake;
+    long wake = NanoTime.earlier(pre.deadlineNanos(), pre.round().resendAtNanos());
+    return pre.isHeld(nowNanos) ? NanoTime.earlier(wake, pre.heldUntilNanos().getAsLong()) : wake;
   }
 
   static long wakeAt(Candidate candidate) {
-    return Moments.earlier(candidate.deadlineNanos(), candidate.round().resendAtNanos());
+    return NanoTime.earlier(candidate.deadlineNanos(), candidate.round().resendAtNanos());
   }
 
   /**
@@ -143,14 +147,14 @@ final class Campaign {
    * listen for, and the highest in rank waits for no timeout (design, section 5 rule 12).
    */
   void beginFirstElection(long nowNanos) {
-    if (node.term() > 0
-        || !(node.role() instanceof Follower)
-        || node.leader().isPresent()
-        || !founders.haveMet()) {
+    if (state.term() > 0
+        || !(state.role() instanceof Follower)
+        || state.leader().isPresent()
+        || !bootstrap.haveMet()) {
       return;
     }
-    node.wait(node.waits().quietUntil(nowNanos));
-    if (Rank.turn(node, node.self) == 0 && node.mayCampaign() && node.isBallotDurable()) {
+    state.setHolds(state.holds().quietUntil(nowNanos));
+    if (Rank.turn(state, state.self) == 0 && state.mayCampaign() && state.isBallotDurable()) {
       beginPreVote(nowNanos, Cause.NO_LEADER, "all founders are there");
     }
   }
@@ -163,18 +167,18 @@ final class Campaign {
    */
   void onSuspicion(String peer, long nowNanos) {
     Optional<LeaderContact> suspect =
-        node.leader().filter(contact -> contact.id().equals(peer) && contact.heard());
+        state.leader().filter(contact -> contact.id().equals(peer) && contact.heard());
     if (suspect.isEmpty()
         || suspect.get().suspected()
-        || !(node.role() instanceof Follower follower)) {
+        || !(state.role() instanceof Follower follower)) {
       return;
     }
-    node.know(suspect.get().withSuspicion());
-    if (!node.mayCampaign() || node.waits().backingOff()) {
+    state.setLeader(suspect.get().withSuspicion());
+    if (!state.mayCampaign() || state.holds().backingOff()) {
       return;
     }
-    long turn = nowNanos + Rank.turn(node, peer) * staggerNanos();
-    node.remain(new Follower(Moments.earlier(follower.deadlineNanos(), turn)));
+    long turn = nowNanos + Rank.turn(state, peer) * staggerNanos();
+    state.updateRoleState(new Follower(NanoTime.earlier(follower.deadlineNanos(), turn)));
     onTimer(new Follower(turn), nowNanos);
   }
 
@@ -188,12 +192,12 @@ final class Campaign {
    */
   void onProofOfDeath(String peer, long incarnation, long nowNanos) {
     Optional<LeaderContact> dead =
-        node.leader().filter(contact -> contact.isProcess(peer, incarnation));
+        state.leader().filter(contact -> contact.isProcess(peer, incarnation));
     if (dead.isEmpty()) {
       return;
     }
-    node.forgetPromiseTo(dead.get());
-    if (mayVoteAtOnce(nowNanos) && Rank.turn(node, peer) == 0) {
+    state.forgetPromiseTo(dead.get());
+    if (mayVoteAtOnce(nowNanos) && Rank.turn(state, peer) == 0) {
       beginVote(nowNanos, Cause.NO_LEADER, "the leader's process has ended", staggerNanos());
     } else {
       onSuspicion(peer, nowNanos);
@@ -201,45 +205,45 @@ final class Campaign {
   }
 
   private boolean mayVoteAtOnce(long nowNanos) {
-    return (node.role() instanceof Follower || node.role() instanceof PreCandidate)
-        && node.mayCampaign()
-        && node.isBallotDurable()
-        && !node.waits().backingOff()
-        && !node.waits().isQuiet(nowNanos)
-        && founders.letCampaign();
+    return (state.role() instanceof Follower || state.role() instanceof PreCandidate)
+        && state.mayCampaign()
+        && state.isBallotDurable()
+        && !state.holds().backingOff()
+        && !state.holds().isQuiet(nowNanos)
+        && bootstrap.letCampaign();
   }
 
   /** A few round trips in a local network, relative to the heartbeat interval. */
   private long staggerNanos() {
-    return Math.max(1, node.settings.timing().heartbeatNanos() / 16);
+    return Math.max(1, state.settings.timing().heartbeatNanos() / 16);
   }
 
   // ---- pre-vote
 
   void beginPreVote(long nowNanos, Cause cause, String reason) {
-    if (!node.mayCampaign()) {
+    if (!state.mayCampaign()) {
       stepDown.stepDown(nowNanos, Cause.NOT_ELIGIBLE, "it may not campaign now");
       return;
     }
-    if (node.quorum() == 1 && founders.letCampaign()) {
+    if (state.quorum() == 1 && bootstrap.letCampaign()) {
       beginVote(nowNanos, Cause.NO_LEADER, "it is the only voter that is needed");
       return;
     }
-    if (!node.isBallotDurable()) {
+    if (!state.isBallotDurable()) {
       stepDown.stepDown(nowNanos, Cause.NOT_ELIGIBLE, "what it has said before is not durable yet");
       return;
     }
-    boolean evidence = node.leader().map(LeaderContact::suspected).orElse(false);
+    boolean evidence = state.leader().map(LeaderContact::suspected).orElse(false);
     // The others get the same evidence, or meet the same founders, within a few round trips.
-    boolean soon = evidence || (node.term() == 0 && founders.haveMet());
-    founders.askAnew();
-    long resend = soon ? staggerNanos() : node.settings.timing().heartbeatNanos();
-    Round round = Round.begin(node.nextRound(), nowNanos, resend).withGrant(node.self);
-    PreCandidate next = new PreCandidate(round, node.drawDeadline(nowNanos), OptionalLong.empty());
-    if (node.role() instanceof PreCandidate) {
-      node.remain(next);
+    boolean soon = evidence || (state.term() == 0 && bootstrap.haveMet());
+    bootstrap.askAnew();
+    long resend = soon ? staggerNanos() : state.settings.timing().heartbeatNanos();
+    Round round = Round.begin(state.nextRound(), nowNanos, resend).withGrant(state.self);
+    PreCandidate next = new PreCandidate(round, state.drawDeadline(nowNanos), OptionalLong.empty());
+    if (state.role() instanceof PreCandidate) {
+      state.updateRoleState(next);
     } else {
-      node.become(next, cause, reason);
+      state.become(next, cause, reason);
     }
     askForPreVotes(round);
   }
@@ -247,7 +251,7 @@ final class Campaign {
   private void askForPreVotes(Round round) {
     ask(
         round,
-        new PreVoteRequest(node.header(round.number()), node.nextTerm(), node.configuration()),
+        new PreVoteRequest(state.header(round.number()), state.nextTerm(), state.configuration()),
         0);
   }
 
@@ -258,8 +262,8 @@ final class Campaign {
     // A refusal can complete a won pre-vote, because it may show that all founders have the same
     // list.
     Round round = reply.granted() ? pre.round().withGrant(voter) : pre.round();
-    node.remain(pre.with(round));
-    if (isWon(round) && !pre.isHeld(nowNanos) && founders.letCampaign()) {
+    state.updateRoleState(pre.with(round));
+    if (isWon(round) && !pre.isHeld(nowNanos) && bootstrap.letCampaign()) {
       beginVote(nowNanos, Cause.NO_LEADER, "a quorum would vote for it");
     }
   }
@@ -269,13 +273,14 @@ final class Campaign {
    * happens once before the next heartbeat, and for a bounded time (design, section 3 rule 5).
    */
   void holdBackFor(String other, long nowNanos) {
-    if (node.waits().heldBack()) {
+    if (state.holds().heldBack()) {
       return;
     }
-    long until = nowNanos + node.settings.timing().minElectionNanos() / 2;
-    if (node.role() instanceof PreCandidate pre && Rank.isHigher(node, other, node.self)) {
-      node.remain(new PreCandidate(pre.round(), pre.deadlineNanos(), OptionalLong.of(until)));
-      node.wait(node.waits().afterHolding());
+    long until = nowNanos + state.settings.timing().minElectionNanos() / 2;
+    if (state.role() instanceof PreCandidate pre && Rank.isHigher(state, other, state.self)) {
+      state.updateRoleState(
+          new PreCandidate(pre.round(), pre.deadlineNanos(), OptionalLong.of(until)));
+      state.setHolds(state.holds().afterHolding());
     }
   }
 
@@ -286,20 +291,20 @@ final class Campaign {
    * being written (design, section 3 rule 3).
    */
   void beginVote(long nowNanos, Cause cause, String reason) {
-    beginVote(nowNanos, cause, reason, node.settings.timing().heartbeatNanos());
+    beginVote(nowNanos, cause, reason, state.settings.timing().heartbeatNanos());
   }
 
   /** A short interval suits voters that are about to get the same proof. */
   private void beginVote(long nowNanos, Cause cause, String reason, long resendNanos) {
-    node.beginTerm(node.nextTerm(), Optional.of(node.self));
-    Round round = Round.begin(node.nextRound(), nowNanos, resendNanos);
+    state.beginTerm(state.nextTerm(), Optional.of(state.self));
+    Round round = Round.begin(state.nextRound(), nowNanos, resendNanos);
     Candidate candidate =
         new Candidate(
             round,
-            node.drawDeadline(nowNanos),
+            state.drawDeadline(nowNanos),
             Set.of(),
-            nowNanos + node.promises().remainingToOthers(node.self, nowNanos));
-    node.become(candidate, cause, reason);
+            nowNanos + state.promises().remainingToOthers(state.self, nowNanos));
+    state.become(candidate, cause, reason);
     askForVotes(candidate, nowNanos);
   }
 
@@ -308,17 +313,17 @@ final class Campaign {
    * deadline.
    */
   void onDurable(Candidate candidate, long nowNanos) {
-    if (!node.isBallotDurable()) {
+    if (!state.isBallotDurable()) {
       return;
     }
-    if (candidate.round().granted().contains(node.self)) {
+    if (candidate.round().granted().contains(state.self)) {
       // The vote was durable before, and now the later start number is durable.
       beginToLeadIfWon(candidate, nowNanos);
       return;
     }
     Candidate counted =
-        candidate.with(candidate.round().withGrant(node.self)).until(node.drawDeadline(nowNanos));
-    node.remain(counted);
+        candidate.with(candidate.round().withGrant(state.self)).until(state.drawDeadline(nowNanos));
+    state.updateRoleState(counted);
     beginToLeadIfWon(counted, nowNanos);
   }
 
@@ -327,28 +332,28 @@ final class Campaign {
    * from now on, because its answers did not leave before.
    */
   void onDurable(Follower follower, long nowNanos) {
-    long listening = founders.listeningAloneNanos();
-    if (node.vote().isPresent() || listening > 0) {
-      long deadline = node.drawDeadline(nowNanos + listening);
-      node.remain(new Follower(Moments.later(follower.deadlineNanos(), deadline)));
+    long listening = bootstrap.listeningAloneNanos();
+    if (state.vote().isPresent() || listening > 0) {
+      long deadline = state.drawDeadline(nowNanos + listening);
+      state.updateRoleState(new Follower(NanoTime.later(follower.deadlineNanos(), deadline)));
     }
   }
 
   private void beginToLeadIfWon(Candidate candidate, long nowNanos) {
     Round round = candidate.round();
-    if (round.granted().contains(node.self) && isWon(round) && node.isBallotDurable()) {
+    if (round.granted().contains(state.self) && isWon(round) && state.isBallotDurable()) {
       duties.begin(candidate, nowNanos);
     }
   }
 
   private void askForVotes(Candidate candidate, long nowNanos) {
-    Optional<Release> release = node.release().filter(consent -> consent.term() < node.term());
+    Optional<Release> release = state.release().filter(consent -> consent.term() < state.term());
     ask(
         candidate.round(),
         new VoteRequest(
-            node.header(candidate.round().number()),
-            node.configuration(),
-            node.settings.promiseNanos(),
+            state.header(candidate.round().number()),
+            state.configuration(),
+            state.settings.promiseNanos(),
             release),
         candidate.deadlineNanos() - nowNanos);
   }
@@ -373,8 +378,8 @@ final class Campaign {
             candidate.refused(),
             repeated
                 ? candidate.activeFromNanos()
-                : Moments.later(candidate.activeFromNanos(), promisedUntilNanos));
-    node.remain(counted);
+                : NanoTime.later(candidate.activeFromNanos(), promisedUntilNanos));
+    state.updateRoleState(counted);
     beginToLeadIfWon(counted, nowNanos);
   }
 
@@ -382,41 +387,41 @@ final class Campaign {
     Set<String> refused = new HashSet<>(candidate.refused());
     refused.add(voter);
     refused.removeAll(candidate.round().granted());
-    node.remain(
+    state.updateRoleState(
         new Candidate(
             candidate.round(),
             candidate.deadlineNanos(),
             Set.copyOf(refused),
             candidate.activeFromNanos()));
-    if (node.configuration().voterCount() - refused.size() < node.quorum()) {
+    if (state.configuration().voterCount() - refused.size() < state.quorum()) {
       stepDown.stepDown(nowNanos, Cause.REFUSED, "so many voters refused that it cannot win");
     }
   }
 
   /** The leader has consented, so no pre-vote is needed (thesis 3.10). */
   void onConsent(TimeoutNow consent, long nowNanos) {
-    node.acceptRelease(consent.release());
-    node.inherit(consent.unfinished().filter(this::isAllowed));
+    state.acceptRelease(consent.release());
+    state.inherit(consent.unfinished().filter(this::isAllowed));
     beginVote(nowNanos, Cause.CONSENT, "leader '" + consent.release().leader() + "' hands over");
   }
 
   /** A peer may not bring a change that an operator could not ask for. */
   private boolean isAllowed(List<ConfigurationMember> wanted) {
-    List<Member> members = wanted.stream().map(Members::member).toList();
-    return MembersPlan.faultOf(members, node.settings.minimumQuorum()).isEmpty();
+    List<Member> members = wanted.stream().map(Configurations::member).toList();
+    return ReconfigurationPlanner.validate(members, state.settings.minimumQuorum()).isEmpty();
   }
 
   private boolean isWon(Round round) {
-    return Quorum.isReached(node.configuration(), node.settings.minimumQuorum(), round.granted());
+    return Quorum.isReached(state.configuration(), state.settings.minimumQuorum(), round.granted());
   }
 
   /** Observers have no vote, but show their list while a cluster is founded. */
   private void ask(Round round, PeerRequest request, long patienceNanos) {
-    boolean asksObservers = founders.isOpen() && request instanceof PreVoteRequest;
-    for (ConfigurationMember member : node.configuration().members()) {
-      boolean open = !round.granted().contains(member.id()) && !member.id().equals(node.self);
+    boolean asksObservers = bootstrap.isOpen() && request instanceof PreVoteRequest;
+    for (ConfigurationMember member : state.configuration().members()) {
+      boolean open = !round.granted().contains(member.id()) && !member.id().equals(state.self);
       if (open && (member.voter() || asksObservers)) {
-        node.tell(new Effect.Call(member.id(), request, patienceNanos));
+        state.emit(new Effect.Call(member.id(), request, patienceNanos));
       }
     }
   }

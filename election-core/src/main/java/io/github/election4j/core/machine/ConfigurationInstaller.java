@@ -11,13 +11,13 @@ import io.github.election4j.wire.Configuration;
 /** Puts a newer configuration of another member in force (design, section 5). */
 final class ConfigurationInstaller {
 
-  private final Node node;
+  private final RaftState state;
   private final StepDown stepDown;
   private final Terms terms;
   private final Warnings warnings;
 
-  ConfigurationInstaller(Node node, StepDown stepDown, Terms terms, Warnings warnings) {
-    this.node = node;
+  ConfigurationInstaller(RaftState state, StepDown stepDown, Terms terms, Warnings warnings) {
+    this.state = state;
     this.stepDown = stepDown;
     this.terms = terms;
     this.warnings = warnings;
@@ -30,13 +30,13 @@ final class ConfigurationInstaller {
   void install(Configuration newer, long nowNanos) {
     terms.follow(newer.id().term(), nowNanos);
     Invariants.check(
-        !(node.role() instanceof RoleState.Leader),
+        !(state.role() instanceof RoleState.Leader),
         "configuration %s was written in term %d by somebody other than its leader, which is this"
             + " member",
         newer.id(),
-        node.term());
-    boolean votedBefore = node.isVoter();
-    node.durable.configure(newer);
+        state.term());
+    boolean votedBefore = state.isVoter();
+    state.durable.configure(newer);
     afterChange(votedBefore, nowNanos);
   }
 
@@ -54,10 +54,10 @@ final class ConfigurationInstaller {
 
   /** Replaces a gathered list, or no list, by another one or by none. */
   void replaceFirst(Configuration other, long nowNanos) {
-    boolean votedBefore = node.isVoter();
-    node.durable.replaceFirst(other);
-    node.found(node.founding().withoutList());
-    node.forgetLeader();
+    boolean votedBefore = state.isVoter();
+    state.durable.replaceFirst(other);
+    state.setBootstrap(state.bootstrap().withoutList());
+    state.forgetLeader();
     afterChange(votedBefore, nowNanos);
   }
 
@@ -66,20 +66,20 @@ final class ConfigurationInstaller {
    * so it comes into force when it is durable.
    */
   void onDurable(long nowNanos) {
-    boolean votedBefore = node.isVoter();
-    if (node.durable.enforceStaged()) {
+    boolean votedBefore = state.isVoter();
+    if (state.durable.enforceStaged()) {
       afterChange(votedBefore, nowNanos);
     }
   }
 
   private void afterChange(boolean votedBefore, long nowNanos) {
-    Configuration newer = node.configuration();
-    boolean campaigning = node.role() instanceof PreCandidate || node.role() instanceof Candidate;
-    if (campaigning || votedBefore != node.isVoter()) {
+    Configuration newer = state.configuration();
+    boolean campaigning = state.role() instanceof PreCandidate || state.role() instanceof Candidate;
+    if (campaigning || votedBefore != state.isVoter()) {
       stepDown.stepDown(
           nowNanos, Cause.RECONFIGURED, "configuration " + newer.id() + " was installed");
     }
-    node.tell(new Effect.Announce(Members.changed(node.term(), newer)));
+    state.emit(new Effect.Announce(Configurations.changed(state.term(), newer)));
     warnOfWipedDisk();
     warnOfTooFewVoters();
   }
@@ -88,25 +88,25 @@ final class ConfigurationInstaller {
    * Members may have different minimum quorums. So a leader can leave voters that never campaign.
    */
   private void warnOfTooFewVoters() {
-    int voters = node.configuration().voterCount();
-    int minimum = node.settings.minimumQuorum();
+    int voters = state.configuration().voterCount();
+    int minimum = state.settings.minimumQuorum();
     warnings.whether(
-        node.isVoter() && voters < minimum,
-        node.self,
+        state.isVoter() && voters < minimum,
+        state.self,
         "too few voters",
         () ->
             "configuration %s has %d voters, fewer than the minimum quorum of member '%s', which is %d, so it never campaigns: give all members the same minimumQuorum, or start it again with a lower one"
-                .formatted(node.configuration().id(), voters, node.self, minimum));
+                .formatted(state.configuration().id(), voters, state.self, minimum));
   }
 
   /** A member with a new state directory may have voted and forgotten it. */
   private void warnOfWipedDisk() {
     warnings.whether(
-        node.configuration().isVoter(node.self) && !node.isVoter(),
-        node.self,
+        state.configuration().isVoter(state.self) && !state.isVoter(),
+        state.self,
         "wiped disk",
         () ->
             "this member, '%s', came back with another state directory than the one it first confirmed with, so it has no vote: restore the directory, or remove the member and let it join under a new id"
-                .formatted(node.self));
+                .formatted(state.self));
   }
 }

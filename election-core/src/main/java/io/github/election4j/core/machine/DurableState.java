@@ -120,7 +120,7 @@ final class DurableState {
 
   private void checkNewer(Configuration newer) {
     Invariants.check(
-        Founding.isOutdated(configuration, newer),
+        BootstrapState.isOutdated(configuration, newer),
         "configuration %s cannot follow %s; expected a newer one",
         newer.id(),
         configuration.id());

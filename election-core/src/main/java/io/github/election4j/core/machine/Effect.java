@@ -20,7 +20,7 @@ public sealed interface Effect {
 
   /**
    * Begins to make a record durable, and returns {@link Input.RecordDurable} or {@link
-   * Input.StoreFailed}. One write is under way at a time.
+   * Input.Failed}. One write is under way at a time.
    */
   record Persist(VoteRecord record) implements Effect {}
 
@@ -31,7 +31,7 @@ public sealed interface Effect {
    * Sends a request, and returns {@link Input.ReplyReceived} or {@link Input.CallFailed} with this
    * request. The answer is of use for that long; 0 means the usual time limit.
    */
-  record Call(String peer, PeerRequest request, long patienceNanos) implements Effect {}
+  record Call(String peer, PeerRequest request, long timeoutNanos) implements Effect {}
 
   /**
    * Asks for {@link Input.TimerFired} at a moment. This replaces the earlier moment, because each

@@ -35,9 +35,9 @@ import java.util.random.RandomGenerator;
 public final class ElectionMachine {
 
   private final Member self;
-  private final Node node;
-  private final Gathering gathering;
-  private final Founders founders;
+  private final RaftState state;
+  private final DiscoveredBootstrap discoveredBootstrap;
+  private final BootstrapRules bootstrap;
   private final LeaderDuties duties;
   private final StepDown stepDown;
   private final ConfigurationInstaller installer;
@@ -45,7 +45,7 @@ public final class ElectionMachine {
   private final Voter voter;
   private final HandOver handOver;
   private final Replies replies;
-  private final Membership membership;
+  private final Reconfiguration reconfiguration;
 
   private boolean started;
   private OptionalLong armedNanos = OptionalLong.empty();
@@ -58,20 +58,20 @@ public final class ElectionMachine {
       Configuration first,
       RandomGenerator random) {
     self = identity.self();
-    node = new Node(identity, settings, loaded, first, random);
-    stepDown = new StepDown(node);
-    Terms terms = new Terms(node, stepDown);
-    Warnings warnings = new Warnings(node);
-    installer = new ConfigurationInstaller(node, stepDown, terms, warnings);
-    gathering = new Gathering(node, installer, warnings);
-    founders = new Founders(node, stepDown, gathering, warnings);
-    duties = new LeaderDuties(node, stepDown, founders);
-    campaign = new Campaign(node, stepDown, duties, warnings, founders);
-    SenderCheck senders = new SenderCheck(node, installer, warnings, founders);
-    voter = new Voter(node, terms, senders, stepDown, campaign);
-    handOver = new HandOver(node, stepDown);
-    membership = new Membership(node, duties, handOver, founders);
-    replies = new Replies(node, terms, senders, campaign, duties, handOver);
+    state = new RaftState(identity, settings, loaded, first, random);
+    stepDown = new StepDown(state);
+    Terms terms = new Terms(state, stepDown);
+    Warnings warnings = new Warnings(state);
+    installer = new ConfigurationInstaller(state, stepDown, terms, warnings);
+    discoveredBootstrap = new DiscoveredBootstrap(state, installer, warnings);
+    bootstrap = new BootstrapRules(state, stepDown, discoveredBootstrap, warnings);
+    duties = new LeaderDuties(state, stepDown, bootstrap);
+    campaign = new Campaign(state, stepDown, duties, warnings, bootstrap);
+    SenderCheck senders = new SenderCheck(state, installer, warnings, bootstrap);
+    voter = new Voter(state, terms, senders, stepDown, campaign);
+    handOver = new HandOver(state, stepDown);
+    reconfiguration = new Reconfiguration(state, duties, handOver, bootstrap);
+    replies = new Replies(state, terms, senders, campaign, duties, handOver);
   }
 
   /**
@@ -80,17 +80,17 @@ public final class ElectionMachine {
    */
   public List<Effect> step(Input input, long nowNanos) {
     try {
-      if (node.isEnded()) {
+      if (state.isEnded()) {
         stepEnded(input);
-      } else if (input instanceof Input.StoreFailed failed) {
-        node.fail(failed.reason());
+      } else if (input instanceof Input.Failed failed) {
+        state.fail(failed.reason());
       } else {
         stepAlive(input, nowNanos);
       }
     } catch (RuntimeException broken) {
       fail(input, broken);
     }
-    return node.drain();
+    return state.drain();
   }
 
   private void stepEnded(Input input) {
@@ -98,9 +98,9 @@ public final class ElectionMachine {
     switch (input) {
       case Input.RequestReceived received -> refuse(received);
       case Input.ResignAsked ignored ->
-          node.tell(new Effect.HandOverEnded(Effect.HandOverOutcome.NOT_LEADER, ended));
+          state.emit(new Effect.HandOverEnded(Effect.HandOverOutcome.NOT_LEADER, ended));
       case Input.MembersProposed ignored ->
-          node.tell(new Effect.MembersProgress(Effect.MembersOutcome.NOT_LEADER, ended));
+          state.emit(new Effect.MembersProgress(Effect.MembersOutcome.NOT_LEADER, ended));
       default -> {}
     }
   }
@@ -110,22 +110,22 @@ public final class ElectionMachine {
         started != input instanceof Input.Started,
         "the first input is Started, and only the first; got %s",
         input);
-    boolean ofBeats = input instanceof Input.HeardAgain || input instanceof Input.AnsweredAgain;
+    boolean ofBeats = input instanceof Input.LeaderHeard || input instanceof Input.HeartbeatsAcked;
     if (ofBeats) {
       armedNanos = OptionalLong.empty();
     } else {
       noteLateness(nowNanos);
       duties.endIfLeaseIsOver(nowNanos);
     }
-    founders.forget(nowNanos);
+    bootstrap.forget(nowNanos);
     dispatch(input, nowNanos);
     campaign.beginFirstElection(nowNanos);
-    if (node.role() instanceof Leader) {
+    if (state.role() instanceof Leader) {
       duties.noteGain(nowNanos);
     }
-    membership.advance(nowNanos);
-    founders.forget(nowNanos);
-    node.publishChanges();
+    reconfiguration.advance(nowNanos);
+    bootstrap.forget(nowNanos);
+    state.publishChanges();
     rearm(nowNanos);
   }
 
@@ -135,31 +135,34 @@ public final class ElectionMachine {
       case Input.TimerFired ignored -> onTimer(nowNanos);
       case Input.RequestReceived received -> {
         PeerReply reply = voter.answer(received.request(), received.caller(), nowNanos);
-        node.tell(new Effect.Respond(received.number(), reply));
+        state.emit(new Effect.Respond(received.number(), reply));
       }
       case Input.RecordDurable ignored -> onDurable(nowNanos);
-      case Input.ReplyReceived received -> replies.take(received, nowNanos);
-      case Input.HeardAgain ignored -> voter.hearAgain(nowNanos);
-      case Input.AnsweredAgain again -> {
-        duties.onAnswersAgain(again.beats(), nowNanos);
+      case Input.ReplyReceived received -> replies.onReply(received, nowNanos);
+      case Input.LeaderHeard ignored -> voter.onLeaderHeard(nowNanos);
+      case Input.HeartbeatsAcked again -> {
+        duties.onHeartbeatsAcked(again.beats(), nowNanos);
         duties.endIfLeaseIsOver(nowNanos);
         handOver.yieldToPriority(nowNanos);
         handOver.tryToBegin(nowNanos);
       }
-      case Input.HeartbeatDue ignored -> duties.onHeartbeatDue(nowNanos);
-      case Input.CallFailed failed -> replies.fail(failed.peer(), failed.request(), nowNanos);
+      case Input.RepetitionEnded ignored -> duties.onRepetitionEnded(nowNanos);
+      case Input.CallFailed failed ->
+          replies.onCallFailed(failed.peer(), failed.request(), nowNanos);
       case Input.PeerSuspected suspected -> campaign.onSuspicion(suspected.peer(), nowNanos);
       case Input.ProcessDead dead ->
           campaign.onProofOfDeath(dead.peer(), dead.incarnation(), nowNanos);
       case Input.ResignAsked asked -> handOver.onAsked(asked.successor(), nowNanos);
       case Input.TasksEnded ended -> handOver.onTasksEnded(ended.term(), nowNanos);
       case Input.TasksOverran overran -> handOver.onTasksOverran(overran.term(), nowNanos);
-      case Input.MembersProposed proposed -> membership.onProposed(proposed.members(), nowNanos);
-      case Input.FoundersGathered found -> gathering.onGathered(found.founders(), nowNanos);
+      case Input.MembersProposed proposed ->
+          reconfiguration.onProposed(proposed.members(), nowNanos);
+      case Input.FoundersGathered found ->
+          discoveredBootstrap.onGathered(found.founders(), nowNanos);
       case Input.ResetAsked ignored -> reset(nowNanos);
       case Input.ClockJumped jumped -> onClockJump(jumped.nanos(), nowNanos);
-      case Input.CloseAsked ignored -> node.end(Role.CLOSED, Cause.CLOSED, "it was closed");
-      case Input.StoreFailed failed -> node.fail(failed.reason());
+      case Input.CloseAsked ignored -> state.end(Role.CLOSED, Cause.CLOSED, "it was closed");
+      case Input.Failed failed -> state.fail(failed.reason());
     }
   }
 
@@ -167,36 +170,36 @@ public final class ElectionMachine {
 
   private void start(long nowNanos) {
     started = true;
-    node.rememberPromisesOfEarlierStart(nowNanos);
-    node.tell(new Effect.Announce(new ElectionEvent.Started(node.term(), node.role().role())));
+    state.rememberPromisesOfEarlierStart(nowNanos);
+    state.emit(new Effect.Announce(new ElectionEvent.Started(state.term(), state.role().role())));
     // Before its first term, a founder may have lost the record of a cluster with more members.
-    boolean alone = node.isSoleVoter() && node.term() > 0;
+    boolean alone = state.isSoleVoter() && state.term() > 0;
     if (!alone) {
       // A leader may be alive. A vote now could disturb it (thesis 4.2.3), or found a second
       // cluster.
       long quiet =
-          node.isFirstStart()
-              ? founders.listeningNanos()
-              : node.settings.timing().minElectionNanos();
+          state.isFirstStart()
+              ? bootstrap.listeningNanos()
+              : state.settings.timing().minElectionNanos();
       if (quiet > 0) {
-        node.wait(node.waits().quietUntil(nowNanos + quiet));
+        state.setHolds(state.holds().quietUntil(nowNanos + quiet));
       }
     }
-    if (node.role() instanceof Follower) {
-      node.remain(new Follower(alone ? nowNanos : node.drawDeadline(nowNanos)));
+    if (state.role() instanceof Follower) {
+      state.updateRoleState(new Follower(alone ? nowNanos : state.drawDeadline(nowNanos)));
       onTimer(nowNanos);
     } else {
-      node.remain(new Observer(node.drawDeadline(nowNanos)));
+      state.updateRoleState(new Observer(state.drawDeadline(nowNanos)));
     }
-    if (node.isFirstStart() && founders.isOpen()) {
+    if (state.isFirstStart() && bootstrap.isOpen()) {
       campaign.askForNews(nowNanos);
     }
   }
 
   private void reset(long nowNanos) {
     stepDown.stepDown(nowNanos, Cause.RESET, "it was reset");
-    node.forgetLeader();
-    node.wait(node.waits().afterHeartbeat());
+    state.forgetLeader();
+    state.setHolds(state.holds().afterHeartbeat());
   }
 
   /**
@@ -204,8 +207,8 @@ public final class ElectionMachine {
    * for an earlier request may no longer last.
    */
   private void onClockJump(long nanos, long nowNanos) {
-    boolean leads = node.role() instanceof Leader && !node.isSoleVoter();
-    if (leads || node.role() instanceof Candidate) {
+    boolean leads = state.role() instanceof Leader && !state.isSoleVoter();
+    if (leads || state.role() instanceof Candidate) {
       stepDown.stepDown(
           nowNanos,
           Cause.SUSPENDED,
@@ -219,14 +222,14 @@ public final class ElectionMachine {
         broken instanceof Invariants.BrokenException known
             ? known.reason()
             : "fault in the machine: " + broken;
-    node.fail(reason);
+    state.fail(reason);
     if (input instanceof Input.RequestReceived received) {
       refuse(received);
     }
   }
 
   private void refuse(Input.RequestReceived received) {
-    node.tell(
+    state.emit(
         new Effect.Respond(
             received.number(), voter.turnAway(received.request(), Verdict.UNAVAILABLE)));
   }
@@ -234,15 +237,15 @@ public final class ElectionMachine {
   // ---- the disk
 
   private void onDurable(long nowNanos) {
-    boolean ballotIsNew = node.onDurable();
-    if (node.role() instanceof Leader) {
-      membership.onDurable(nowNanos);
+    boolean ballotIsNew = state.onDurable();
+    if (state.role() instanceof Leader) {
+      reconfiguration.onDurable(nowNanos);
       return;
     }
     installer.onDurable(nowNanos);
-    if (node.role() instanceof Candidate candidate) {
+    if (state.role() instanceof Candidate candidate) {
       campaign.onDurable(candidate, nowNanos);
-    } else if (node.role() instanceof Follower follower && ballotIsNew) {
+    } else if (state.role() instanceof Follower follower && ballotIsNew) {
       campaign.onDurable(follower, nowNanos);
     }
   }
@@ -251,7 +254,7 @@ public final class ElectionMachine {
 
   private void onTimer(long nowNanos) {
     armedNanos = OptionalLong.empty();
-    switch (node.role()) {
+    switch (state.role()) {
       case Follower follower -> campaign.onTimer(follower, nowNanos);
       case PreCandidate pre -> campaign.onTimer(pre, nowNanos);
       case Candidate candidate -> campaign.onTimer(candidate, nowNanos);
@@ -273,15 +276,15 @@ public final class ElectionMachine {
    * is expected, and nodes that are always late would refuse each other's pre-votes without end.
    */
   private void noteLateness(long nowNanos) {
-    long limit = node.settings.timing().heartbeatNanos();
+    long limit = state.settings.timing().heartbeatNanos();
     if (armedNanos.isPresent() && nowNanos - armedNanos.getAsLong() > limit) {
       armedNanos = OptionalLong.empty();
       boolean trusts =
-          node.leader().isPresent()
-              && node.leader().get().heard()
-              && !node.leader().get().suspected();
-      if (!(node.role() instanceof Leader) && trusts && node.quorum() > 1) {
-        node.wait(node.waits().quietUntil(nowNanos + limit));
+          state.leader().isPresent()
+              && state.leader().get().heard()
+              && !state.leader().get().suspected();
+      if (!(state.role() instanceof Leader) && trusts && state.quorum() > 1) {
+        state.setHolds(state.holds().quietUntil(nowNanos + limit));
       }
     }
   }
@@ -291,19 +294,19 @@ public final class ElectionMachine {
    * again. An input that comes in place of a heartbeat moves it to a later one, too.
    */
   private void rearm(long nowNanos) {
-    if (node.isEnded()) {
+    if (state.isEnded()) {
       return;
     }
     long wake = wakeAt(nowNanos);
     if (armedNanos.isEmpty() || wake - armedNanos.getAsLong() < 0) {
       armedNanos = OptionalLong.of(wake);
-      node.tell(new Effect.ArmTimer(wake));
+      state.emit(new Effect.ArmTimer(wake));
     }
   }
 
   private long wakeAt(long nowNanos) {
     long wake =
-        switch (node.role()) {
+        switch (state.role()) {
           case Follower follower -> follower.deadlineNanos();
           case PreCandidate pre -> Campaign.wakeAt(pre, nowNanos);
           case Candidate candidate -> Campaign.wakeAt(candidate);
@@ -311,23 +314,23 @@ public final class ElectionMachine {
           case Observer observer -> observer.deadlineNanos();
           case Ended ended -> throw new IllegalStateException("nothing wakes it: " + ended);
         };
-    boolean postponed = !(node.role() instanceof Leader) && node.waits().isQuiet(nowNanos);
-    return postponed ? Moments.later(wake, node.waits().quietUntilNanos()) : wake;
+    boolean postponed = !(state.role() instanceof Leader) && state.holds().isQuiet(nowNanos);
+    return postponed ? NanoTime.later(wake, state.holds().quietUntilNanos()) : wake;
   }
 
   // ---- for readers
 
   public NodeView view() {
-    return node.view();
+    return state.view();
   }
 
   /** Whether the timer is for nothing but heartbeats, so that it moves with repeated ones. */
   public boolean movesWithBeats(long nowNanos) {
-    return node.role() instanceof Leader leading
+    return state.role() instanceof Leader leading
         ? duties.onlyBeats(leading, nowNanos)
-            && membership.isSettled(leading)
+            && reconfiguration.isSettled(leading)
             && handOver.leadsOn(leading)
-        : !node.waits().backingOff() && !node.waits().isQuiet(nowNanos);
+        : !state.holds().backingOff() && !state.holds().isQuiet(nowNanos);
   }
 
   /** Whether an input changes nothing now: only the end of the leader's process matters. */
@@ -344,17 +347,17 @@ public final class ElectionMachine {
     return input instanceof Input.RequestReceived received
         && received.request() instanceof PreVoteRequest question
         && !hears(question.header().sender().id())
-        && !founders.isOpen()
-        && !Founding.isOutdated(node.configuration(), question.configuration());
+        && !bootstrap.isOpen()
+        && !BootstrapState.isOutdated(state.configuration(), question.configuration());
   }
 
   private boolean hears(String peer) {
-    return node.leader().filter(leader -> leader.id().equals(peer)).isPresent();
+    return state.leader().filter(leader -> leader.id().equals(peer)).isPresent();
   }
 
   /** Whether this leader has accepted a peer's answer to a round, or to a newer one. */
   public boolean counts(String peer, long round) {
-    return node.role() instanceof Leader leading && leading.rounds().hasAnswered(round, peer);
+    return state.role() instanceof Leader leading && leading.progress().hasAnswered(round, peer);
   }
 
   /** The member as it was started. */
@@ -364,6 +367,6 @@ public final class ElectionMachine {
 
   /** The sender of this node's messages. */
   public Sender sender() {
-    return node.sender();
+    return state.sender();
   }
 }

@@ -4,8 +4,8 @@
  */
 package io.github.election4j.core.machine;
 
-import io.github.election4j.core.machine.Acknowledgements.Answer;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
+import io.github.election4j.core.machine.ProgressTracker.Answer;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply.TimeoutNowReply;
@@ -21,17 +21,17 @@ import java.util.stream.Stream;
  */
 final class HandOver {
 
-  private final Node node;
+  private final RaftState state;
   private final StepDown stepDown;
 
-  HandOver(Node node, StepDown stepDown) {
-    this.node = node;
+  HandOver(RaftState state, StepDown stepDown) {
+    this.state = state;
     this.stepDown = stepDown;
   }
 
   void onAsked(Optional<String> wanted, long nowNanos) {
-    if (!(node.role() instanceof Leader leading)) {
-      end(HandOverOutcome.NOT_LEADER, node.whyNotAsked());
+    if (!(state.role() instanceof Leader leading)) {
+      end(HandOverOutcome.NOT_LEADER, state.whyNotAsked());
       return;
     }
     if (leading.handOver().isUnderWay()) {
@@ -47,16 +47,16 @@ final class HandOver {
   private void ask(Leader leading, Optional<String> wanted, long nowNanos) {
     // A disk may take longer than a heartbeat.
     long patience =
-        node.durable.isStaging()
-            ? node.settings.timing().handOverNanos()
-            : node.settings.timing().heartbeatNanos();
-    node.remain(leading.with(HandOverProgress.asked(wanted, nowNanos + patience)));
+        state.durable.isStaging()
+            ? state.settings.timing().handOverNanos()
+            : state.settings.timing().heartbeatNanos();
+    state.updateRoleState(leading.with(HandOverProgress.asked(wanted, nowNanos + patience)));
     tryToBegin(nowNanos);
   }
 
   /** A hand-over has waited for this configuration, and others must first receive it. */
   void onConfigured(long nowNanos) {
-    if (node.role() instanceof Leader leading
+    if (state.role() instanceof Leader leading
         && leading.handOver().phase() == HandOverProgress.Phase.SUCCESSOR_CATCHING_UP) {
       ask(leading, leading.handOver().wanted(), nowNanos);
     }
@@ -68,19 +68,19 @@ final class HandOver {
    * would refuse a successor with an older one.
    */
   void tryToBegin(long nowNanos) {
-    if (!(node.role() instanceof Leader leading)
+    if (!(state.role() instanceof Leader leading)
         || leading.handOver().phase() != HandOverProgress.Phase.SUCCESSOR_CATCHING_UP) {
       return;
     }
     HandOverProgress handOver = leading.handOver();
     boolean ready =
-        !node.durable.isStaging() && bestSuccessor(leading, handOver, nowNanos).isPresent();
+        !state.durable.isStaging() && bestSuccessor(leading, handOver, nowNanos).isPresent();
     if (ready) {
       backOff(nowNanos);
-      long patienceUntil = nowNanos + node.settings.timing().handOverNanos();
-      node.giveUp(leading, handOver.endingTasks(patienceUntil), Cause.RESIGNED, "it hands over");
-      node.tell(new Effect.EndTasks(node.term()));
-    } else if (Moments.isDue(handOver.patienceUntilNanos(), nowNanos)
+      long patienceUntil = nowNanos + state.settings.timing().handOverNanos();
+      state.giveUp(leading, handOver.endingTasks(patienceUntil), Cause.RESIGNED, "it hands over");
+      state.emit(new Effect.EndTasks(state.term()));
+    } else if (NanoTime.isDue(handOver.deadlineNanos(), nowNanos)
         || !mayCatchUp(leading, handOver, nowNanos)) {
       onNobodyReady(leading, handOver.wanted(), nowNanos);
     }
@@ -89,7 +89,7 @@ final class HandOver {
   private void onNobodyReady(Leader leading, Optional<String> wanted, long nowNanos) {
     boolean active = leading.tenure().isActive(nowNanos);
     if (wanted.isPresent()) {
-      node.remain(leading.with(HandOverProgress.NONE));
+      state.updateRoleState(leading.with(HandOverProgress.NONE));
       end(HandOverOutcome.NO_SUCCESSOR, whyNotTo(wanted.get(), active));
     } else {
       giveWay(
@@ -115,18 +115,18 @@ final class HandOver {
    * not twice.
    */
   void yieldToPriority(long nowNanos) {
-    long steadyNanos = node.settings.timing().yieldNanos();
+    long steadyNanos = state.settings.timing().yieldNanos();
     if (steadyNanos == 0
-        || node.durable.isStaging()
-        || !(node.role() instanceof Leader leading)
+        || state.durable.isStaging()
+        || !(state.role() instanceof Leader leading)
         || !leading.tenure().isActive(nowNanos)
         || leading.handOver().isUnderWay()
         || leading.change().isUnderWay()) {
       return;
     }
-    int highest = node.member(node.self).map(ConfigurationMember::priority).orElse(0);
+    int highest = state.member(state.self).map(ConfigurationMember::priority).orElse(0);
     Optional<String> preferred = Optional.empty();
-    for (ConfigurationMember member : node.configuration().members()) {
+    for (ConfigurationMember member : state.configuration().members()) {
       if (member.voter()
           && member.priority() > highest
           && isReady(leading, member.id(), nowNanos)
@@ -143,11 +143,11 @@ final class HandOver {
   /** Whether no hand-over is under way, and this leader will yield to no member. */
   boolean leadsOn(Leader leading) {
     return !leading.handOver().isUnderWay()
-        && (node.settings.timing().yieldNanos() == 0 || Rank.turn(node, node.self) == 0);
+        && (state.settings.timing().yieldNanos() == 0 || Rank.turn(state, state.self) == 0);
   }
 
   private static boolean isSteady(Leader leading, String peer, long sinceNanos) {
-    return Moments.isDue(answer(leading, peer).steadySinceNanos(), sinceNanos);
+    return NanoTime.isDue(answer(leading, peer).steadySinceNanos(), sinceNanos);
   }
 
   boolean hasSuccessor(Leader leading, long nowNanos) {
@@ -165,10 +165,10 @@ final class HandOver {
    * and while it is heard nobody else can become active.
    */
   void onTimer(long nowNanos) {
-    if (node.role() instanceof Leader leading
+    if (state.role() instanceof Leader leading
         && leading.handOver().phase() == HandOverProgress.Phase.TASKS_ENDING
-        && Moments.isDue(leading.handOver().patienceUntilNanos(), nowNanos)) {
-      onTasksOverran(node.term(), nowNanos);
+        && NanoTime.isDue(leading.handOver().deadlineNanos(), nowNanos)) {
+      onTasksOverran(state.term(), nowNanos);
     }
   }
 
@@ -184,13 +184,13 @@ final class HandOver {
   }
 
   private boolean isWaitingForTasks(long term) {
-    return node.term() == term
-        && node.role() instanceof Leader leading
+    return state.term() == term
+        && state.role() instanceof Leader leading
         && leading.handOver().phase() == HandOverProgress.Phase.TASKS_ENDING;
   }
 
   private void askNext(long nowNanos) {
-    if (!(node.role() instanceof Leader leading)) {
+    if (!(state.role() instanceof Leader leading)) {
       return;
     }
     Optional<String> successor = bestSuccessor(leading, leading.handOver(), nowNanos);
@@ -201,14 +201,14 @@ final class HandOver {
           nowNanos);
       return;
     }
-    node.remain(leading.with(leading.handOver().trying(successor.get())));
+    state.updateRoleState(leading.with(leading.handOver().trying(successor.get())));
     // The node's own readers must see the end of the lease before the release leaves.
-    node.publishChanges();
-    Release release = new Release(node.self, node.term());
-    node.tell(
+    state.publishChanges();
+    Release release = new Release(state.self, state.term());
+    state.emit(
         new Effect.Call(
             successor.get(),
-            new TimeoutNow(node.header(node.nextRound()), release, leading.change().wanted()),
+            new TimeoutNow(state.header(state.nextRound()), release, leading.change().wanted()),
             0));
   }
 
@@ -229,13 +229,13 @@ final class HandOver {
   }
 
   void onFailure(String peer, TimeoutNow request, long nowNanos) {
-    if (isWaitingFor(peer) && request.header().term() == node.term()) {
+    if (isWaitingFor(peer) && request.header().term() == state.term()) {
       askNext(nowNanos);
     }
   }
 
   private boolean isWaitingFor(String peer) {
-    return node.role() instanceof Leader leading
+    return state.role() instanceof Leader leading
         && leading.handOver().phase() == HandOverProgress.Phase.RELEASED
         && leading.handOver().tried().contains(peer);
   }
@@ -255,23 +255,23 @@ final class HandOver {
   private boolean mayCatchUp(Leader leading, HandOverProgress handOver, long nowNanos) {
     boolean isNew =
         nowNanos - leading.tenure().start().electedAtNanos()
-            < node.settings.timing().heartbeatNanos();
+            < state.settings.timing().heartbeatNanos();
     return possibleSuccessors(handOver)
         .anyMatch(member -> isNew || hasAnsweredLately(leading, member.id(), nowNanos));
   }
 
   private Stream<ConfigurationMember> possibleSuccessors(HandOverProgress handOver) {
-    return node.configuration().members().stream()
-        .map(node::withDeclaredPriority)
-        .filter(member -> member.mayLead() && !member.id().equals(node.self))
+    return state.configuration().members().stream()
+        .map(state::withDeclaredPriority)
+        .filter(member -> member.mayLead() && !member.id().equals(state.self))
         .filter(member -> handOver.wanted().map(member.id()::equals).orElse(true))
         .filter(member -> !handOver.tried().contains(member.id()));
   }
 
   private boolean hasAnsweredLately(Leader leading, String peer, long nowNanos) {
     return leading
-        .rounds()
-        .hasAnsweredWithin(node.settings.timing().minElectionNanos(), peer, nowNanos);
+        .progress()
+        .hasAnsweredWithin(state.settings.timing().minElectionNanos(), peer, nowNanos);
   }
 
   /**
@@ -280,11 +280,11 @@ final class HandOver {
    */
   boolean isReady(Leader leading, String peer, long nowNanos) {
     return hasAnsweredLately(leading, peer, nowNanos)
-        && leading.rounds().isHeldBy(peer, node.configuration().id());
+        && leading.progress().isHeldBy(peer, state.configuration().id());
   }
 
   private static Answer answer(Leader leading, String peer) {
-    return leading.rounds().answerOf(peer).orElseThrow();
+    return leading.progress().answerOf(peer).orElseThrow();
   }
 
   private static long roundTrip(Answer answer) {
@@ -293,8 +293,8 @@ final class HandOver {
 
   /** Steps down, and does not campaign in the next election. */
   private void giveWay(HandOverOutcome outcome, String detail, long nowNanos) {
-    if (node.role() instanceof Leader leading) {
-      node.remain(leading.with(HandOverProgress.NONE));
+    if (state.role() instanceof Leader leading) {
+      state.updateRoleState(leading.with(HandOverProgress.NONE));
     }
     backOff(nowNanos);
     stepDown.stepDown(nowNanos, Cause.RESIGNED, "it resigned: " + detail);
@@ -302,10 +302,11 @@ final class HandOver {
   }
 
   private void backOff(long nowNanos) {
-    node.wait(node.waits().backOffUntil(nowNanos + 2 * node.settings.timing().maxElectionNanos()));
+    state.setHolds(
+        state.holds().backOffUntil(nowNanos + 2 * state.settings.timing().maxElectionNanos()));
   }
 
   private void end(HandOverOutcome outcome, String detail) {
-    node.tell(new Effect.HandOverEnded(outcome, detail));
+    state.emit(new Effect.HandOverEnded(outcome, detail));
   }
 }

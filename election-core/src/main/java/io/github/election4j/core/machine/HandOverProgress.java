@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * gets the release until one campaigns (design, section 4 rule 8). Immutable.
  */
 record HandOverProgress(
-    Phase phase, Optional<String> wanted, Set<String> tried, long patienceUntilNanos) {
+    Phase phase, Optional<String> wanted, Set<String> tried, long deadlineNanos) {
 
   enum Phase {
     /** There is no hand-over. */
@@ -40,7 +40,7 @@ record HandOverProgress(
   HandOverProgress trying(String successor) {
     Set<String> all = new TreeSet<>(tried);
     all.add(successor);
-    return new HandOverProgress(Phase.RELEASED, wanted, Set.copyOf(all), patienceUntilNanos);
+    return new HandOverProgress(Phase.RELEASED, wanted, Set.copyOf(all), deadlineNanos);
   }
 
   /** The successor that campaigns; empty if several were asked. */
@@ -49,7 +49,7 @@ record HandOverProgress(
   }
 
   /** Whether the present phase has a deadline. */
-  boolean hasPatience() {
+  boolean hasDeadline() {
     return phase == Phase.SUCCESSOR_CATCHING_UP || phase == Phase.TASKS_ENDING;
   }
 

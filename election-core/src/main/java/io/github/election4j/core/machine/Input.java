@@ -41,22 +41,22 @@ public sealed interface Input {
    * The last heartbeat that this node has granted has come again, and got the same answer. No input
    * has come since that could change the answer.
    */
-  record HeardAgain() implements Input {}
+  record LeaderHeard() implements Input {}
 
   /** Peers have given their answers to these rounds again. */
-  record AnsweredAgain(Map<String, Beat> beats) implements Input {
+  record HeartbeatsAcked(Map<String, Beat> beats) implements Input {
 
     /** The heartbeat of a round was sent again at a moment. */
     public record Beat(long round, long sentNanos) {}
 
     /** Copies the map. */
-    public AnsweredAgain {
+    public HeartbeatsAcked {
       beats = Map.copyOf(beats);
     }
   }
 
   /** The transport has stopped repeating this leader's heartbeat. */
-  record HeartbeatDue() implements Input {}
+  record RepetitionEnded() implements Input {}
 
   /** A request gets no answer. */
   record CallFailed(String peer, PeerRequest request) implements Input {}
@@ -118,5 +118,5 @@ public sealed interface Input {
   record RecordDurable() implements Input {}
 
   /** The vote store has failed, or the runtime cannot go on. */
-  record StoreFailed(String reason) implements Input {}
+  record Failed(String reason) implements Input {}
 }

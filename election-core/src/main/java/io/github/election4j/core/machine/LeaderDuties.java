@@ -6,9 +6,9 @@ package io.github.election4j.core.machine;
 
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.core.machine.Acknowledgements.Answer;
-import io.github.election4j.core.machine.Acknowledgements.SentRound;
-import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
+import io.github.election4j.core.machine.Input.HeartbeatsAcked.Beat;
+import io.github.election4j.core.machine.ProgressTracker.Answer;
+import io.github.election4j.core.machine.ProgressTracker.SentRound;
 import io.github.election4j.core.machine.RoleState.Candidate;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.wire.Configuration;
@@ -31,16 +31,16 @@ import java.util.TreeSet;
 final class LeaderDuties {
 
   /** After a repetition has ended, rounds are apart by at least this part of the interval. */
-  private static final int SOONEST_PART = 4;
+  private static final int MIN_SPACING_DIVISOR = 4;
 
-  private final Node node;
+  private final RaftState state;
   private final StepDown stepDown;
-  private final Founders founders;
+  private final BootstrapRules bootstrap;
 
-  LeaderDuties(Node node, StepDown stepDown, Founders founders) {
-    this.node = node;
+  LeaderDuties(RaftState state, StepDown stepDown, BootstrapRules bootstrap) {
+    this.state = state;
     this.stepDown = stepDown;
-    this.founders = founders;
+    this.bootstrap = bootstrap;
   }
 
   /**
@@ -49,9 +49,9 @@ final class LeaderDuties {
    */
   void begin(Candidate candidate, long nowNanos) {
     Invariants.check(
-        node.isBallotDurable(), "a vote of term %d counts that is not durable", node.term());
+        state.isBallotDurable(), "a vote of term %d counts that is not durable", state.term());
     long activeFrom =
-        node.settings.activation() == Activation.WHEN_ELECTED
+        state.settings.activation() == Activation.WHEN_ELECTED
             ? nowNanos
             : candidate.activeFromNanos();
     Tenure tenure =
@@ -60,34 +60,34 @@ final class LeaderDuties {
             nowNanos,
             Tenure.Stage.ELECTED);
     String voters = String.join(", ", candidate.round().granted());
-    node.durable.configure(underNewTerm());
-    node.become(
+    state.durable.configure(underNewTerm());
+    state.become(
         new Leader(
             votesAsAnswers(candidate, nowNanos),
             tenure,
             HandOverProgress.NONE,
-            node.inheritedChange()),
+            state.inheritedChange()),
         Cause.ELECTED,
-        "it won the election of term " + node.term() + " with the votes of " + voters);
-    node.know(LeaderContact.heard(node.term(), node.sender(), nowNanos));
-    node.announceLeader();
+        "it won the election of term " + state.term() + " with the votes of " + voters);
+    state.setLeader(LeaderContact.heard(state.term(), state.sender(), nowNanos));
+    state.announceLeader();
     sendHeartbeats(nowNanos);
     renewLease(nowNanos);
   }
 
   private Configuration underNewTerm() {
-    Configuration current = node.configuration();
+    Configuration current = state.configuration();
     return current
-        .withId(new ConfigurationId(node.term(), current.id().version()))
+        .withId(new ConfigurationId(state.term(), current.id().version()))
         .mapMembers(
             member ->
-                member.id().equals(node.self)
-                    ? node.withDeclaredPriority(member).withIdentity(node.sender().identity())
+                member.id().equals(state.self)
+                    ? state.withDeclaredPriority(member).withIdentity(state.sender().identity())
                     : member);
   }
 
   /** A granted vote is a promise, too. So the election itself gives the first lease. */
-  private Acknowledgements votesAsAnswers(Candidate candidate, long nowNanos) {
+  private ProgressTracker votesAsAnswers(Candidate candidate, long nowNanos) {
     Round votes = candidate.round();
     SentRound round = new SentRound(votes.number(), votes.sentAtNanos());
     List<Answer> answers =
@@ -95,7 +95,7 @@ final class LeaderDuties {
             .sorted()
             .map(voter -> new Answer(voter, round, nowNanos, ConfigurationId.NONE, nowNanos))
             .toList();
-    return new Acknowledgements(List.of(round), round.number(), answers, nowNanos, Set.of());
+    return new ProgressTracker(List.of(round), round.number(), answers, nowNanos, Set.of());
   }
 
   // ---- heartbeats
@@ -103,40 +103,40 @@ final class LeaderDuties {
   /** Sends the next round to all members. The time is read before any byte is sent. */
   void sendHeartbeats(long nowNanos) {
     Leader leading = leading();
-    node.forgetLongPromises(nowNanos);
-    RequestHeader header = node.header(node.nextRound());
-    node.remain(
+    state.forgetLongPromises(nowNanos);
+    RequestHeader header = state.header(state.nextRound());
+    state.updateRoleState(
         leading.with(
             leading
-                .rounds()
+                .progress()
                 .sending(
                     header.round(),
                     nowNanos,
-                    node.settings.promiseNanos(),
-                    nowNanos + node.settings.timing().heartbeatNanos())));
+                    state.settings.promiseNanos(),
+                    nowNanos + state.settings.timing().heartbeatNanos())));
     Heartbeat heartbeat =
         new Heartbeat(
-            header, node.settings.promiseNanos(), node.configuration().id(), Optional.empty());
+            header, state.settings.promiseNanos(), state.configuration().id(), Optional.empty());
     Set<String> leaving = leaving(leading, nowNanos);
     if (leaving.isEmpty()) {
-      for (ConfigurationMember member : node.configuration().members()) {
+      for (ConfigurationMember member : state.configuration().members()) {
         send(heartbeat, member.id(), leading);
       }
     } else {
       Set<String> all = new TreeSet<>(leaving);
-      node.configuration().members().forEach(member -> all.add(member.id()));
+      state.configuration().members().forEach(member -> all.add(member.id()));
       all.forEach(peer -> send(heartbeat, peer, leading));
     }
   }
 
   /** Removed members, and members of an unconfirmed change, which still get heartbeats. */
   private static Set<String> leaving(Leader leading, long nowNanos) {
-    Change change = leading.change();
-    boolean farewell = !Moments.isDue(change.farewell().untilNanos(), nowNanos);
+    ReconfigurationState change = leading.change();
+    boolean farewell = !NanoTime.isDue(change.removedPeers().untilNanos(), nowNanos);
     if (change.previous().isEmpty() && !farewell) {
       return Set.of();
     }
-    Set<String> leaving = new HashSet<>(farewell ? change.farewell().members() : Set.of());
+    Set<String> leaving = new HashSet<>(farewell ? change.removedPeers().members() : Set.of());
     change
         .previous()
         .ifPresent(before -> before.members().forEach(member -> leaving.add(member.id())));
@@ -145,11 +145,11 @@ final class LeaderDuties {
 
   /** Sends the configuration, too, if the peer does not have it. */
   private void send(Heartbeat heartbeat, String peer, Leader leading) {
-    if (peer.equals(node.self)) {
+    if (peer.equals(state.self)) {
       return;
     }
-    boolean holdsIt = leading.rounds().isHeldBy(peer, heartbeat.configurationId());
-    node.tell(new Effect.Call(peer, holdsIt ? heartbeat : withConfiguration(heartbeat), 0));
+    boolean holdsIt = leading.progress().isHeldBy(peer, heartbeat.configurationId());
+    state.emit(new Effect.Call(peer, holdsIt ? heartbeat : withConfiguration(heartbeat), 0));
   }
 
   private Heartbeat withConfiguration(Heartbeat heartbeat) {
@@ -157,26 +157,26 @@ final class LeaderDuties {
         heartbeat.header(),
         heartbeat.promiseNanos(),
         heartbeat.configurationId(),
-        Optional.of(node.configuration()));
+        Optional.of(state.configuration()));
   }
 
   /** Takes an answer. Refusals and answers to old rounds give no lease. */
   void onAnswer(HeartbeatReply reply, long nowNanos) {
     Leader leading = leading();
-    Optional<SentRound> round = leading.rounds().sentRound(reply.header().round());
+    Optional<SentRound> round = leading.progress().sentRound(reply.header().round());
     if (!reply.granted() || round.isEmpty()) {
       return;
     }
     String peer = reply.header().sender().id();
-    long gap = node.settings.timing().minElectionNanos();
+    long gap = state.settings.timing().minElectionNanos();
     Answer answer =
         new Answer(
             peer,
             round.get(),
             nowNanos,
             reply.configurationId(),
-            leading.rounds().steadySinceNanos(peer, gap, nowNanos));
-    node.remain(leading.with(leading.rounds().withAnswer(answer)));
+            leading.progress().steadySinceNanos(peer, gap, nowNanos));
+    state.updateRoleState(leading.with(leading.progress().withAnswer(answer)));
     renewLease(nowNanos);
   }
 
@@ -184,24 +184,24 @@ final class LeaderDuties {
    * Takes answers that peers have given again. Each counts from the moment at which the heartbeat
    * was sent again.
    */
-  void onAnswersAgain(Map<String, Beat> beats, long nowNanos) {
-    if (!(node.role() instanceof Leader leading)) {
+  void onHeartbeatsAcked(Map<String, Beat> beats, long nowNanos) {
+    if (!(state.role() instanceof Leader leading)) {
       return;
     }
-    long latest = leading.rounds().sent().getLast().sentAtNanos();
+    long latest = leading.progress().sent().getLast().sentAtNanos();
     for (Beat beat : beats.values()) {
-      latest = Moments.later(latest, beat.sentNanos());
+      latest = NanoTime.later(latest, beat.sentNanos());
     }
-    node.remain(
+    state.updateRoleState(
         leading.with(
             leading
-                .rounds()
-                .answeredAgain(beats, node.settings.timing().minElectionNanos())
+                .progress()
+                .withAcks(beats, state.settings.timing().minElectionNanos())
                 .sending(
-                    node.nextRound(),
+                    state.nextRound(),
                     latest,
-                    node.settings.promiseNanos(),
-                    leading.rounds().heartbeatDueNanos())));
+                    state.settings.promiseNanos(),
+                    leading.progress().heartbeatDueNanos())));
     renewLease(nowNanos);
   }
 
@@ -209,46 +209,47 @@ final class LeaderDuties {
 
   /** Steps down before anything else in this step if the lease is over (check-quorum). */
   void endIfLeaseIsOver(long nowNanos) {
-    if (node.role() instanceof Leader leading && Moments.isDue(stepDownAt(leading), nowNanos)) {
+    if (state.role() instanceof Leader leading && NanoTime.isDue(stepDownAt(leading), nowNanos)) {
       stepDown.stepDown(
           nowNanos, Cause.LEASE_ENDED, "no quorum has answered for the length of the lease");
     }
   }
 
   private long stepDownAt(Leader leading) {
-    return leading.tenure().stepDownAtNanos(node.settings.leaseNanos());
+    return leading.tenure().stepDownAtNanos(state.settings.leaseNanos());
   }
 
   /** Computes the lease from the answers of the quorum. Nothing else extends it. */
   void renewLease(long nowNanos) {
     Leader leading = leading();
-    node.remain(leading.with(leading.tenure().withLease(leaseUntilNanos(leading, nowNanos))));
+    state.updateRoleState(
+        leading.with(leading.tenure().withLease(leaseUntilNanos(leading, nowNanos))));
     noteGain(nowNanos);
   }
 
   private long leaseUntilNanos(Leader leading, long nowNanos) {
-    if (node.isSoleVoter() && leading.change().previous().isEmpty()) {
+    if (state.isSoleVoter() && leading.change().previous().isEmpty()) {
       return leading.tenure().start().electedAtNanos() + Lease.WITHOUT_END_NANOS;
     }
-    long never = nowNanos - 2 * node.settings.promiseNanos();
-    long length = node.settings.leaseNanos();
-    long moment = latestQuorumMoment(node.configuration(), leading.rounds(), never);
+    long never = nowNanos - 2 * state.settings.promiseNanos();
+    long length = state.settings.leaseNanos();
+    long moment = latestQuorumMoment(state.configuration(), leading.progress(), never);
     Optional<Configuration> previous = leading.change().previous();
     return previous.isEmpty()
         ? Lease.untilNanos(moment, length)
         : Lease.untilNanosDuringChange(
             moment,
-            latestQuorumMoment(previous.get(), leading.rounds(), never),
+            latestQuorumMoment(previous.get(), leading.progress(), never),
             length,
             leading.change().frozenLeaseNanos());
   }
 
   private long latestQuorumMoment(
-      Configuration configuration, Acknowledgements rounds, long never) {
+      Configuration configuration, ProgressTracker progress, long never) {
     // The leader answers its own rounds at once.
-    long own = rounds.sent().getLast().sentAtNanos();
+    long own = progress.sent().getLast().sentAtNanos();
     return Quorum.latestMoment(
-        configuration, node.settings.minimumQuorum(), rounds, node.self, own, never);
+        configuration, state.settings.minimumQuorum(), progress, state.self, own, never);
   }
 
   /**
@@ -261,10 +262,10 @@ final class LeaderDuties {
     Tenure tenure = leading.tenure();
     if (tenure.stage() == Tenure.Stage.ELECTED
         && tenure.mayBecomeActive(nowNanos, untilNextAnswersNanos(tenure))
-        && founders.letBegin(leading, nowNanos)) {
-      node.remain(leading.with(tenure.with(Tenure.Stage.GAINED)));
-      node.publishChanges();
-      node.tell(new Effect.Announce(new ElectionEvent.LeadershipGained(node.term())));
+        && bootstrap.letBegin(leading, nowNanos)) {
+      state.updateRoleState(leading.with(tenure.with(Tenure.Stage.GAINED)));
+      state.publishChanges();
+      state.emit(new Effect.Announce(new ElectionEvent.LeadershipGained(state.term())));
     }
   }
 
@@ -273,15 +274,15 @@ final class LeaderDuties {
    * configuration of the first heartbeats before they answer, as they wrote their votes.
    */
   private long untilNextAnswersNanos(Tenure tenure) {
-    long votesTook = tenure.votesTookNanos(node.settings.leaseNanos());
-    return Math.max(node.settings.timing().heartbeatNanos(), votesTook);
+    long votesTook = tenure.votesTookNanos(state.settings.leaseNanos());
+    return Math.max(state.settings.timing().heartbeatNanos(), votesTook);
   }
 
   // ---- timers
 
   void onTimer(Leader leading, long nowNanos) {
     noteGain(nowNanos);
-    if (Moments.isDue(heartbeatDueNanos(leading, nowNanos), nowNanos)) {
+    if (NanoTime.isDue(heartbeatDueNanos(leading, nowNanos), nowNanos)) {
       beat(nowNanos);
     }
   }
@@ -291,27 +292,27 @@ final class LeaderDuties {
    * peers, and fewer if the others are silent: they have given up this leader already.
    */
   private long heartbeatDueNanos(Leader leading, long nowNanos) {
-    Acknowledgements rounds = leading.rounds();
-    long silence = node.settings.timing().minElectionNanos();
+    ProgressTracker progress = leading.progress();
+    long silence = state.settings.timing().minElectionNanos();
     boolean mayBeSilent = nowNanos - leading.tenure().start().electedAtNanos() >= silence;
     boolean anySilent = false;
-    List<ConfigurationMember> members = node.configuration().members();
+    List<ConfigurationMember> members = state.configuration().members();
     for (int i = 0; i < members.size(); i++) {
       String peer = members.get(i).id();
-      boolean lately = rounds.hasAnsweredWithin(silence, peer, nowNanos);
-      if (!peer.equals(node.self) && !(lately && isRepeatedTo(leading, peer))) {
+      boolean lately = progress.hasAnsweredWithin(silence, peer, nowNanos);
+      if (!peer.equals(state.self) && !(lately && isRepeatedTo(leading, peer))) {
         if (!mayBeSilent || lately) {
-          return rounds.heartbeatDueNanos();
+          return progress.heartbeatDueNanos();
         }
         anySilent = true;
       }
     }
     if (!leaving(leading, nowNanos).isEmpty()) {
-      return rounds.heartbeatDueNanos();
+      return progress.heartbeatDueNanos();
     }
     return anySilent
-        ? rounds.heartbeatDueNanos() + silence - node.settings.timing().heartbeatNanos()
-        : nowNanos + node.settings.promiseNanos();
+        ? progress.heartbeatDueNanos() + silence - state.settings.timing().heartbeatNanos()
+        : nowNanos + state.settings.promiseNanos();
   }
 
   /**
@@ -320,15 +321,15 @@ final class LeaderDuties {
    * fall silent, and lose its followers while its tasks still use their grace.
    */
   private boolean isRepeatedTo(Leader leading, String peer) {
-    return leading.rounds().repeating().contains(peer)
+    return leading.progress().repeating().contains(peer)
         && leading.tenure().wasAnnounced()
-        && leading.rounds().isHeldBy(peer, node.configuration().id());
+        && leading.progress().isHeldBy(peer, state.configuration().id());
   }
 
   /** Whether it is active with a lease that ends, and has no farewell to send. */
   boolean onlyBeats(Leader leading, long nowNanos) {
     return leading.tenure().wasAnnounced()
-        && !node.isSoleVoter()
+        && !state.isSoleVoter()
         && leaving(leading, nowNanos).isEmpty();
   }
 
@@ -343,23 +344,23 @@ final class LeaderDuties {
    * The transport has stopped repeating the heartbeat. The next one leaves at once, but not before
    * a part of the interval has passed since the last round.
    */
-  void onHeartbeatDue(long nowNanos) {
-    if (node.role() instanceof Leader leading) {
+  void onRepetitionEnded(long nowNanos) {
+    if (state.role() instanceof Leader leading) {
       long soonest =
-          leading.rounds().sent().getLast().sentAtNanos()
-              + node.settings.timing().heartbeatNanos() / SOONEST_PART;
-      node.remain(leading.with(leading.rounds().dueAt(soonest)));
-      onTimer((Leader) node.role(), nowNanos);
+          leading.progress().sent().getLast().sentAtNanos()
+              + state.settings.timing().heartbeatNanos() / MIN_SPACING_DIVISOR;
+      state.updateRoleState(leading.with(leading.progress().dueAt(soonest)));
+      onTimer((Leader) state.role(), nowNanos);
     }
   }
 
   long wakeAt(Leader leading, long nowNanos) {
     long wake = stepDownAt(leading);
     if (leading.handOver().phase() != HandOverProgress.Phase.RELEASED) {
-      wake = Moments.earlier(wake, heartbeatDueNanos(leading, nowNanos));
+      wake = NanoTime.earlier(wake, heartbeatDueNanos(leading, nowNanos));
     }
-    if (leading.handOver().hasPatience()) {
-      wake = Moments.earlier(wake, leading.handOver().patienceUntilNanos());
+    if (leading.handOver().hasDeadline()) {
+      wake = NanoTime.earlier(wake, leading.handOver().deadlineNanos());
     }
     return leading.tenure().stage() == Tenure.Stage.ELECTED
         ? earliestGain(leading, wake, nowNanos)
@@ -368,17 +369,17 @@ final class LeaderDuties {
 
   private long earliestGain(Leader leading, long wake, long nowNanos) {
     Tenure.Start start = leading.tenure().start();
-    if (!Moments.isDue(start.activeFromNanos(), nowNanos)) {
-      return Moments.earlier(wake, start.activeFromNanos());
+    if (!NanoTime.isDue(start.activeFromNanos(), nowNanos)) {
+      return NanoTime.earlier(wake, start.activeFromNanos());
     }
-    return founders.letBegin(leading, nowNanos)
+    return bootstrap.letBegin(leading, nowNanos)
         ? wake
-        : Moments.earlier(wake, founders.waitUntil(start.electedAtNanos()).orElse(wake));
+        : NanoTime.earlier(wake, bootstrap.waitUntil(start.electedAtNanos()).orElse(wake));
   }
 
   private Leader leading() {
     Invariants.check(
-        node.role() instanceof Leader, "only a leader does this; role is %s", node.role().role());
-    return (Leader) node.role();
+        state.role() instanceof Leader, "only a leader does this; role is %s", state.role().role());
+    return (Leader) state.role();
   }
 }

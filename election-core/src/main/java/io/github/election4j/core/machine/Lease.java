@@ -64,7 +64,7 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
    */
   public static long untilNanosDuringChange(
       long momentNanos, long previousMomentNanos, long lengthNanos, long frozenNanos) {
-    long both = Moments.earlier(momentNanos, previousMomentNanos);
-    return Moments.later(untilNanos(both, lengthNanos), frozenNanos);
+    long both = NanoTime.earlier(momentNanos, previousMomentNanos);
+    return NanoTime.later(untilNanos(both, lengthNanos), frozenNanos);
   }
 }

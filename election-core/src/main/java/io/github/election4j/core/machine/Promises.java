@@ -38,9 +38,9 @@ record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgot
     for (Promise promise : outstanding) {
       if (promise.term == term) {
         // The remaining time is never more than the length of the promise that lasts longer.
-        length = Moments.isDue(promise.untilNanos, until) ? length : promise.lengthNanos;
-        until = Moments.later(until, promise.untilNanos);
-      } else if (!Moments.isDue(promise.untilNanos, nowNanos)) {
+        length = NanoTime.isDue(promise.untilNanos, until) ? length : promise.lengthNanos;
+        until = NanoTime.later(until, promise.untilNanos);
+      } else if (!NanoTime.isDue(promise.untilNanos, nowNanos)) {
         kept = and(kept, promise);
       }
     }
@@ -77,10 +77,10 @@ record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgot
 
   /** The length of the longest promise that may be outstanding; 0 if there is none. */
   long longestOwedNanos(long nowNanos) {
-    boolean forgotten = forgottenLengthNanos > 0 && !Moments.isDue(forgottenUntilNanos, nowNanos);
+    boolean forgotten = forgottenLengthNanos > 0 && !NanoTime.isDue(forgottenUntilNanos, nowNanos);
     long longest = forgotten ? forgottenLengthNanos : 0;
     for (Promise promise : outstanding) {
-      if (!Moments.isDue(promise.untilNanos, nowNanos)) {
+      if (!NanoTime.isDue(promise.untilNanos, nowNanos)) {
         longest = Math.max(longest, promise.lengthNanos);
       }
     }

@@ -11,25 +11,27 @@ final class Rank {
 
   private Rank() {}
 
-  static boolean isHigher(Node node, String one, String other) {
-    int difference = priority(node, one) - priority(node, other);
+  static boolean isHigher(RaftState state, String one, String other) {
+    int difference = priority(state, one) - priority(state, other);
     return difference != 0 ? difference > 0 : one.compareTo(other) > 0;
   }
 
   /** How many eligible members come before this node when a leader is gone. */
-  static int turn(Node node, String gone) {
+  static int turn(RaftState state, String gone) {
     int before = 0;
-    for (ConfigurationMember member : node.configuration().members()) {
+    for (ConfigurationMember member : state.configuration().members()) {
       boolean competes =
-          node.mayLead(member.id()) && !member.id().equals(gone) && !member.id().equals(node.self);
-      if (competes && isHigher(node, member.id(), node.self)) {
+          state.mayLead(member.id())
+              && !member.id().equals(gone)
+              && !member.id().equals(state.self);
+      if (competes && isHigher(state, member.id(), state.self)) {
         before++;
       }
     }
     return before;
   }
 
-  private static int priority(Node node, String id) {
-    return node.member(id).map(ConfigurationMember::priority).orElse(0);
+  private static int priority(RaftState state, String id) {
+    return state.member(id).map(ConfigurationMember::priority).orElse(0);
   }
 }

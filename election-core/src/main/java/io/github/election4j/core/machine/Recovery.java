@@ -53,7 +53,7 @@ public final class Recovery {
       VoteRecord old, List<Member> members, long longestLeaseNanos, int era) {
     return new VoteRecord(
         new Ballot(Era.firstTerm(era), Optional.empty()),
-        configuration(era, Members.founding(members).origin(), members),
+        configuration(era, Configurations.founding(members).origin(), members),
         longestLeaseNanos,
         FIRST_INCARNATION,
         old.identity());
@@ -63,12 +63,14 @@ public final class Recovery {
     return new Configuration(
         new ConfigurationId(Era.firstTerm(era), FOUNDED),
         origin,
-        members.stream().map(Members::newcomer).toList());
+        members.stream().map(Configurations::newcomer).toList());
   }
 
   /** A cluster of unknown origin is founded anew. */
   private static long originOf(VoteRecord old, List<Member> members) {
     long origin = old.configuration().origin();
-    return origin == Configuration.UNKNOWN_ORIGIN ? Members.founding(members).origin() : origin;
+    return origin == Configuration.UNKNOWN_ORIGIN
+        ? Configurations.founding(members).origin()
+        : origin;
   }
 }

@@ -26,58 +26,58 @@ import io.github.election4j.wire.Verdict;
  */
 final class Replies {
 
-  private final Node node;
+  private final RaftState state;
   private final Terms terms;
   private final SenderCheck senders;
   private final Campaign campaign;
   private final LeaderDuties duties;
   private final HandOver handOver;
-  private final Twins twins;
+  private final DuplicateSelfCheck duplicateSelfCheck;
 
   Replies(
-      Node node,
+      RaftState state,
       Terms terms,
       SenderCheck senders,
       Campaign campaign,
       LeaderDuties duties,
       HandOver handOver) {
-    this.node = node;
+    this.state = state;
     this.terms = terms;
     this.senders = senders;
     this.campaign = campaign;
     this.duties = duties;
     this.handOver = handOver;
-    twins = new Twins(node);
+    duplicateSelfCheck = new DuplicateSelfCheck(state);
   }
 
-  void take(Input.ReplyReceived input, long nowNanos) {
+  void onReply(Input.ReplyReceived input, long nowNanos) {
     PeerReply reply = input.reply();
     if (!answers(input) || senders.showsOtherFounders(reply, nowNanos)) {
       return;
     }
     if (!senders.accepts(reply)) {
-      tellOfConfigurationAgain(reply.header());
+      resendConfigurationIfWiped(reply.header());
       return;
     }
     if (reply.header().verdict() != Verdict.UNAVAILABLE) {
       // This node could not write down its start number.
-      node.noteIncarnation(reply.header().sender(), true);
+      state.noteIncarnation(reply.header().sender(), true);
     }
-    twins.take(reply, nowNanos);
-    if (node.isEnded()) {
+    duplicateSelfCheck.onReply(reply, nowNanos);
+    if (state.isEnded()) {
       return;
     }
     senders.noteAgreement(input.request(), reply);
     Hints hints = reply.header().hints();
     if (hints.incarnation().isPresent()) {
-      node.incarnateAfter(hints.incarnation().get());
+      state.incarnateAfter(hints.incarnation().get());
     }
     senders.installNewer(reply, nowNanos);
-    terms.take(reply, nowNanos);
+    terms.onReply(reply, nowNanos);
     if (hints.leader().isPresent()) {
-      takeHint(hints.leader().get(), nowNanos);
+      onLeaderHint(hints.leader().get(), nowNanos);
     }
-    if (input.request().header().term() == node.term()) {
+    if (input.request().header().term() == state.term()) {
       dispatch(input.peer(), reply, nowNanos);
     }
   }
@@ -86,56 +86,59 @@ final class Replies {
    * A member with a wiped disk learns from the configuration that its word does not count. A late
    * reply, after answers to newer rounds, comes from an earlier process or disk.
    */
-  private void tellOfConfigurationAgain(ReplyHeader reply) {
+  private void resendConfigurationIfWiped(ReplyHeader reply) {
     Sender peer = reply.sender();
     boolean wiped =
-        node.member(peer.id()).map(member -> !senders.isKnownDisk(member, peer)).orElse(false);
+        state.member(peer.id()).map(member -> !senders.isKnownDisk(member, peer)).orElse(false);
     if (wiped
-        && node.role() instanceof Leader leading
-        && !leading.rounds().hasAnsweredSince(reply.round(), peer.id())) {
-      node.remain(leading.with(leading.rounds().withNothingHeldBy(peer.id())));
+        && state.role() instanceof Leader leading
+        && !leading.progress().hasAnsweredSince(reply.round(), peer.id())) {
+      state.updateRoleState(leading.with(leading.progress().withNothingHeldBy(peer.id())));
     }
   }
 
   private boolean answers(Input.ReplyReceived input) {
     if (!input.reply().header().sender().id().equals(input.peer())) {
-      node.tell(new Effect.ReplyRefused(Refusal.OTHER_SPEAKER));
+      state.emit(new Effect.ReplyRefused(Refusal.OTHER_SPEAKER));
       return false;
     }
-    return input.request().header().sender().equals(node.sender())
+    return input.request().header().sender().equals(state.sender())
         && input.reply().header().round() == input.request().header().round();
   }
 
   /** A node that does not hear the leader learns of it from others (design, section 3 rule 4). */
-  private void takeHint(LeaderHint hint, long nowNanos) {
+  private void onLeaderHint(LeaderHint hint, long nowNanos) {
     boolean news =
-        node.leader().map(contact -> contact.term() < hint.term() || !contact.heard()).orElse(true);
+        state
+            .leader()
+            .map(contact -> contact.term() < hint.term() || !contact.heard())
+            .orElse(true);
     boolean possible =
-        hint.term() == node.term()
-            && !hint.id().equals(node.self)
-            && node.configuration().names(hint.id())
-            && !(node.role() instanceof Leader)
-            && !(node.role() instanceof Candidate);
+        hint.term() == state.term()
+            && !hint.id().equals(state.self)
+            && state.configuration().names(hint.id())
+            && !(state.role() instanceof Leader)
+            && !(state.role() instanceof Candidate);
     if (news && possible) {
-      node.know(LeaderContact.hinted(hint.term(), hint.id(), nowNanos));
+      state.setLeader(LeaderContact.hinted(hint.term(), hint.id(), nowNanos));
     }
   }
 
   private void dispatch(String peer, PeerReply reply, long nowNanos) {
-    boolean voter = node.configuration().isVoter(peer);
+    boolean voter = state.configuration().isVoter(peer);
     switch (reply) {
       case PreVoteReply preVote -> {
-        if (node.role() instanceof PreCandidate pre && voter) {
+        if (state.role() instanceof PreCandidate pre && voter) {
           campaign.onPreVoteReply(pre, peer, preVote, nowNanos);
         }
       }
       case VoteReply vote -> {
-        if (node.role() instanceof Candidate candidate && voter) {
+        if (state.role() instanceof Candidate candidate && voter) {
           campaign.onVoteReply(candidate, peer, vote, nowNanos);
         }
       }
       case HeartbeatReply heartbeat -> {
-        if (node.role() instanceof Leader) {
+        if (state.role() instanceof Leader) {
           duties.onAnswer(heartbeat, nowNanos);
           handOver.tryToBegin(nowNanos);
         }
@@ -144,11 +147,11 @@ final class Replies {
     }
   }
 
-  void fail(String peer, PeerRequest request, long nowNanos) {
+  void onCallFailed(String peer, PeerRequest request, long nowNanos) {
     if (request instanceof PeerRequest.TimeoutNow timeoutNow) {
       handOver.onFailure(peer, timeoutNow, nowNanos);
-    } else if (node.role() instanceof Leader leading) {
-      node.remain(leading.with(leading.rounds().repeatedNoMoreTo(peer)));
+    } else if (state.role() instanceof Leader leading) {
+      state.updateRoleState(leading.with(leading.progress().repeatedNoMoreTo(peer)));
     }
   }
 }

@@ -11,8 +11,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The role of a node, with the state that belongs to it. Immutable. {@link Node#become} and, within
- * a role, {@link Node#remain} replace it.
+ * The role of a node, with the state that belongs to it. Immutable. {@link RaftState#become} and,
+ * within a role, {@link RaftState#updateRoleState} replace it.
  */
 sealed interface RoleState {
 
@@ -58,7 +58,7 @@ sealed interface RoleState {
     }
 
     boolean isHeld(long nowNanos) {
-      return heldUntilNanos.isPresent() && !Moments.isDue(heldUntilNanos.getAsLong(), nowNanos);
+      return heldUntilNanos.isPresent() && !NanoTime.isDue(heldUntilNanos.getAsLong(), nowNanos);
     }
   }
 
@@ -80,7 +80,11 @@ sealed interface RoleState {
   }
 
   /** Has won the election of its term. */
-  record Leader(Acknowledgements rounds, Tenure tenure, HandOverProgress handOver, Change change)
+  record Leader(
+      ProgressTracker progress,
+      Tenure tenure,
+      HandOverProgress handOver,
+      ReconfigurationState change)
       implements RoleState {
     @Override
     public Role role() {
@@ -90,7 +94,7 @@ sealed interface RoleState {
     /** A granted vote is the first answer that a leader has. */
     @Override
     public List<String> votes() {
-      return rounds.answered().stream().map(Acknowledgements.Answer::peer).toList();
+      return progress.answered().stream().map(ProgressTracker.Answer::peer).toList();
     }
 
     /** A released lease keeps nobody out. */
@@ -100,20 +104,20 @@ sealed interface RoleState {
       return released ? Lease.NONE : tenure.lease();
     }
 
-    Leader with(Acknowledgements newRounds) {
-      return new Leader(newRounds, tenure, handOver, change);
+    Leader with(ProgressTracker newProgress) {
+      return new Leader(newProgress, tenure, handOver, change);
     }
 
     Leader with(Tenure newTenure) {
-      return new Leader(rounds, newTenure, handOver, change);
+      return new Leader(progress, newTenure, handOver, change);
     }
 
     Leader with(HandOverProgress newHandOver) {
-      return new Leader(rounds, tenure, newHandOver, change);
+      return new Leader(progress, tenure, newHandOver, change);
     }
 
-    Leader with(Change newChange) {
-      return new Leader(rounds, tenure, handOver, newChange);
+    Leader with(ReconfigurationState newChange) {
+      return new Leader(progress, tenure, handOver, newChange);
     }
   }
 

@@ -24,20 +24,24 @@ import java.util.Optional;
  */
 final class SenderCheck {
 
-  private final Node node;
+  private final RaftState state;
   private final ConfigurationInstaller installer;
-  private final Plausibility plausibility;
+  private final MessageValidator validator;
   private final Warnings warnings;
-  private final Founders founders;
-  private final EarlierStarts earlierStarts;
+  private final BootstrapRules bootstrap;
+  private final DuplicatePeerCheck duplicatePeerCheck;
 
-  SenderCheck(Node node, ConfigurationInstaller installer, Warnings warnings, Founders founders) {
-    this.node = node;
+  SenderCheck(
+      RaftState state,
+      ConfigurationInstaller installer,
+      Warnings warnings,
+      BootstrapRules bootstrap) {
+    this.state = state;
     this.installer = installer;
-    plausibility = new Plausibility(node);
+    validator = new MessageValidator(state);
     this.warnings = warnings;
-    this.founders = founders;
-    earlierStarts = new EarlierStarts(node);
+    this.bootstrap = bootstrap;
+    duplicatePeerCheck = new DuplicatePeerCheck(state);
   }
 
   /**
@@ -46,11 +50,11 @@ final class SenderCheck {
    */
   Verdict check(PeerRequest request, Input.Caller caller, long nowNanos) {
     Sender sender = request.header().sender();
-    if (sender.id().equals(node.self)) {
-      warnOfTwin(sender, caller);
+    if (sender.id().equals(state.self)) {
+      warnOfDuplicate(sender, caller);
       return Verdict.NOT_A_MEMBER;
     }
-    Optional<Configuration> shown = Founders.listIn(request);
+    Optional<Configuration> shown = BootstrapRules.listIn(request);
     if (shown.isPresent() && !isOfOurCluster(shown.get())) {
       meet(sender.id(), shown.get(), nowNanos);
       if (!isOfOurCluster(shown.get())) {
@@ -62,24 +66,26 @@ final class SenderCheck {
     if (verdict != Verdict.GRANTED) {
       return verdict;
     }
-    if (isRefused(sender, plausibility.faultOf(request))) {
+    if (isRefused(sender, validator.validate(request))) {
       return Verdict.IMPLAUSIBLE;
     }
-    Verdict start = earlierStarts.judge(sender, nowNanos);
+    Verdict start = duplicatePeerCheck.judge(sender, nowNanos);
     if (start == Verdict.ANOTHER_ALIVE) {
-      warnOfTwin(sender, caller);
+      warnOfDuplicate(sender, caller);
     }
     if (start != Verdict.GRANTED) {
       return start;
     }
-    if (node.isSoleVoter() && !judging.equals(node.configuration())) {
+    if (state.isSoleVoter() && !judging.equals(state.configuration())) {
       installer.joinAgain(judging, nowNanos);
     }
     if (shown.isPresent()) {
-      founders.agrees(sender.id());
+      bootstrap.agrees(sender.id());
     }
-    founders.forget(nowNanos);
-    return founders.isAside() && Founding.isOpen(judging) ? Verdict.UNAVAILABLE : Verdict.GRANTED;
+    bootstrap.forget(nowNanos);
+    return bootstrap.isAside() && BootstrapState.isOpen(judging)
+        ? Verdict.UNAVAILABLE
+        : Verdict.GRANTED;
   }
 
   /**
@@ -88,13 +94,13 @@ final class SenderCheck {
    */
   void note(Sender sender, Input.Caller caller, boolean turnedAway) {
     boolean known = caller.proved() || isIdentified(sender);
-    node.noteIncarnation(sender, known && !turnedAway);
+    state.noteIncarnation(sender, known && !turnedAway);
   }
 
   private void meet(String peer, Configuration others, long nowNanos) {
-    if (!founders.meets(peer, others, nowNanos)) {
+    if (!bootstrap.meets(peer, others, nowNanos)) {
       warnings.once(
-          peer, "founders differ", Differences.describe(node.configuration(), others, peer));
+          peer, "founders differ", BootstrapMessages.describe(state.configuration(), others, peer));
     }
   }
 
@@ -104,26 +110,26 @@ final class SenderCheck {
     boolean others = shown.isPresent() && !isOfOurCluster(shown.get());
     if (others) {
       // Founders that are still looking may have different lists.
-      if (!Members.areGathering(node.configuration())) {
-        node.tell(new Effect.ReplyRefused(Refusal.OTHER_FOUNDERS));
+      if (!Configurations.areGathering(state.configuration())) {
+        state.emit(new Effect.ReplyRefused(Refusal.OTHER_FOUNDERS));
       }
-      founders.isTold(reply, shown.get(), nowNanos);
+      bootstrap.isTold(reply, shown.get(), nowNanos);
     }
     return others;
   }
 
   void noteAgreement(PeerRequest request, PeerReply reply) {
-    founders.answers(request, reply);
+    bootstrap.answers(request, reply);
   }
 
   /** The newer configuration of a request, or ours. */
   Configuration judgedBy(PeerRequest request) {
-    return ifNewer(Founders.listIn(request)).orElse(node.configuration());
+    return ifNewer(BootstrapRules.listIn(request)).orElse(state.configuration());
   }
 
   /** Installs the newer configuration of a request that is not refused. */
   void installNewer(PeerRequest request, long nowNanos) {
-    installNewer(Founders.listIn(request), nowNanos);
+    installNewer(BootstrapRules.listIn(request), nowNanos);
   }
 
   /**
@@ -137,14 +143,14 @@ final class SenderCheck {
     }
     Optional<ConfigurationMember> member =
         ifNewer(reply.header().hints().configuration())
-            .orElse(node.configuration())
+            .orElse(state.configuration())
             .member(sender.id());
     if (member.isEmpty() && !isMember(sender.id())) {
       return false;
     }
     Optional<Refusal> objection = objectionTo(reply, member);
     if (objection.isPresent()) {
-      node.tell(new Effect.ReplyRefused(objection.get()));
+      state.emit(new Effect.ReplyRefused(objection.get()));
     }
     return objection.isEmpty();
   }
@@ -154,18 +160,18 @@ final class SenderCheck {
     if (member.isPresent() && !isKnownDisk(member.get(), sender)) {
       return Optional.of(Refusal.OTHER_DISK);
     }
-    if (node.incarnations().isStale(sender)) {
+    if (state.incarnations().isStale(sender)) {
       return Optional.of(Refusal.EARLIER_START);
     }
-    return isRefused(sender, plausibility.faultOf(reply))
+    return isRefused(sender, validator.validate(reply))
         ? Optional.of(Refusal.IMPLAUSIBLE)
         : Optional.empty();
   }
 
   /** While a change is not confirmed, members of the old configuration count, too. */
   private boolean isMember(String peer) {
-    return node.configuration().names(peer)
-        || (node.role() instanceof RoleState.Leader leading
+    return state.configuration().names(peer)
+        || (state.role() instanceof RoleState.Leader leading
             && leading.change().previous().map(before -> before.names(peer)).orElse(false));
   }
 
@@ -190,9 +196,9 @@ final class SenderCheck {
   }
 
   private Verdict judge(Sender sender, Configuration judging, Input.Caller caller) {
-    boolean ours = judging.equals(node.configuration());
+    boolean ours = judging.equals(state.configuration());
     if (!ours && !mayBring(sender, judging, caller)) {
-      return node.configuration().names(sender.id())
+      return state.configuration().names(sender.id())
           ? Verdict.WRONG_IDENTITY
           : Verdict.NOT_A_MEMBER;
     }
@@ -203,7 +209,7 @@ final class SenderCheck {
     if (!isKnownDisk(member.get(), sender)) {
       return Verdict.WRONG_IDENTITY;
     }
-    Optional<Long> newer = node.incarnations().newerThan(sender);
+    Optional<Long> newer = state.incarnations().newerThan(sender);
     if (newer.isPresent()) {
       warnOfStale(sender, newer.get(), caller);
       return Verdict.STALE_INCARNATION;
@@ -217,12 +223,12 @@ final class SenderCheck {
    * is for a node whose peers were all replaced while it was down.
    */
   private boolean mayBring(Sender sender, Configuration newer, Input.Caller caller) {
-    Configuration inForce = node.configuration();
-    return !inForce.names(node.self)
-        || node.knowsNobody()
+    Configuration inForce = state.configuration();
+    return !inForce.names(state.self)
+        || state.knowsNobody()
         || caller.proved()
         || inForce.member(sender.id()).filter(member -> isKnownDisk(member, sender)).isPresent()
-        || newer.member(node.self).filter(this::knowsOwnDisk).isPresent();
+        || newer.member(state.self).filter(this::knowsOwnDisk).isPresent();
   }
 
   /**
@@ -230,20 +236,20 @@ final class SenderCheck {
    * identity in the older configuration that it shows.
    */
   boolean missedItsRemoval(PeerRequest request) {
-    return Founders.listIn(request)
+    return BootstrapRules.listIn(request)
         .filter(shown -> isOlder(shown) && shown.names(request.header().sender().id()))
-        .flatMap(shown -> shown.member(node.self))
+        .flatMap(shown -> shown.member(state.self))
         .filter(this::knowsOwnDisk)
         .isPresent();
   }
 
   private boolean knowsOwnDisk(ConfigurationMember self) {
-    return isSecret(self) && self.identity() == node.sender().identity();
+    return isSecret(self) && self.identity() == state.sender().identity();
   }
 
   /** Whether the sender has the identity that the configuration in force records. */
   private boolean isIdentified(Sender sender) {
-    Optional<ConfigurationMember> member = node.configuration().member(sender.id());
+    Optional<ConfigurationMember> member = state.configuration().member(sender.id());
     return member.isPresent()
         && isSecret(member.get())
         && member.get().identity() == sender.identity();
@@ -267,7 +273,7 @@ final class SenderCheck {
                 addressOf(sender.id())));
   }
 
-  private void warnOfTwin(Sender sender, Input.Caller caller) {
+  private void warnOfDuplicate(Sender sender, Input.Caller caller) {
     warnings.once(
         sender.id(),
         "twin",
@@ -284,7 +290,8 @@ final class SenderCheck {
   }
 
   private String addressOf(String id) {
-    return node.configuration()
+    return state
+        .configuration()
         .member(id)
         .map(ConfigurationMember::address)
         .orElse("an unknown address");
@@ -308,8 +315,8 @@ final class SenderCheck {
    * get back a list that it has given up.
    */
   private boolean isNewer(Configuration configuration) {
-    return Founding.isOutdated(node.configuration(), configuration)
-        && !Gathering.isReplaceable(configuration);
+    return BootstrapState.isOutdated(state.configuration(), configuration)
+        && !DiscoveredBootstrap.isReplaceable(configuration);
   }
 
   /**
@@ -317,10 +324,10 @@ final class SenderCheck {
    * accepts any.
    */
   boolean isOfOurCluster(Configuration theirs) {
-    Configuration ours = node.configuration();
+    Configuration ours = state.configuration();
     return ours.origin() == theirs.origin()
         || ours.equals(Configuration.NONE)
-        || Members.areSameFounders(ours, theirs);
+        || Configurations.areSameFounders(ours, theirs);
   }
 
   /**
@@ -330,14 +337,14 @@ final class SenderCheck {
    */
   ReplyHeader bareHeader(PeerRequest request, Verdict verdict) {
     // Founders with other lists must learn this while the cluster is founded.
-    long start = founders.isOpen() ? node.sender().incarnation() : 0;
-    Sender unnamed = new Sender(node.self, start, ConfigurationMember.UNKNOWN_IDENTITY);
+    long start = bootstrap.isOpen() ? state.sender().incarnation() : 0;
+    Sender unnamed = new Sender(state.self, start, ConfigurationMember.UNKNOWN_IDENTITY);
     return new ReplyHeader(
         unnamed,
-        node.term(),
+        state.term(),
         request.header().round(),
         verdict,
-        new Hints(leaderHint(), founders.listFor(request, verdict), Optional.empty()));
+        new Hints(leaderHint(), bootstrap.listFor(request, verdict), Optional.empty()));
   }
 
   /**
@@ -345,7 +352,8 @@ final class SenderCheck {
    * would name a dead leader without end (design, section 3 rule 4).
    */
   private Optional<LeaderHint> leaderHint() {
-    return node.leader()
+    return state
+        .leader()
         .filter(LeaderContact::heard)
         .map(contact -> new LeaderHint(contact.term(), contact.id()));
   }
@@ -358,24 +366,24 @@ final class SenderCheck {
           case PeerRequest.PreVoteRequest preVote -> isOlder(preVote.configuration());
           case PeerRequest.VoteRequest vote -> isOlder(vote.configuration());
           case PeerRequest.Heartbeat heartbeat ->
-              node.configuration().id().isNewerThan(heartbeat.configurationId());
+              state.configuration().id().isNewerThan(heartbeat.configurationId());
           case PeerRequest.TimeoutNow ignored -> false;
         };
-    Optional<Configuration> newer = founders.listFor(request, verdict);
+    Optional<Configuration> newer = bootstrap.listFor(request, verdict);
     if (newer.isEmpty() && behind && verdict != Verdict.FOUNDERS_DIFFER) {
-      newer = Optional.of(node.configuration());
+      newer = Optional.of(state.configuration());
     }
     Optional<Long> incarnation =
         verdict == Verdict.STALE_INCARNATION
-            ? node.incarnations().newerThan(request.header().sender())
+            ? state.incarnations().newerThan(request.header().sender())
             : Optional.empty();
     boolean nothing = leader.isEmpty() && newer.isEmpty() && incarnation.isEmpty();
     Hints hints = nothing ? Hints.NONE : new Hints(leader, newer, incarnation);
-    return new ReplyHeader(node.sender(), node.term(), request.header().round(), verdict, hints);
+    return new ReplyHeader(state.sender(), state.term(), request.header().round(), verdict, hints);
   }
 
   boolean isOlder(Configuration configuration) {
-    return node.configuration().id().isNewerThan(configuration.id());
+    return state.configuration().id().isNewerThan(configuration.id());
   }
 
   private boolean isRefused(Sender sender, Optional<String> fault) {

@@ -13,17 +13,17 @@ import io.github.election4j.core.machine.RoleState.Observer;
  */
 final class StepDown {
 
-  private final Node node;
+  private final RaftState state;
 
-  StepDown(Node node) {
-    this.node = node;
+  StepDown(RaftState state) {
+    this.state = state;
   }
 
   /** Becomes a follower, or an observer without a vote, with a new deadline. */
   void stepDown(long nowNanos, Cause cause, String reason) {
-    RoleState next = followingRole(node.drawDeadline(nowNanos));
+    RoleState next = followingRole(state.drawDeadline(nowNanos));
     if (!remains(next)) {
-      node.become(next, cause, reason);
+      state.become(next, cause, reason);
     }
   }
 
@@ -31,31 +31,31 @@ final class StepDown {
    * Likewise, because a leader was heard. The reason is put into words only if the role changes.
    */
   void follow(String leader, long nowNanos) {
-    boolean follows = node.role() instanceof Follower || node.role() instanceof Observer;
+    boolean follows = state.role() instanceof Follower || state.role() instanceof Observer;
     RoleState next =
-        followingRole(follows ? node.nextDeadline(nowNanos) : node.drawDeadline(nowNanos));
+        followingRole(follows ? state.nextDeadline(nowNanos) : state.drawDeadline(nowNanos));
     if (!remains(next)) {
-      node.become(next, Cause.OVERTAKEN, "'" + leader + "' leads term " + node.term());
+      state.become(next, Cause.OVERTAKEN, "'" + leader + "' leads term " + state.term());
     }
   }
 
   private boolean remains(RoleState next) {
-    boolean same = node.role().role() == next.role();
+    boolean same = state.role().role() == next.role();
     if (same) {
-      node.remain(next);
+      state.updateRoleState(next);
     }
     return same;
   }
 
   private RoleState followingRole(long deadlineNanos) {
-    return node.isVoter() ? new Follower(deadlineNanos) : new Observer(deadlineNanos);
+    return state.isVoter() ? new Follower(deadlineNanos) : new Observer(deadlineNanos);
   }
 
   /** After a long silence this node names no leader to others. */
   void forgetSilentLeader(long nowNanos) {
-    long longest = node.settings.timing().maxElectionNanos();
-    if (!node.leader().map(contact -> contact.isHintedLately(nowNanos, longest)).orElse(false)) {
-      node.forgetLeader();
+    long longest = state.settings.timing().maxElectionNanos();
+    if (!state.leader().map(contact -> contact.isHintedLately(nowNanos, longest)).orElse(false)) {
+      state.forgetLeader();
     }
   }
 }

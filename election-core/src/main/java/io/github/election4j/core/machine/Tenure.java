@@ -40,8 +40,8 @@ record Tenure(Start start, long leaseUntilNanos, Stage stage) {
 
   /** Whether no promise to others is left, and the own lease lasts for a while. */
   boolean mayBecomeActive(long nowNanos, long whileNanos) {
-    return Moments.isDue(start.activeFromNanos, nowNanos)
-        && !Moments.isDue(leaseUntilNanos, nowNanos + whileNanos);
+    return NanoTime.isDue(start.activeFromNanos, nowNanos)
+        && !NanoTime.isDue(leaseUntilNanos, nowNanos + whileNanos);
   }
 
   /**
@@ -73,6 +73,6 @@ record Tenure(Start start, long leaseUntilNanos, Stage stage) {
   long stepDownAtNanos(long leaseNanos) {
     return stage == Stage.GAINED
         ? leaseUntilNanos
-        : Moments.later(leaseUntilNanos, start.electedAtNanos + leaseNanos);
+        : NanoTime.later(leaseUntilNanos, start.electedAtNanos + leaseNanos);
   }
 }

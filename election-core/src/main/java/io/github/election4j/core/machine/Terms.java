@@ -13,11 +13,11 @@ import java.util.Optional;
 /** Compares terms before anything else is considered (Raft 5.1; design, section 3 rule 1). */
 final class Terms {
 
-  private final Node node;
+  private final RaftState state;
   private final StepDown stepDown;
 
-  Terms(Node node, StepDown stepDown) {
-    this.node = node;
+  Terms(RaftState state, StepDown stepDown) {
+    this.state = state;
     this.stepDown = stepDown;
   }
 
@@ -36,14 +36,14 @@ final class Terms {
     if (!(request instanceof PeerRequest.VoteRequest)) {
       follow(term, nowNanos);
     }
-    return term >= node.term();
+    return term >= state.term();
   }
 
-  void take(PeerReply reply, long nowNanos) {
+  void onReply(PeerReply reply, long nowNanos) {
     long term = reply.header().term();
     if (reply instanceof PeerReply.PreVoteReply) {
       // The next candidacy uses the term. A node that had adopted it could not vote in it.
-      node.noteTerm(term);
+      state.noteTerm(term);
     } else {
       follow(term, nowNanos);
     }
@@ -51,12 +51,12 @@ final class Terms {
 
   /** Adopts a higher term, and becomes a follower, also as a leader. */
   void follow(long term, long nowNanos) {
-    if (term <= node.term()) {
+    if (term <= state.term()) {
       return;
     }
-    if (!(node.role() instanceof Follower || node.role() instanceof Observer)) {
+    if (!(state.role() instanceof Follower || state.role() instanceof Observer)) {
       stepDown.stepDown(nowNanos, Cause.OVERTAKEN, "term %d was seen".formatted(term));
     }
-    node.beginTerm(term, Optional.empty());
+    state.beginTerm(term, Optional.empty());
   }
 }

@@ -29,7 +29,7 @@ import java.util.Optional;
 /** The answers to requests (Raft 5.1 and 5.2, thesis 4.2.3 and 9.6; design, sections 3 and 4). */
 final class Voter {
 
-  private final Node node;
+  private final RaftState state;
   private final Terms terms;
   private final SenderCheck senders;
   private final StepDown stepDown;
@@ -43,8 +43,8 @@ final class Voter {
   /** The start of the candidate that got the vote of a term. */
   private record GrantedStart(long term, long incarnation) {}
 
-  Voter(Node node, Terms terms, SenderCheck senders, StepDown stepDown, Campaign campaign) {
-    this.node = node;
+  Voter(RaftState state, Terms terms, SenderCheck senders, StepDown stepDown, Campaign campaign) {
+    this.state = state;
     this.terms = terms;
     this.senders = senders;
     this.stepDown = stepDown;
@@ -92,7 +92,7 @@ final class Voter {
   }
 
   private PeerReply refuse(PeerRequest request, Verdict verdict) {
-    return refused(request, senders.header(request, verdict), node.durableConfigurationId());
+    return refused(request, senders.header(request, verdict), state.durableConfigurationId());
   }
 
   /** Refuses an unknown sender, which learns nothing about the members. */
@@ -127,7 +127,7 @@ final class Voter {
       return eligible;
     }
     Verdict turnedAway = isTurnedAway(Optional.empty(), nowNanos);
-    boolean later = request.proposedTerm() > node.term();
+    boolean later = request.proposedTerm() > state.term();
     // A founder that still listens also answers a question for news, which shows its list.
     return later || turnedAway == Verdict.LEADER_ALIVE ? turnedAway : Verdict.TERM_NOT_NEWER;
   }
@@ -135,7 +135,8 @@ final class Voter {
   /** Whether every candidate is refused: a leader is alive, or this node cannot know yet. */
   private Verdict isTurnedAway(Optional<Release> release, long nowNanos) {
     boolean released =
-        node.leader()
+        state
+            .leader()
             .flatMap(
                 contact ->
                     release.filter(
@@ -149,14 +150,15 @@ final class Voter {
     if (isLeaderAlive(nowNanos)) {
       return Verdict.LEADER_ALIVE;
     }
-    return node.waits().isQuiet(nowNanos) ? Verdict.UNAVAILABLE : Verdict.GRANTED;
+    return state.holds().isQuiet(nowNanos) ? Verdict.UNAVAILABLE : Verdict.GRANTED;
   }
 
   private boolean isLeaderAlive(long nowNanos) {
-    return node.role() instanceof Leader leading
+    return state.role() instanceof Leader leading
         ? !leading.tenure().isGivenUp()
-        : node.leader()
-            .map(contact -> contact.isAlive(nowNanos, node.settings.timing().minElectionNanos()))
+        : state
+            .leader()
+            .map(contact -> contact.isAlive(nowNanos, state.settings.timing().minElectionNanos()))
             .orElse(false);
   }
 
@@ -169,12 +171,12 @@ final class Voter {
       return Verdict.CONFIGURATION_OLDER;
     }
     Configuration judging = senders.judgedBy(request);
-    if (!node.isVoterIn(judging)) {
+    if (!state.isVoterIn(judging)) {
       return Verdict.NOT_A_VOTER;
     }
     return judging
             .member(request.header().sender().id())
-            .map(node::withDeclaredPriority)
+            .map(state::withDeclaredPriority)
             .filter(ConfigurationMember::mayLead)
             .isPresent()
         ? Verdict.GRANTED
@@ -192,7 +194,7 @@ final class Voter {
     if (verdict == Verdict.GRANTED) {
       senders.installNewer(request, nowNanos);
     }
-    if (request.header().term() > node.term()) {
+    if (request.header().term() > state.term()) {
       beginTermOf(request, verdict, nowNanos);
     }
     if (verdict != Verdict.GRANTED) {
@@ -201,11 +203,11 @@ final class Voter {
     String candidate = request.header().sender().id();
     request
         .release()
-        .filter(consent -> consent.term() < node.term())
-        .ifPresent(node::acceptRelease);
-    long remaining = node.promises().remainingToOthers(candidate, nowNanos);
-    node.promise(node.term(), candidate, nowNanos, request.promiseNanos());
-    granted = Optional.of(new GrantedStart(node.term(), request.header().sender().incarnation()));
+        .filter(consent -> consent.term() < state.term())
+        .ifPresent(state::acceptRelease);
+    long remaining = state.promises().remainingToOthers(candidate, nowNanos);
+    state.promise(state.term(), candidate, nowNanos, request.promiseNanos());
+    granted = Optional.of(new GrantedStart(state.term(), request.header().sender().incarnation()));
     return new VoteReply(senders.header(request, Verdict.GRANTED), remaining);
   }
 
@@ -221,10 +223,10 @@ final class Voter {
     if (eligible != Verdict.GRANTED) {
       return eligible;
     }
-    boolean below = node.term() < request.header().term();
+    boolean below = state.term() < request.header().term();
     boolean repeated =
-        node.term() == request.header().term()
-            && node.vote().equals(Optional.of(candidate))
+        state.term() == request.header().term()
+            && state.vote().equals(Optional.of(candidate))
             && !isOfAnotherStart(request.header());
     return below || repeated ? Verdict.GRANTED : Verdict.TERM_NOT_NEWER;
   }
@@ -239,13 +241,13 @@ final class Voter {
   private void beginTermOf(VoteRequest request, Verdict verdict, long nowNanos) {
     Optional<String> vote =
         verdict == Verdict.GRANTED ? Optional.of(request.header().sender().id()) : Optional.empty();
-    if (vote.isPresent() || !(node.role() instanceof Follower)) {
+    if (vote.isPresent() || !(state.role() instanceof Follower)) {
       stepDown.stepDown(
           nowNanos,
           Cause.OVERTAKEN,
           "'" + request.header().sender().id() + "' campaigns in term " + request.header().term());
     }
-    node.beginTerm(request.header().term(), vote);
+    state.beginTerm(request.header().term(), vote);
   }
 
   // ---- heartbeat
@@ -257,31 +259,32 @@ final class Voter {
    */
   private PeerReply answer(Heartbeat request, long nowNanos) {
     lastHeartbeat = Optional.of(request);
-    ConfigurationId before = node.configuration().id();
+    ConfigurationId before = state.configuration().id();
     senders.installNewer(request, nowNanos);
-    boolean installed = !node.configuration().id().equals(before);
+    boolean installed = !state.configuration().id().equals(before);
     hear(request, nowNanos);
     return new HeartbeatReply(
         senders.header(request, Verdict.GRANTED),
-        installed ? node.configuration().id() : node.durableConfigurationId());
+        installed ? state.configuration().id() : state.durableConfigurationId());
   }
 
   private void hear(Heartbeat request, long nowNanos) {
     Sender leader = request.header().sender();
-    node.know(LeaderContact.heard(node.term(), leader, nowNanos));
-    node.wait(node.waits().afterHeartbeat());
-    node.forgetConsent();
+    state.setLeader(LeaderContact.heard(state.term(), leader, nowNanos));
+    state.setHolds(state.holds().afterHeartbeat());
+    state.forgetConsent();
     stepDown.follow(leader.id(), nowNanos);
-    node.promise(node.term(), leader.id(), nowNanos, request.promiseNanos());
+    state.promise(state.term(), leader.id(), nowNanos, request.promiseNanos());
   }
 
   /** The last heartbeat counts again, because its answer was given again. */
-  void hearAgain(long nowNanos) {
+  void onLeaderHeard(long nowNanos) {
     Heartbeat last = lastHeartbeat.orElseThrow();
     Sender sender = last.header().sender();
     Invariants.check(
-        last.header().term() == node.term()
-            && node.leader()
+        last.header().term() == state.term()
+            && state
+                .leader()
                 .filter(leader -> leader.isProcess(sender.id(), sender.incarnation()))
                 .isPresent(),
         "'%s' is not followed in term %d, and its heartbeat was granted again",
@@ -312,10 +315,10 @@ final class Voter {
   private boolean isOfSecondLeader(RequestHeader header) {
     String sender = header.sender().id();
     String first =
-        node.role() instanceof Leader
-            ? node.self
-            : node.leader().filter(LeaderContact::heard).map(LeaderContact::id).orElse(sender);
-    boolean second = header.term() == node.term() && !first.equals(sender);
+        state.role() instanceof Leader
+            ? state.self
+            : state.leader().filter(LeaderContact::heard).map(LeaderContact::id).orElse(sender);
+    boolean second = header.term() == state.term() && !first.equals(sender);
     if (second) {
       senders.warnOfSecondLeader(header, first);
     }
@@ -326,13 +329,14 @@ final class Voter {
 
   private PeerReply answer(TimeoutNow request, long nowNanos) {
     boolean fromLeader =
-        node.leader()
+        state
+            .leader()
             .map(
                 contact ->
-                    contact.term() == node.term()
+                    contact.term() == state.term()
                         && contact.id().equals(request.release().leader()))
             .orElse(false);
-    boolean ready = node.role() instanceof Follower && node.mayCampaign();
+    boolean ready = state.role() instanceof Follower && state.mayCampaign();
     boolean own =
         request.release().leader().equals(request.header().sender().id())
             && request.release().term() == request.header().term();

@@ -13,13 +13,13 @@ import java.util.function.Supplier;
 final class Warnings {
 
   /** Bounds the memory for invented names. */
-  private static final int MOST = 512;
+  private static final int MAX_REMEMBERED = 512;
 
-  private final Node node;
+  private final RaftState state;
   private final Set<String> given = new HashSet<>();
 
-  Warnings(Node node) {
-    this.node = node;
+  Warnings(RaftState state) {
+    this.state = state;
   }
 
   /** Warns of a fault that exists, and settles one that does not. */
@@ -37,8 +37,8 @@ final class Warnings {
   }
 
   void once(String peer, String subject, String message) {
-    if (given.size() < MOST && given.add(peer + '/' + subject)) {
-      node.tell(new Effect.Announce(new ElectionEvent.Warning(node.term(), message)));
+    if (given.size() < MAX_REMEMBERED && given.add(peer + '/' + subject)) {
+      state.emit(new Effect.Announce(new ElectionEvent.Warning(state.term(), message)));
     }
   }
 }

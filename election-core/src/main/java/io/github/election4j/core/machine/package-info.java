@@ -12,7 +12,7 @@
  * source here, and a test checks that. So the runtime drives it with threads and disks, the
  * simulation with a virtual clock and a seed, and the exploration with every possible order.
  *
- * <p>Begin with {@link ElectionMachine}, {@link RoleState} and {@link Node}, the state of one node.
- * Each rule has a type of its own that uses the node. {@link Invariants} are always checked.
+ * <p>Begin with {@link ElectionMachine}, {@link RoleState} and {@link RaftState}, the state of one
+ * node. Each rule has a type of its own that uses the node. {@link Invariants} are always checked.
  */
 package io.github.election4j.core.machine;

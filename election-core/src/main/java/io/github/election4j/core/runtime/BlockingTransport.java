@@ -33,14 +33,14 @@ final class BlockingTransport implements NonBlockingTransport {
   private static final long SHORTEST_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final Transport transport;
-  private final Threads threads;
+  private final ElectionThreads threads;
   private final long patienceNanos;
   private final Queue<Thread> calling = new ConcurrentLinkedQueue<>();
   private volatile boolean starved;
   private volatile boolean closed;
 
   /** Adapts a transport. A virtual thread may take a quarter of a heartbeat interval to begin. */
-  BlockingTransport(Transport transport, Threads threads, Duration heartbeatInterval) {
+  BlockingTransport(Transport transport, ElectionThreads threads, Duration heartbeatInterval) {
     this.transport = transport;
     this.threads = threads;
     patienceNanos = Math.max(SHORTEST_PATIENCE_NANOS, heartbeatInterval.toNanos() / 4);

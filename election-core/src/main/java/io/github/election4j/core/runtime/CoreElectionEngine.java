@@ -11,9 +11,9 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Recovered;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.Recovery;
 import io.github.election4j.core.store.FileVoteStore;
@@ -99,12 +99,12 @@ public final class CoreElectionEngine implements ElectionEngine {
       Transport transport =
           open(plan, "its address cannot be taken", () -> plan.seams().transport().open(context));
       opened.push(transport::close);
-      Group host =
-          new Group(
-              hosts.get(), machine, store, transport, plan.settings(), plan.users(), Clocks.SYSTEM);
-      ElectionNode node = new ElectionNode(host, plan.seams().transport()::addressFault);
+      GroupDriver driver =
+          new GroupDriver(
+              hosts.get(), machine, store, transport, plan.settings(), plan.users(), Clock.SYSTEM);
+      DefaultElection node = new DefaultElection(driver, plan.seams().transport()::addressFault);
       opened.push(node::close);
-      begin(plan, host, node);
+      begin(plan, driver, node);
       return node;
     } catch (Throwable fault) {
       opened.forEach(Runnable::run);
@@ -112,25 +112,25 @@ public final class CoreElectionEngine implements ElectionEngine {
     }
   }
 
-  private static void begin(ElectionPlan plan, Group host, ElectionNode node) {
+  private static void begin(ElectionPlan plan, GroupDriver driver, DefaultElection node) {
     Optional<String> otherMembers =
-        Advice.givenMembers(plan, host.views.current().cluster().configuration());
+        OperatorMessages.givenMembers(plan, driver.views.current().cluster().configuration());
     if (plan.settings().handOver().onShutdown()) {
       // Before it takes part: it may lead before its start returns.
       node.closeOnShutdown();
     }
     // They see the member from its first event on.
-    host.subscribers.observeBy(plan.users().observers(), node);
-    host.start();
-    Optional<String> failure = host.views.current().cluster().failure();
+    driver.subscribers.startObservers(plan.users().observers(), node);
+    driver.start();
+    Optional<String> failure = driver.views.current().cluster().failure();
     if (failure.isPresent()) {
       throw new ElectionException(
-          "member '%s' cannot start: %s".formatted(host.self, failure.get()));
+          "member '%s' cannot start: %s".formatted(driver.self, failure.get()));
     }
-    otherMembers.ifPresent(host::warn);
-    host.transport.serve(new Requests(host, node));
-    plan.users().expected().ifPresent(expected -> MemberSearch.found(host, plan, expected));
-    Rehearsal.prepare(host, plan);
+    otherMembers.ifPresent(driver::warn);
+    driver.transport.serve(new Requests(driver, node));
+    plan.users().expected().ifPresent(expected -> Discovery.found(driver, plan, expected));
+    Rehearsal.prepare(driver, plan);
   }
 
   private interface Opener<T> {
@@ -168,7 +168,7 @@ public final class CoreElectionEngine implements ElectionEngine {
             : newIdentity(plan),
         MachineSettings.of(beatingEarly(plan.settings()), staggered(yieldAfter, Host.elections())),
         loaded,
-        Members.founding(plan.founders()),
+        Configurations.founding(plan.founders()),
         // Before JDK 23 the default generator is in a module that small images lack.
         new SplittableRandom());
   }
@@ -180,13 +180,16 @@ public final class CoreElectionEngine implements ElectionEngine {
         : yieldAfter.plus(YIELD_STEP.multipliedBy(earlierElections));
   }
 
-  /** Leaves time to wait for the heartbeats of other elections, see {@link Alarm#onBeat}. */
+  /**
+   * Leaves time to wait for the heartbeats of other elections, see {@link
+   * ElectionTimer#alignToBeat}.
+   */
   private static ElectionSettings beatingEarly(ElectionSettings settings) {
     ElectionSettings.Timing timing = settings.timing();
     Duration interval = timing.heartbeatInterval();
     return settings.withTiming(
         new ElectionSettings.Timing(
-            interval.minusNanos(interval.toNanos() / Alarm.EARLY_PART),
+            interval.minusNanos(interval.toNanos() / ElectionTimer.EARLY_DIVISOR),
             timing.minElectionTimeout(),
             timing.maxElectionTimeout(),
             timing.rpcTimeout()));

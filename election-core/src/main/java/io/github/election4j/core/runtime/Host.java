@@ -91,7 +91,7 @@ final class Host {
           new SynchronousQueue<>(),
           body -> thread(IDLE_WORKER, body));
 
-  final Campaigns campaigns = new Campaigns(this);
+  final CampaignLimiter campaigns = new CampaignLimiter(this);
 
   /** The ends of elections that wait for a thread, and the threads that run them. */
   private final Deque<Runnable> closing = new ConcurrentLinkedDeque<>();

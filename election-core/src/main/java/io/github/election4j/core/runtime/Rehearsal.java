@@ -10,7 +10,7 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.Members;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
@@ -61,7 +61,7 @@ final class Rehearsal {
   /** After so many elections the next one is hardly faster. */
   private static final int ELECTIONS = 12;
 
-  private final Group host;
+  private final GroupDriver driver;
   private final ElectionEngine engine;
   private final ElectionPlan plan;
   private final AtomicBoolean taken;
@@ -70,31 +70,35 @@ final class Rehearsal {
 
   /** Begins by itself, unless the plan does not want it, or another member of the process has. */
   Rehearsal(
-      Group host, ElectionEngine engine, ElectionPlan plan, AtomicBoolean taken, Duration longest) {
-    this.host = host;
+      GroupDriver driver,
+      ElectionEngine engine,
+      ElectionPlan plan,
+      AtomicBoolean taken,
+      Duration longest) {
+    this.driver = driver;
     this.engine = engine;
     this.plan = plan;
     this.taken = taken;
     this.longest = longest;
     if (plan.users().rehearse() && !taken.get()) {
-      host.threads.host.addLook(this::look);
+      driver.threads.host.addLook(this::look);
     }
   }
 
-  static void prepare(Group host, ElectionPlan plan) {
-    var unused = new Rehearsal(host, new CoreElectionEngine(Host::new), plan, TAKEN, LONGEST);
+  static void prepare(GroupDriver driver, ElectionPlan plan) {
+    var unused = new Rehearsal(driver, new CoreElectionEngine(Host::new), plan, TAKEN, LONGEST);
   }
 
   /** Once a second, until it returns false. */
   private boolean look() {
-    NodeView view = host.views.current();
+    NodeView view = driver.views.current();
     boolean calm = leader.isPresent() && !isDisturbed(view);
     leader = view.leader();
     if (calm && taken.compareAndSet(false, true)) {
       Thread unused =
           Thread.ofPlatform().daemon().name("election-rehearsal").start(this::rehearseOrNot);
     }
-    return !taken.get() && !Views.isEnded(view);
+    return !taken.get() && !PublishedView.isEnded(view);
   }
 
   /** Whether an election has begun, or is about to, or has been held, or the member has ended. */
@@ -103,7 +107,7 @@ final class Rehearsal {
         || view.role() == Role.PRE_CANDIDATE
         || view.role() == Role.CANDIDATE
         || view.lease().isGivenUp(System.nanoTime())
-        || Views.isEnded(view);
+        || PublishedView.isEnded(view);
   }
 
   // Nothing relies on the priority: where the system heeds it, others go first.
@@ -116,7 +120,7 @@ final class Rehearsal {
       rehearse();
     } catch (Throwable fault) {
       // The member works without a rehearsal.
-      host.log.debug("a rehearsal failed", fault);
+      driver.log.debug("a rehearsal failed", fault);
     }
   }
 
@@ -125,13 +129,13 @@ final class Rehearsal {
    * send its first request when the leader has died.
    */
   private void askPeer() {
-    Duration patience = host.settings.timing().maxElectionTimeout();
-    for (Member peer : Members.of(host.views.current().cluster().configuration())) {
-      if (!peer.id().equals(host.self)) {
+    Duration patience = driver.settings.timing().maxElectionTimeout();
+    for (Member peer : Configurations.of(driver.views.current().cluster().configuration())) {
+      if (!peer.id().equals(driver.self)) {
         try {
-          Reply unused = host.transport.call(peer, new ControlRequest.StatusRequest(), patience);
+          Reply unused = driver.transport.call(peer, new ControlRequest.StatusRequest(), patience);
         } catch (IOException | InterruptedException noAnswer) {
-          host.log.debug("the question of a rehearsal got no answer", noAnswer);
+          driver.log.debug("the question of a rehearsal got no answer", noAnswer);
         }
         return;
       }
@@ -147,14 +151,15 @@ final class Rehearsal {
       for (int election = 0; election < ELECTIONS && goesOn; election++) {
         peers.loseLeaders(member.status().term() + 1);
         goesOn =
-            host.views
+            driver
+                .views
                 .await(view -> isDisturbed(view) || member.isLeader(), end)
                 .filter(view -> !isDisturbed(view))
                 .isPresent();
       }
       // Closing a member takes a processor, which an election of the process's own needs.
       Optional<NodeView> unused =
-          host.views.await(view -> Views.isEnded(view) || view.leader().isPresent(), end);
+          driver.views.await(view -> PublishedView.isEnded(view) || view.leader().isPresent(), end);
     }
   }
 
@@ -172,7 +177,7 @@ final class Rehearsal {
                     lease.refusedMeansDead()));
     ElectionPlan.UserCode users =
         new ElectionPlan.UserCode(
-            List.of((at, event) -> host.views.wakeAll()),
+            List.of((at, event) -> driver.views.wakeAll()),
             ElectionPlan.UserThreads.PLATFORM,
             Optional.empty(),
             false,
@@ -200,7 +205,7 @@ final class Rehearsal {
             .map(id -> Member.of(id, id))
             .toList();
 
-    private static final Configuration FIRST = Members.founding(MEMBERS);
+    private static final Configuration FIRST = Configurations.founding(MEMBERS);
 
     /** Short, so that the next leader is active soon. */
     private static final long PROMISE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);

@@ -13,8 +13,8 @@ import io.github.election4j.NotLeaderException;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.PeerStatus.RoundTrip;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
@@ -49,12 +49,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class Requests implements RequestHandler {
 
-  private final Group host;
-  private final ElectionNode node;
+  private final GroupDriver driver;
+  private final DefaultElection node;
   private final AtomicBoolean warned = new AtomicBoolean();
 
-  Requests(Group host, ElectionNode node) {
-    this.host = host;
+  Requests(GroupDriver driver, DefaultElection node) {
+    this.driver = driver;
     this.node = node;
   }
 
@@ -67,7 +67,7 @@ final class Requests implements RequestHandler {
         answer.refuse(objection.get());
       } else {
         boolean proved = origin.speaker() instanceof Speaker.Proved;
-        host.receive(peer, new Input.Caller(origin.address(), proved), answer);
+        driver.receive(peer, new Input.Caller(origin.address(), proved), answer);
       }
     } else if (request instanceof ControlRequest.StatusRequest) {
       answer.reply(status(origin));
@@ -100,7 +100,8 @@ final class Requests implements RequestHandler {
       return answer.get();
     } catch (ExecutionException refused) {
       throw new RequestRefusedException(
-          "member '%s': %s".formatted(host.self, requireNonNull(refused.getCause()).getMessage()));
+          "member '%s': %s"
+              .formatted(driver.self, requireNonNull(refused.getCause()).getMessage()));
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
       throw new RequestRefusedException("the transport ends");
@@ -109,34 +110,34 @@ final class Requests implements RequestHandler {
 
   @Override
   public void suspect(String memberId, Evidence evidence) {
-    host.log.debug(() -> "'%s': %s".formatted(memberId, evidence));
-    host.observations.suspected(evidence);
-    host.peers.suspect(memberId, evidence != Evidence.NEW_INCARNATION);
-    host.step(new Input.PeerSuspected(memberId));
+    driver.log.debug(() -> "'%s': %s".formatted(memberId, evidence));
+    driver.metrics.suspected(evidence);
+    driver.peers.suspect(memberId, evidence != Evidence.NEW_INCARNATION);
+    driver.submit(new Input.PeerSuspected(memberId));
   }
 
   @Override
   public void acquit(String memberId) {
-    host.peers.suspect(memberId, false);
+    driver.peers.suspect(memberId, false);
   }
 
   @Override
   public void refused(String memberId, long incarnation) {
-    if (host.settings.lease().refusedMeansDead()) {
-      host.log.debug(
+    if (driver.settings.lease().refusedMeansDead()) {
+      driver.log.debug(
           () -> "start %d of '%s' is dead: its host refuses".formatted(incarnation, memberId));
-      host.step(new Input.ProcessDead(memberId, incarnation));
+      driver.submit(new Input.ProcessDead(memberId, incarnation));
     }
   }
 
   @Override
   public void failed(String reason) {
-    host.step(
-        new Input.StoreFailed(
+    driver.submit(
+        new Input.Failed(
             "the transport has failed (%s): this member takes no part until it is started again"
                 .formatted(reason)));
     // Another thread may take the step: this one must keep the port until it is taken.
-    host.awaitLastActs();
+    driver.awaitInactive();
   }
 
   // ---- speakers (design, section 12): no member speaks for another one
@@ -153,12 +154,12 @@ final class Requests implements RequestHandler {
     String refusal =
         "a request of member '%s' came from %s at %s; expected each member to speak for itself"
             .formatted(sender, words(speaker), origin.address());
-    host.observations.refusedSpeaker(request, origin.address());
+    driver.metrics.refusedSpeaker(request, origin.address());
     if (warned.compareAndSet(false, true)) {
-      host.log.warning(
+      driver.log.warning(
           "a request is refused, as others like it will be, which are counted: " + refusal);
     } else {
-      host.log.debug(() -> refusal);
+      driver.log.debug(() -> refusal);
     }
     return Optional.of(refusal);
   }
@@ -186,16 +187,16 @@ final class Requests implements RequestHandler {
    * Addresses are shown on the member's own machine, and to a proved operator.
    */
   private StatusReply status(Origin origin) {
-    NodeView view = host.views.current();
+    NodeView view = driver.views.current();
     long now = System.nanoTime();
     boolean where = origin.loopback() || isOperator(origin);
     return new StatusReply(
-        new Sender(host.self, 0, ConfigurationMember.UNKNOWN_IDENTITY),
+        new Sender(driver.self, 0, ConfigurationMember.UNKNOWN_IDENTITY),
         MemberRole.valueOf(view.role().name()),
         view.term(),
         view.leader().map(Leader::id),
         view.isActive(now),
-        Math.min(Views.remainingNanos(view, now), WireLimits.MAX_PROMISE_NANOS),
+        Math.min(PublishedView.remainingNanos(view, now), WireLimits.MAX_PROMISE_NANOS),
         view.cluster()
             .configuration()
             .mapMembers(
@@ -213,12 +214,12 @@ final class Requests implements RequestHandler {
     if (!isAllowed(origin)) {
       return reply(Outcome.NOT_ALLOWED, allowed());
     }
-    NodeView view = host.views.current();
+    NodeView view = driver.views.current();
     return new PeersReply(
-        host.self,
-        host.health.trouble(view).map(Requests::clip),
-        host.health.peers(view).stream().map(Requests::report).toList(),
-        Observations.told(host.counters()));
+        driver.self,
+        driver.health.trouble(view).map(Requests::clip),
+        driver.health.peers(view).stream().map(Requests::report).toList(),
+        Metrics.told(driver.counters()));
   }
 
   private static PeerReport report(PeerStatus peer) {
@@ -227,7 +228,10 @@ final class Requests implements RequestHandler {
         peer.member().address(),
         new PeerReport.Contact(
             nanos(peer.sinceContact()), nanos(peer.roundTrip().map(RoundTrip::latest))),
-        peer.trouble().map(trouble -> Advice.cut(trouble.detail(), PeerReport.MAX_TROUBLE_BYTES)),
+        peer.trouble()
+            .map(
+                trouble ->
+                    OperatorMessages.truncate(trouble.detail(), PeerReport.MAX_TROUBLE_BYTES)),
         peer.trouble().filter(trouble -> trouble.kind() == Kind.OTHER_DISK).isPresent());
   }
 
@@ -239,7 +243,7 @@ final class Requests implements RequestHandler {
   // ---- orders of operators
 
   private boolean isAllowed(Origin origin) {
-    return switch (host.settings.handOver().allowAdmin()) {
+    return switch (driver.settings.handOver().allowAdmin()) {
       case LOOPBACK -> origin.loopback();
       case TLS -> isOperator(origin);
       case NONE -> false;
@@ -247,7 +251,7 @@ final class Requests implements RequestHandler {
   }
 
   private String allowed() {
-    return switch (host.settings.handOver().allowAdmin()) {
+    return switch (driver.settings.handOver().allowAdmin()) {
       case LOOPBACK -> "from its own machine only (allow-admin loopback)";
       case TLS -> "from those only who prove to be operators by a certificate (allow-admin tls)";
       case NONE -> "from nobody (allow-admin none)";
@@ -259,18 +263,18 @@ final class Requests implements RequestHandler {
     if (!isAllowed(origin)) {
       String detail =
           "member '%s' takes orders %s; this one came from %s"
-              .formatted(host.self, allowed(), origin.address());
-      host.log.warning("%s refused: %s".formatted(order.getClass().getSimpleName(), detail));
+              .formatted(driver.self, allowed(), origin.address());
+      driver.log.warning("%s refused: %s".formatted(order.getClass().getSimpleName(), detail));
       return reply(Outcome.NOT_ALLOWED, detail);
     }
-    host.log.info("operator's order " + order);
+    driver.log.info("operator's order " + order);
     OrderReply reply = execute(order);
-    host.log.info("operator's order: %s: %s".formatted(reply.outcome(), reply.detail()));
+    driver.log.info("operator's order: %s: %s".formatted(reply.outcome(), reply.detail()));
     return reply;
   }
 
   private OrderReply execute(ControlRequest order) throws RequestRefusedException {
-    Duration patience = host.settings.handOver().closeTimeout();
+    Duration patience = driver.settings.handOver().closeTimeout();
     try {
       return switch (order) {
         case ControlRequest.StatusRequest ignored -> reply(Outcome.INVALID, "a status is no order");
@@ -280,12 +284,12 @@ final class Requests implements RequestHandler {
             leads(node.transferTo(transfer.successor(), patience));
         case ControlRequest.ResetRequest ignored -> {
           node.reset();
-          yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(host.self));
+          yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(driver.self));
         }
         case ControlRequest.UpdateMembersRequest update -> {
           var unused =
               node.updateMembers(
-                  update.members().stream().map(Members::member).toList(),
+                  update.members().stream().map(Configurations::member).toList(),
                   update.basedOn(),
                   Duration.ofNanos(update.timeoutNanos()));
           yield reply(Outcome.DONE, node.inForce());
@@ -293,7 +297,7 @@ final class Requests implements RequestHandler {
       };
     } catch (NotLeaderException elsewhere) {
       return reply(Outcome.NOT_LEADER, text(elsewhere), elsewhere.leader());
-    } catch (ElectionNode.OutdatedException meanwhile) {
+    } catch (DefaultElection.OutdatedException meanwhile) {
       return reply(Outcome.OUTDATED, text(meanwhile));
     } catch (ElectionException impossible) {
       return reply(Outcome.INVALID, text(impossible));
@@ -313,7 +317,7 @@ final class Requests implements RequestHandler {
   }
 
   private OrderReply reply(Outcome outcome, String detail) {
-    return reply(outcome, detail, host.views.current().leader());
+    return reply(outcome, detail, driver.views.current().leader());
   }
 
   private static OrderReply reply(Outcome outcome, String detail, Optional<Leader> leader) {
@@ -325,6 +329,6 @@ final class Requests implements RequestHandler {
   }
 
   private static String clip(String text) {
-    return Advice.cut(text, WireLimits.MAX_TEXT_BYTES);
+    return OperatorMessages.truncate(text, WireLimits.MAX_TEXT_BYTES);
   }
 }

@@ -105,24 +105,24 @@ class LogQueueTest {
     pipe.read = read;
     add(Level.INFO, "first");
     assertTrue(pipe.blocking.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-    for (int line = 0; line < 2 * LogQueue.MOST_LINES; line++) {
+    for (int line = 0; line < 2 * LogQueue.MAX_LINES; line++) {
       add(Level.DEBUG, "chatter");
     }
-    for (int line = 0; line < LogQueue.MOST_LINES; line++) {
+    for (int line = 0; line < LogQueue.MAX_LINES; line++) {
       add(Level.INFO, "line " + line);
     }
     assertFalse(queue.flush(Duration.ofMillis(1)));
     read.countDown();
     assertTrue(queue.flush(PATIENCE));
-    int kept = LogQueue.MOST_LINES;
+    int kept = LogQueue.MAX_LINES;
     assertEquals("INFO first", pipe.lines.get(0));
     assertEquals(
         "WARNING group=- member=- term=- %d lines were left out here: the log took no more; see to what it is written to"
-            .formatted(3 * LogQueue.MOST_LINES - kept),
+            .formatted(3 * LogQueue.MAX_LINES - kept),
         pipe.lines.get(1));
     assertEquals(kept + 2, pipe.lines.size());
     assertEquals(
-        LogQueue.MOST_CHATTER, pipe.lines.stream().filter("DEBUG chatter"::equals).count());
+        LogQueue.MAX_DEBUG_LINES, pipe.lines.stream().filter("DEBUG chatter"::equals).count());
   }
 
   @Test
@@ -133,7 +133,7 @@ class LogQueueTest {
     pipe.least = Level.INFO;
     add(Level.INFO, "first");
     assertTrue(pipe.blocking.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-    for (int line = 0; line < 2 * LogQueue.MOST_LINES; line++) {
+    for (int line = 0; line < 2 * LogQueue.MAX_LINES; line++) {
       add(Level.DEBUG, "chatter");
     }
     read.countDown();

@@ -43,7 +43,7 @@ class RepetitionsTest {
       String line = "group=g-%d member=a term=%d b is late by %d ms".formatted(group, group, group);
       written += repetitions.isNew(line, 0) ? 1 : 0;
     }
-    assertEquals(LogQueue.Repetitions.MOST_OF_A_KIND, written);
+    assertEquals(LogQueue.Repetitions.MAX_OF_A_KIND, written);
     assertTrue(repetitions.isNew("group=g-1 member=a term=1 c is late by 1 ms", 0));
     assertEquals(
         List.of("group=g-999 member=a term=999 b is late by 999 ms (and 990 more like it since)"),
@@ -58,13 +58,13 @@ class RepetitionsTest {
       written += repetitions.isNew("group=g-%d member=a closes late".formatted(group), 0) ? 1 : 0;
       assertTrue(repetitions.counted(0, true).size() <= 1);
     }
-    assertEquals(LogQueue.Repetitions.MOST_OF_A_KIND, written);
+    assertEquals(LogQueue.Repetitions.MAX_OF_A_KIND, written);
   }
 
   @Test
   @DisplayName("takes no more memory than others leave it")
   void isBounded() {
-    for (int line = 0; line < LogQueue.Repetitions.MOST; line++) {
+    for (int line = 0; line < LogQueue.Repetitions.MAX_REMEMBERED; line++) {
       assertTrue(repetitions.isNew("x".repeat(line), 0));
     }
     assertTrue(repetitions.isNew("one more", 0));

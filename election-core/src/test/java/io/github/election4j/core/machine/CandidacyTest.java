@@ -244,7 +244,7 @@ class CandidacyTest {
             .toList();
     assertEquals(2, calls.size());
     for (Effect.Call call : calls) {
-      long millis = call.patienceNanos() / MachineDriver.MILLISECOND;
+      long millis = call.timeoutNanos() / MachineDriver.MILLISECOND;
       assertTrue(millis >= MachineDriver.MIN_ELECTION, call::toString);
       assertTrue(millis <= MachineDriver.MAX_ELECTION, call::toString);
     }

@@ -41,7 +41,7 @@ class EndedTest {
   @DisplayName("has failed if its disk has, and says why")
   void disk() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
-    a.step(new Input.StoreFailed("the disk is full"));
+    a.step(new Input.Failed("the disk is full"));
     assertEquals(Role.FAILED, a.role());
     assertEquals(Optional.of("the disk is full"), a.view().cluster().failure());
     assertEquals(1, a.events(LeadershipLost.class).size());

@@ -30,7 +30,7 @@ class GatheringTest {
   private static final Configuration OTHERS = listOf("a", "b", "d");
 
   private static Configuration listOf(String... ids) {
-    return Members.gathered(MachineDriver.membersOf(ids));
+    return Configurations.gathered(MachineDriver.membersOf(ids));
   }
 
   private static MachineDriver looking(Optional<VoteRecord> record, Configuration given) {
@@ -67,8 +67,9 @@ class GatheringTest {
   @Test
   @DisplayName("a list that was gathered is another one than a list that was given")
   void anotherOrigin() {
-    assertFalse(Members.founding(MachineDriver.membersOf("a", "b", "c")).origin() == OURS.origin());
-    assertTrue(Founding.isGathered(OURS));
+    assertFalse(
+        Configurations.founding(MachineDriver.membersOf("a", "b", "c")).origin() == OURS.origin());
+    assertTrue(BootstrapState.isGathered(OURS));
   }
 
   @Test
@@ -181,7 +182,8 @@ class GatheringTest {
 
     MachineDriver found = found(looking(Optional.of(record), Configuration.NONE), "a", "b", "d");
     MachineDriver given =
-        looking(Optional.of(record), Members.founding(MachineDriver.membersOf("a", "b", "d")));
+        looking(
+            Optional.of(record), Configurations.founding(MachineDriver.membersOf("a", "b", "d")));
     heartbeat(found, "d", begun(OTHERS, 2));
 
     assertEquals(begun(OURS, 1), found.configuration());
@@ -191,7 +193,7 @@ class GatheringTest {
   @Test
   @DisplayName("who was given a list, or belongs to a cluster, looks for nobody")
   void others() {
-    Configuration given = Members.founding(MachineDriver.membersOf("a", "b", "d"));
+    Configuration given = Configurations.founding(MachineDriver.membersOf("a", "b", "d"));
     MachineDriver founder = found(looking(Optional.empty(), given), "a", "b", "c");
 
     assertEquals(given, founder.configuration());

@@ -12,7 +12,7 @@ import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
+import io.github.election4j.core.machine.Input.HeartbeatsAcked.Beat;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
@@ -187,8 +187,8 @@ class HeartbeatTest {
   }
 
   /** Peers answer the latest heartbeat again, which is sent again now. */
-  private static Input.AnsweredAgain answeredAgain(MachineDriver a, String... peers) {
-    return new Input.AnsweredAgain(
+  private static Input.HeartbeatsAcked answeredAgain(MachineDriver a, String... peers) {
+    return new Input.HeartbeatsAcked(
         Stream.of(peers)
             .collect(
                 Collectors.toMap(
@@ -206,7 +206,7 @@ class HeartbeatTest {
 
     for (int beat = 0; beat < 100; beat++) {
       a.pass(MachineDriver.MIN_ELECTION - 1);
-      a.step(new Input.HeardAgain());
+      a.step(new Input.LeaderHeard());
     }
 
     assertEquals(Role.FOLLOWER, a.role());
@@ -222,7 +222,7 @@ class HeartbeatTest {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.heartbeat("b", 5, MachineDriver.MIN_ELECTION + 40);
     a.pass(100);
-    a.step(new Input.HeardAgain());
+    a.step(new Input.LeaderHeard());
 
     a.standStill(MachineDriver.MIN_ELECTION);
 
@@ -235,7 +235,7 @@ class HeartbeatTest {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.askVote("c", 6, Optional.of(new PeerRequest.Release("b", 5)));
 
-    a.step(new Input.HeardAgain());
+    a.step(new Input.LeaderHeard());
 
     assertEquals(Role.FAILED, a.role());
   }
@@ -255,7 +255,7 @@ class HeartbeatTest {
     assertEquals(sentNanos + lease, a.view().lease().untilNanos());
     // Of a heartbeat whose answer was not accepted, as that of another disk.
     a.pass(1);
-    a.step(new Input.AnsweredAgain(Map.of("b", new Beat(1_000, a.nowNanos()))));
+    a.step(new Input.HeartbeatsAcked(Map.of("b", new Beat(1_000, a.nowNanos()))));
     assertEquals(sentNanos + lease, a.view().lease().untilNanos());
   }
 
@@ -357,7 +357,7 @@ class HeartbeatTest {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     Beat counts = answeredAgain(a, "b").beats().get("b");
 
-    a.step(new Input.AnsweredAgain(Map.of("b", counts, "c", new Beat(1_000, a.nowNanos()))));
+    a.step(new Input.HeartbeatsAcked(Map.of("b", counts, "c", new Beat(1_000, a.nowNanos()))));
     a.pass(MachineDriver.HEARTBEAT);
 
     assertEquals(List.of("b", "c"), a.asked(PeerRequest.Heartbeat.class));
@@ -369,17 +369,17 @@ class HeartbeatTest {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
 
-    a.step(new Input.HeartbeatDue());
+    a.step(new Input.RepetitionEnded());
     a.passNanos(MachineDriver.HEARTBEAT * MachineDriver.MILLISECOND / 4 - 1);
     assertEquals(List.of(), a.asked(PeerRequest.Heartbeat.class));
     a.passNanos(1);
     assertEquals(List.of("b", "c"), a.asked(PeerRequest.Heartbeat.class));
 
     a.standStill(MachineDriver.HEARTBEAT / 2);
-    a.step(new Input.HeartbeatDue());
+    a.step(new Input.RepetitionEnded());
     assertEquals(List.of("b", "c"), a.asked(PeerRequest.Heartbeat.class));
     MachineDriver released = MachineDriver.released("a", "b", "c");
-    assertEquals(List.of(), released.step(new Input.HeartbeatDue()));
+    assertEquals(List.of(), released.step(new Input.RepetitionEnded()));
   }
 
   @Test
@@ -389,8 +389,8 @@ class HeartbeatTest {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     NodeView before = a.view();
 
-    a.step(new Input.AnsweredAgain(Map.of("c", new Beat(1, a.nowNanos()))));
-    a.step(new Input.HeartbeatDue());
+    a.step(new Input.HeartbeatsAcked(Map.of("c", new Beat(1, a.nowNanos()))));
+    a.step(new Input.RepetitionEnded());
 
     assertEquals(before, a.view());
     assertEquals(List.of(), a.every(Effect.Call.class));

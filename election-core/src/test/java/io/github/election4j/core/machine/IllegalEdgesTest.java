@@ -55,7 +55,7 @@ class IllegalEdgesTest {
     states.put("leader alone", () -> MachineDriver.of("a"));
     states.put("observer", () -> MachineDriver.following(3, "a:observer", "b", "c"));
     states.put("closed", () -> ended(new Input.CloseAsked()));
-    states.put("failed", () -> ended(new Input.StoreFailed("the disk is full")));
+    states.put("failed", () -> ended(new Input.Failed("the disk is full")));
     return states;
   }
 
@@ -100,14 +100,14 @@ class IllegalEdgesTest {
     assertEquals(role, machine.role(), where);
     assertEquals(
         before == Role.FAILED || mayFail(input, before), machine.role() == Role.FAILED, where);
-    assertTrue(input instanceof Input.StoreFailed || machine.term() >= term, where);
+    assertTrue(input instanceof Input.Failed || machine.term() >= term, where);
     checkAnswers(effects, input, where);
   }
 
   /** A second start and a lost disk are all that may fail a node: no message does. */
   private static boolean mayFail(Input input, Role before) {
     return before != Role.CLOSED
-        && (input instanceof Input.Started || input instanceof Input.StoreFailed);
+        && (input instanceof Input.Started || input instanceof Input.Failed);
   }
 
   private static void checkAnswers(List<Effect> effects, Input input, String where) {
@@ -124,7 +124,7 @@ class IllegalEdgesTest {
   @Tag("thorough")
   @DisplayName("A node that has ended answers that it is unavailable, and does nothing else")
   void endedNodesOnlyAnswer() {
-    for (Input end : List.of(new Input.CloseAsked(), new Input.StoreFailed("the disk is full"))) {
+    for (Input end : List.of(new Input.CloseAsked(), new Input.Failed("the disk is full"))) {
       for (Input input : EveryInput.of(ended(end))) {
         MachineDriver machine = ended(end);
         NodeView before = machine.view();
@@ -339,7 +339,7 @@ class IllegalEdgesTest {
       SENDERS.forEach(sender -> inputs.add(new Input.PeerSuspected(sender)));
       SENDERS.forEach(sender -> inputs.add(new Input.ProcessDead(sender, 1)));
       inputs.add(new Input.ClockJumped(60_000_000_000L));
-      inputs.add(new Input.StoreFailed("the disk is full"));
+      inputs.add(new Input.Failed("the disk is full"));
     }
 
     // ---- commands and timers

@@ -36,7 +36,8 @@ class LeaseRenewalTest {
         Stream.of(ids)
             .map(id -> id.equals("observer") ? Member.of(id, id).asObserver() : Member.of(id, id))
             .toList();
-    NodeView.Cluster cluster = new NodeView.Cluster(Members.founding(members), Optional.empty());
+    NodeView.Cluster cluster =
+        new NodeView.Cluster(Configurations.founding(members), Optional.empty());
     return new NodeView(Role.LEADER, 7, Optional.empty(), lease, cluster);
   }
 

@@ -76,7 +76,7 @@ final class MachineDriver {
 
   /** A first configuration that was confirmed long ago, which is what most rules are about. */
   static Configuration founded(List<Member> members) {
-    return Members.founding(members).withId(FOUNDED);
+    return Configurations.founding(members).withId(FOUNDED);
   }
 
   static MachineDriver of(List<Member> members) {
@@ -226,7 +226,7 @@ final class MachineDriver {
   MachineDriver passNanos(long nanos) {
     long untilNanos = nowNanos + nanos;
     while (timerNanos.isPresent() && timerNanos.get() - untilNanos <= 0) {
-      nowNanos = Moments.later(timerNanos.get(), nowNanos);
+      nowNanos = NanoTime.later(timerNanos.get(), nowNanos);
       timerNanos = Optional.empty();
       step(new Input.TimerFired());
     }
@@ -428,7 +428,7 @@ final class MachineDriver {
   Configuration changed(long term, long version, String... ids) {
     return configuration()
         .withMembers(
-            new ConfigurationId(term, version), Members.founding(membersOf(ids)).members());
+            new ConfigurationId(term, version), Configurations.founding(membersOf(ids)).members());
   }
 
   ConfigurationId configurationId() {

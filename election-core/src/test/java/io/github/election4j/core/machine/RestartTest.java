@@ -193,7 +193,7 @@ class RestartTest {
     a.pass(1);
     a.acknowledge("b");
 
-    a.step(new Input.StoreFailed("disk full"));
+    a.step(new Input.Failed("disk full"));
 
     assertEquals(Role.FAILED, a.role());
     assertFalse(a.isActive());
@@ -213,7 +213,7 @@ class RestartTest {
             new PeerRequest.VoteRequest(a.header("b", 7), a.configuration(), 1, Optional.empty()),
             Input.Caller.UNKNOWN));
 
-    a.step(new Input.StoreFailed("disk full"));
+    a.step(new Input.Failed("disk full"));
 
     assertEquals(Role.FAILED, a.role());
     assertEquals(0, a.term());
@@ -227,7 +227,7 @@ class RestartTest {
     a.grantVote("b", 0);
     assertEquals(1, a.events(ElectionEvent.LeadershipGained.class).size());
 
-    a.step(new Input.StoreFailed("disk full"));
+    a.step(new Input.Failed("disk full"));
 
     assertEquals(Role.FAILED, a.role());
     assertFalse(a.isActive());
@@ -239,7 +239,7 @@ class RestartTest {
   void failedNodeTakesNoPart() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.heartbeat("b", 1);
-    a.step(new Input.StoreFailed("disk full"));
+    a.step(new Input.Failed("disk full"));
 
     assertEquals(Verdict.UNAVAILABLE, a.askVote("b", 9).header().verdict());
     assertEquals(1, a.lastEffects().size());

@@ -72,7 +72,7 @@ final class VirtualCluster {
 
   /** Starts founders that hear of each other at once. */
   void meet(List<Member> members) {
-    Configuration founders = Members.founding(members);
+    Configuration founders = Configurations.founding(members);
     members.forEach(member -> add(member, founders));
     nodes.keySet().forEach(this::start);
   }
@@ -222,7 +222,7 @@ final class VirtualCluster {
     boolean written = false;
     for (Effect effect : effects) {
       if (effect instanceof Effect.Persist && node.isDiskFull()) {
-        step(id, new Input.StoreFailed("the disk is full"));
+        step(id, new Input.Failed("the disk is full"));
         return;
       }
       narrator.effect(node, effect, cause(effect), nowNanos);

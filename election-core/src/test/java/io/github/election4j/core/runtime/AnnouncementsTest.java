@@ -35,23 +35,23 @@ class AnnouncementsTest {
 
   private static final long FAR = Duration.ofHours(1).toNanos();
 
-  private final Threads threads =
-      new Threads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
-  private final Steps steps = new Steps(threads.host, threads.log);
-  private final Views views = new Views(view(Role.FOLLOWER, 0, Lease.NONE));
+  private final ElectionThreads threads =
+      new ElectionThreads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
+  private final SerialExecutor executor = new SerialExecutor(threads.host, threads.log);
+  private final PublishedView views = new PublishedView(view(Role.FOLLOWER, 0, Lease.NONE));
   private final List<String> log = new CopyOnWriteArrayList<>();
-  private final Tasks tasks =
-      new Tasks(threads, steps, Duration.ofHours(1), input -> {}, event -> {});
-  private final Subscribers subscribers = new Subscribers(threads);
-  private final Observations announcements =
-      new Observations(
+  private final TaskTracker tasks =
+      new TaskTracker(threads, executor, Duration.ofHours(1), input -> {}, event -> {});
+  private final EventDispatcher subscribers = new EventDispatcher(threads);
+  private final Metrics announcements =
+      new Metrics(
           views,
           tasks,
           subscribers,
           threads.log,
           Duration.ofHours(1),
-          new Delays(ElectionSettings.DEFAULTS, System::nanoTime, warning -> {}),
-          Clocks.SYSTEM);
+          new LatencyWarnings(ElectionSettings.DEFAULTS, System::nanoTime, warning -> {}),
+          Clock.SYSTEM);
 
   @BeforeEach
   void listen() {
@@ -59,11 +59,11 @@ class AnnouncementsTest {
   }
 
   private void announce(ElectionEvent event) {
-    steps.take(() -> announcements.announce(Instant.now(), event, Cause.NONE));
+    executor.execute(() -> announcements.announce(Instant.now(), event, Cause.NONE));
   }
 
   private void publish(NodeView view) {
-    steps.take(() -> announcements.publish(view));
+    executor.execute(() -> announcements.publish(view));
   }
 
   private static NodeView view(Role role, long term, Lease lease) {

@@ -35,8 +35,8 @@ class BlockingTransportTest {
   private static final PeerRequest REQUEST =
       new PreVoteRequest(new RequestHeader(new Sender("a", 1, 2), 0, 1), 1, Configuration.NONE);
 
-  private final Threads threads =
-      new Threads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
+  private final ElectionThreads threads =
+      new ElectionThreads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
   private final List<String> results = new CopyOnWriteArrayList<>();
 
   private record Failing(Supplier<? extends Throwable> fault) implements Transport {

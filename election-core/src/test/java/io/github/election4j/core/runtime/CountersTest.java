@@ -20,8 +20,8 @@ import io.github.election4j.ElectionCounters.Writes;
 import io.github.election4j.ElectionEvent.LeadershipGained;
 import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.Role;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.spi.VoteStore;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -133,15 +133,18 @@ class CountersTest {
             "a reply is of a later term",
             Defeat.OVERTAKEN,
             it -> it.answer(VoteRequest.class, b, Verdict.TERM_NOT_NEWER, 2)),
-        row("of a reset", Defeat.INTERRUPTED, it -> it.host().perform(new Input.ResetAsked())),
+        row(
+            "of a reset",
+            Defeat.INTERRUPTED,
+            it -> it.driver().submitAndWait(new Input.ResetAsked())),
         row("members have changed", Defeat.INTERRUPTED, it -> it.refuseVote("b", newer)),
         row(
             "the member is ended without its machine",
             Defeat.INTERRUPTED,
             it -> {
-              it.host().abandon();
+              it.driver().abandon();
               // What is left to tell is told by a step.
-              it.host().perform(new Input.TimerFired());
+              it.driver().submitAndWait(new Input.TimerFired());
             }));
   }
 
@@ -155,8 +158,8 @@ class CountersTest {
   @Test
   @DisplayName("one that ends since another founder was given other members")
   void foundersDiffer() {
-    Configuration given = Members.founding(HandDrivenGroup.MEMBERS);
-    Configuration others = Members.founding(HandDrivenGroup.MEMBERS.subList(1, 3));
+    Configuration given = Configurations.founding(HandDrivenGroup.MEMBERS);
+    Configuration others = Configurations.founding(HandDrivenGroup.MEMBERS.subList(1, 3));
     try (HandDrivenGroup founder = new HandDrivenGroup(new TestStore(), given)) {
       assertLost(Defeat.INTERRUPTED, founder, it -> it.ask(it.preVoteRequest("c", 1, others)));
     }
@@ -228,14 +231,14 @@ class CountersTest {
             Loss.HANDED_OVER,
             it -> {
               it.answer("b", Heartbeat.class, Verdict.GRANTED);
-              it.host().perform(new Input.ResignAsked(Optional.empty()));
+              it.driver().submitAndWait(new Input.ResignAsked(Optional.empty()));
               assertEquals(Role.LEADER, it.role());
             }),
         row(
             "it is given up, though there is no successor",
             Loss.HANDED_OVER,
             it -> {
-              it.host().perform(new Input.ResignAsked(Optional.empty()));
+              it.driver().submitAndWait(new Input.ResignAsked(Optional.empty()));
               it.pass(HandDrivenGroup.HEARTBEAT.multipliedBy(2));
               assertEquals(Role.FOLLOWER, it.role());
             }),
@@ -247,10 +250,13 @@ class CountersTest {
               it.ask(it.heartbeat("c", 2));
             }),
         row("of a later term", Loss.OVERTAKEN, it -> it.ask(it.heartbeat("c", 2))),
-        row("of a reset", Loss.RESET, it -> it.host().perform(new Input.ResetAsked())),
+        row("of a reset", Loss.RESET, it -> it.driver().submitAndWait(new Input.ResetAsked())),
         row("the machine was suspended", Loss.SUSPENDED, HandDrivenGroup::suspend),
-        row("the member ends", Loss.CLOSED, it -> it.host().perform(new Input.CloseAsked())),
-        row("it fails", Loss.FAILED, it -> it.host().perform(new Input.StoreFailed("full"))));
+        row(
+            "the member ends",
+            Loss.CLOSED,
+            it -> it.driver().submitAndWait(new Input.CloseAsked())),
+        row("it fails", Loss.FAILED, it -> it.driver().submitAndWait(new Input.Failed("full"))));
   }
 
   @ParameterizedTest(name = "{0}")

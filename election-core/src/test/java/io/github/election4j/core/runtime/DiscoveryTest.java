@@ -35,7 +35,7 @@ class DiscoveryTest {
   @AfterEach
   void nothingIsLeft() {
     election.close();
-    assertEquals(List.of(), ((ElectionNode) election).host.threads.live());
+    assertEquals(List.of(), ((DefaultElection) election).driver.threads.live());
   }
 
   private Set<Member> members() {
@@ -100,8 +100,8 @@ class DiscoveryTest {
         "its thread has ended",
         () ->
             asked.get() == 1
-                && ((ElectionNode) election)
-                    .host.threads.live().stream().noneMatch(name -> name.endsWith("discovery")));
+                && ((DefaultElection) election)
+                    .driver.threads.live().stream().noneMatch(name -> name.endsWith("discovery")));
   }
 
   @Test

@@ -14,8 +14,8 @@ import io.github.election4j.ElectionHealth.Condition;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.wire.Configuration;
@@ -114,7 +114,7 @@ class ElectionHealthTest {
 
   // ---- what is over before a test could see it
 
-  private static final Configuration FOUNDED = Members.founding(List.of(VOTER, OBSERVER));
+  private static final Configuration FOUNDED = Configurations.founding(List.of(VOTER, OBSERVER));
 
   private static NodeView view(Role role, Lease lease, Configuration configuration) {
     return new NodeView(
@@ -129,8 +129,8 @@ class ElectionHealthTest {
   @DisplayName("not ready while it hears nothing of a leader that others know")
   void leaderUnheard() {
     NodeView view = view(Role.FOLLOWER, Lease.NONE, FOUNDED);
-    assertEquals(Condition.LEADER_UNHEARD, Health.condition(view, true, 10));
-    assertEquals(Condition.WELL, Health.condition(view, false, 10));
+    assertEquals(Condition.LEADER_UNHEARD, HealthCheck.condition(view, true, 10));
+    assertEquals(Condition.WELL, HealthCheck.condition(view, false, 10));
     assertHealth(true, false, "", new ElectionHealth(Condition.LEADER_UNHEARD, ""));
   }
 
@@ -138,9 +138,9 @@ class ElectionHealthTest {
   @DisplayName("not ready as a leader that is not active yet, or not any more")
   void leaderNotActive() {
     NodeView view = view(Role.LEADER, new Lease(true, 20, 30), FOUNDED);
-    assertEquals(Condition.LEADER_NOT_ACTIVE, Health.condition(view, false, 10));
-    assertEquals(Condition.WELL, Health.condition(view, false, 20));
-    assertEquals(Condition.LEADER_NOT_ACTIVE, Health.condition(view, false, 30));
+    assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
+    assertEquals(Condition.WELL, HealthCheck.condition(view, false, 20));
+    assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 30));
     assertHealth(true, false, "", new ElectionHealth(Condition.LEADER_NOT_ACTIVE, ""));
   }
 
@@ -149,6 +149,6 @@ class ElectionHealthTest {
   void gathering() {
     Configuration gathered = new Configuration(FOUNDED.id(), -1, FOUNDED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);
-    assertEquals(Condition.LEADER_NOT_ACTIVE, Health.condition(view, false, 10));
+    assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
   }
 }

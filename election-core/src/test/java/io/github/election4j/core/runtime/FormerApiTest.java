@@ -13,7 +13,7 @@ import io.github.election4j.ElectionRecovery;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
-import io.github.election4j.core.machine.Members;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestHandler.Origin;
@@ -127,7 +127,7 @@ class FormerApiTest {
 
   private static void store(Path directory, String id, List<Member> members) throws IOException {
     Configuration confirmed =
-        Members.founding(members)
+        Configurations.founding(members)
             .withId(new ConfigurationId(8, 6))
             .mapMembers(member -> member.withIdentity(100 + member.id().charAt(0)));
     VoteRecord record =

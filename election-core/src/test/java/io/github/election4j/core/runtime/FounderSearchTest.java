@@ -33,7 +33,8 @@ class FounderSearchTest {
     network.close();
     members
         .values()
-        .forEach(member -> assertEquals(List.of(), ((ElectionNode) member).host.threads.live()));
+        .forEach(
+            member -> assertEquals(List.of(), ((DefaultElection) member).driver.threads.live()));
   }
 
   private Election start(String id, Supplier<List<Member>> supplier) {

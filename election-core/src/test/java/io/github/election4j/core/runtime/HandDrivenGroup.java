@@ -9,10 +9,10 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionPlan;
@@ -73,7 +73,7 @@ final class HandDrivenGroup implements AutoCloseable {
 
   /** Who leads is a matter of votes alone in a cluster that was founded long ago. */
   static final Configuration FOUNDED =
-      Members.founding(MEMBERS)
+      Configurations.founding(MEMBERS)
           .withId(new ConfigurationId(0, 2))
           .mapMembers(
               member ->
@@ -90,7 +90,7 @@ final class HandDrivenGroup implements AutoCloseable {
   private final AtomicLong readings = new AtomicLong();
   private final AtomicLong wallAheadMillis = new AtomicLong();
   private final AtomicLong rounds = new AtomicLong(1_000);
-  private final Group host;
+  private final GroupDriver driver;
 
   /** How long the process stands still when it sends the next request. */
   private volatile Duration pause = Duration.ZERO;
@@ -105,8 +105,8 @@ final class HandDrivenGroup implements AutoCloseable {
   }
 
   HandDrivenGroup(VoteStore store, Configuration first) {
-    host =
-        new Group(
+    driver =
+        new GroupDriver(
             new Host(),
             new ElectionMachine(
                 new NodeIdentity(MEMBERS.getFirst(), 1, 99),
@@ -124,7 +124,7 @@ final class HandDrivenGroup implements AutoCloseable {
                 false,
                 List.of()),
             new Advanced());
-    host.start();
+    driver.start();
   }
 
   private static NonBlockingVoteStore blocking(VoteStore store) {
@@ -135,7 +135,7 @@ final class HandDrivenGroup implements AutoCloseable {
     }
   }
 
-  private final class Advanced implements Clocks {
+  private final class Advanced implements Clock {
 
     @Override
     public long nanoTime() {
@@ -146,7 +146,7 @@ final class HandDrivenGroup implements AutoCloseable {
     }
 
     @Override
-    public Instant wall() {
+    public Instant wallTime() {
       // No two readings agree to the microsecond.
       return Instant.EPOCH
           .plusNanos(nanos.get() - MICRO * readings.incrementAndGet())
@@ -183,16 +183,16 @@ final class HandDrivenGroup implements AutoCloseable {
     public void close() {}
   }
 
-  Group host() {
-    return host;
+  GroupDriver driver() {
+    return driver;
   }
 
   ElectionCounters counters() {
-    return host.counters();
+    return driver.counters();
   }
 
   Role role() {
-    return host.views.current().role();
+    return driver.views.current().role();
   }
 
   // ---- time
@@ -200,7 +200,7 @@ final class HandDrivenGroup implements AutoCloseable {
   /** Lets time pass, and the timer fire once. */
   void pass(Duration time) {
     nanos.addAndGet(time.toNanos());
-    host.perform(new Input.TimerFired());
+    driver.submitAndWait(new Input.TimerFired());
   }
 
   /** Lets time pass, and no timer fire: the process stands still. */
@@ -216,7 +216,7 @@ final class HandDrivenGroup implements AutoCloseable {
   /** The machine below it was suspended, and only the wall clock has seen it. */
   void suspend() {
     wallAheadMillis.addAndGet(TOLERANCE.plusSeconds(1).toMillis());
-    host.perform(new Input.TimerFired());
+    driver.submitAndWait(new Input.TimerFired());
   }
 
   /** From here on each look at the time throws an error. */
@@ -346,7 +346,7 @@ final class HandDrivenGroup implements AutoCloseable {
   /** Hears a leader whose transport repeats the heartbeat. */
   Repeated hear(Heartbeat heartbeat) {
     Repeated answer = new Repeated();
-    host.receive(heartbeat, Input.Caller.UNKNOWN, answer);
+    driver.receive(heartbeat, Input.Caller.UNKNOWN, answer);
     Await.until("the answer stands", () -> answer.again.isPresent());
     return answer;
   }
@@ -363,7 +363,7 @@ final class HandDrivenGroup implements AutoCloseable {
 
   /** A peer asks something, and nobody looks at the answer but the host itself. */
   void ask(PeerRequest request) {
-    host.receive(request, Input.Caller.UNKNOWN, new Ignored());
+    driver.receive(request, Input.Caller.UNKNOWN, new Ignored());
     awaitTurn();
   }
 
@@ -372,7 +372,7 @@ final class HandDrivenGroup implements AutoCloseable {
    * until it is done, by an input behind it that nothing comes of.
    */
   private void awaitTurn() {
-    host.perform(new Input.PeerSuspected("nobody"));
+    driver.submitAndWait(new Input.PeerSuspected("nobody"));
   }
 
   private record Ignored() implements RequestHandler.Answer {
@@ -412,7 +412,7 @@ final class HandDrivenGroup implements AutoCloseable {
   }
 
   Configuration configuration() {
-    return host.views.current().cluster().configuration();
+    return driver.views.current().cluster().configuration();
   }
 
   // ---- what has come of it
@@ -453,7 +453,7 @@ final class HandDrivenGroup implements AutoCloseable {
   @Override
   public void close() {
     broken = false;
-    host.perform(new Input.CloseAsked());
-    Await.until("all threads end", () -> host.threads.live().isEmpty(), host.threads::live);
+    driver.submitAndWait(new Input.CloseAsked());
+    Await.until("all threads end", () -> driver.threads.live().isEmpty(), driver.threads::live);
   }
 }

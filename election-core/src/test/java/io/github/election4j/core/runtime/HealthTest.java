@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.ElectionCounters.Absence;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.runtime.Observations.Leaderless;
+import io.github.election4j.core.runtime.Metrics.Leaderless;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Of a member,")
 class HealthTest {
 
-  private final Views.LeaseMargin margin = new Views.LeaseMargin();
+  private final PublishedView.LeaseMargin margin = new PublishedView.LeaseMargin();
   private Lease lease = Lease.NONE;
 
   private void show(Lease next, long nowNanos) {

@@ -33,10 +33,10 @@ class ListenersTest {
 
   private static final Stopped LAST = new Stopped(9, Optional.empty());
 
-  private final Threads threads =
-      new Threads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
+  private final ElectionThreads threads =
+      new ElectionThreads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
   private final Recorder recorder = new Recorder();
-  private final Subscribers listeners = new Subscribers(threads);
+  private final EventDispatcher listeners = new EventDispatcher(threads);
 
   @BeforeEach
   void addOne() {
@@ -61,7 +61,7 @@ class ListenersTest {
   }
 
   private void deliver(ElectionEvent event) {
-    listeners.tell(Instant.now(), event, () -> {});
+    listeners.dispatch(Instant.now(), event, () -> {});
   }
 
   private static List<ElectionEvent> terms(int count) {
@@ -120,8 +120,8 @@ class ListenersTest {
     assertEquals(List.of(), told.events());
     Await.until(
         "it is told one of the six, and the others wait",
-        () -> listeners.soFar().equals(new Events(5, 0)),
-        listeners::soFar);
+        () -> listeners.counters().equals(new Events(5, 0)),
+        listeners::counters);
     release.countDown();
     awaitEvents(told, events);
   }
@@ -177,7 +177,7 @@ class ListenersTest {
   void bounded() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);
-    int many = 3 * Subscribers.MOST_WAITING;
+    int many = 3 * EventDispatcher.MAX_QUEUED;
     List<ElectionEvent> kept = new ArrayList<>();
     for (int term = 1; term <= many; term++) {
       deliver(new Warning(term, "chatter"));
@@ -200,8 +200,8 @@ class ListenersTest {
     long missed = missedBy(told);
     assertEquals(many + 1, missed + told.events(Warning.class).size());
     Await.until("the other has caught up", () -> recorder.events().contains(LAST));
-    assertEquals(new Events(0, missed + missedBy(recorder)), listeners.soFar());
-    assertTrue(told.events(Warning.class).size() <= Subscribers.MOST_WAITING + 1);
+    assertEquals(new Events(0, missed + missedBy(recorder)), listeners.counters());
+    assertTrue(told.events(Warning.class).size() <= EventDispatcher.MAX_QUEUED + 1);
     assertEquals(LAST, told.events().getLast());
   }
 
@@ -214,7 +214,7 @@ class ListenersTest {
   void caughtUp() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);
-    for (int term = 1; term <= 2 * Subscribers.MOST_WAITING; term++) {
+    for (int term = 1; term <= 2 * EventDispatcher.MAX_QUEUED; term++) {
       deliver(new Warning(term, "chatter"));
     }
     release.countDown();

@@ -23,15 +23,15 @@ class MessageTextTest {
   @DisplayName("is told to its end, which says what to do, if a message has room for it")
   void whole() {
     String text = "x".repeat(MOST);
-    assertEquals(text, Advice.cut(text, MOST));
-    assertEquals("x".repeat(MOST - 3) + "…", Advice.cut(text + "x", MOST));
+    assertEquals(text, OperatorMessages.truncate(text, MOST));
+    assertEquals("x".repeat(MOST - 3) + "…", OperatorMessages.truncate(text + "x", MOST));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"x", "é", "€", "😀", "a😀"})
   @DisplayName("is cut between two characters, and takes what room there is")
   void cut(String character) {
-    String clipped = Advice.cut(character.repeat(MOST + 1), MOST);
+    String clipped = OperatorMessages.truncate(character.repeat(MOST + 1), MOST);
     byte[] bytes = clipped.getBytes(StandardCharsets.UTF_8);
     assertTrue(bytes.length <= MOST, () -> bytes.length + " bytes");
     assertTrue(bytes.length > MOST - 4, () -> bytes.length + " bytes");

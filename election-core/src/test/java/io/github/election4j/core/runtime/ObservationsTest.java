@@ -16,7 +16,7 @@ import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.ElectionSettings.HandOver;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.machine.Members;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.spi.ElectionObserverProvider;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.Observation;
@@ -227,7 +227,9 @@ class ObservationsTest {
         network.transport().open(new TransportContext("default", Member.of("c", "c"), 1))) {
       PreVoteRequest request =
           new PreVoteRequest(
-              new RequestHeader(new Sender("c", 1, 2), 0, 1), 1, Members.founding(List.of()));
+              new RequestHeader(new Sender("c", 1, 2), 0, 1),
+              1,
+              Configurations.founding(List.of()));
       reply = (PeerReply) stranger.call(Member.of("a", "a"), request, BOUND);
     }
     // It may have refused 'b', too, before there was a leader.

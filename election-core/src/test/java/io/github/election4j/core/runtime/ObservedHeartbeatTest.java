@@ -16,8 +16,8 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.spi.ElectionPlan.UserThreads;
 import io.github.election4j.spi.Evidence;
@@ -46,7 +46,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A heartbeat that is observed")
 class ObservedHeartbeatTest {
 
-  private static final Duration BEARABLE = Delays.bearableLateness(ElectionSettings.DEFAULTS);
+  private static final Duration BEARABLE =
+      LatencyWarnings.toleratedLateness(ElectionSettings.DEFAULTS);
   private static final long BEARABLE_NANOS = BEARABLE.toNanos();
   private static final Sender SENDER = new Sender("b", 1, 77);
   private static final Heartbeat HEARTBEAT =
@@ -55,7 +56,7 @@ class ObservedHeartbeatTest {
       new HeartbeatReply(
           new ReplyHeader(SENDER, 1, 1, Verdict.GRANTED, Hints.NONE), ConfigurationId.FIRST);
   private static final Configuration MEMBERS =
-      Members.founding(List.of(Member.of("a", "place-1"), Member.of("b", "place-2")))
+      Configurations.founding(List.of(Member.of("a", "place-1"), Member.of("b", "place-2")))
           .mapMembers(member -> member.withIdentity(77));
   private static final NodeView LED =
       new NodeView(
@@ -68,33 +69,34 @@ class ObservedHeartbeatTest {
   /** The monotonic clock may be anywhere, also about to turn over. */
   private static final long START = Math.subtractExact(Long.MAX_VALUE, 100);
 
-  private final Threads threads =
-      new Threads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
-  private final Subscribers observers = new Subscribers(threads);
+  private final ElectionThreads threads =
+      new ElectionThreads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
+  private final EventDispatcher observers = new EventDispatcher(threads);
   private final Observed observed = new Observed();
-  private final Observations observations = observations(Duration.ofDays(1));
+  private final Metrics metrics = observations(Duration.ofDays(1));
 
-  private Observations observations(Duration interval) {
-    Delays delays = new Delays(ElectionSettings.DEFAULTS, System::nanoTime, warning -> {});
-    Steps steps = new Steps(threads.host, threads.log);
-    Tasks tasks = new Tasks(threads, steps, Duration.ZERO, input -> {}, event -> {});
-    return new Observations(
-        new Views(LED), tasks, observers, threads.log, interval, delays, Clocks.SYSTEM);
+  private Metrics observations(Duration interval) {
+    LatencyWarnings latency =
+        new LatencyWarnings(ElectionSettings.DEFAULTS, System::nanoTime, warning -> {});
+    SerialExecutor executor = new SerialExecutor(threads.host, threads.log);
+    TaskTracker tasks = new TaskTracker(threads, executor, Duration.ZERO, input -> {}, event -> {});
+    return new Metrics(
+        new PublishedView(LED), tasks, observers, threads.log, interval, latency, Clock.SYSTEM);
   }
 
   private ElectionCounters counted() {
-    return observations.counters(
+    return metrics.counters(
         Map.of(), new Writes(0, Duration.ZERO, Duration.ZERO), new Events(0, 0));
   }
 
   @BeforeEach
   void begin() {
-    observers.observeBy(List.of(observed), ObserversTest.ELECTION);
+    observers.startObservers(List.of(observed), ObserversTest.ELECTION);
   }
 
   @AfterEach
   void end() {
-    observers.tell(Instant.now(), ObserversTest.END, () -> {});
+    observers.dispatch(Instant.now(), ObserversTest.END, () -> {});
     threads.end();
     observers.close();
     Await.until("the observer has ended", () -> threads.live().isEmpty(), threads::live);
@@ -103,27 +105,27 @@ class ObservedHeartbeatTest {
   @Test
   @DisplayName("takes not a byte of memory, unless it is late")
   void allocatesNothing() {
-    Peers.Contact contact = new Peers.Contact(Member.of("b", "b"));
+    PeerClient.PeerStats contact = new PeerClient.PeerStats(Member.of("b", "b"));
     assertEquals(
         0,
         Allocation.of(
             () -> {
-              observations.asked(HEARTBEAT);
-              observations.answeredBy("b", HEARTBEAT, 1);
-              observations.notAnswered(HEARTBEAT);
-              observations.answered(HEARTBEAT, "place-2", Verdict.GRANTED, 2);
-              contact.answered(REPLY, 1, 2);
-              contact.asked(SENDER, "place-2", Verdict.GRANTED, 3);
+              metrics.asked(HEARTBEAT);
+              metrics.answeredBy("b", HEARTBEAT, 1);
+              metrics.notAnswered(HEARTBEAT);
+              metrics.answered(HEARTBEAT, "place-2", Verdict.GRANTED, 2);
+              contact.onReply(REPLY, 1, 2);
+              contact.onRequest(SENDER, "place-2", Verdict.GRANTED, 3);
             }));
   }
 
   @Test
   @DisplayName("is counted and told to have been answered late, compared with what a lease bears")
   void answeredLate() {
-    observations.asked(HEARTBEAT);
-    observations.asked(HEARTBEAT);
-    observations.answeredBy("b", HEARTBEAT, BEARABLE_NANOS);
-    observations.answeredBy("b", HEARTBEAT, BEARABLE_NANOS + 1);
+    metrics.asked(HEARTBEAT);
+    metrics.asked(HEARTBEAT);
+    metrics.answeredBy("b", HEARTBEAT, BEARABLE_NANOS);
+    metrics.answeredBy("b", HEARTBEAT, BEARABLE_NANOS + 1);
     assertEquals(new Heartbeats(2, 2, 1, 0), counted().heartbeats());
     Await.until("it is told", () -> !observed.observations().isEmpty());
     assertEquals(List.of(new AnswerLate(1, "b", BEARABLE.plusNanos(1))), observed.observations());
@@ -132,7 +134,7 @@ class ObservedHeartbeatTest {
   @Test
   @DisplayName("is late by what is more than an interval, if it comes more than two after another")
   void late() {
-    Observations hearing = observations(Duration.ofNanos(50));
+    Metrics hearing = observations(Duration.ofNanos(50));
     assertEquals(0, hearing.heardLateBy(7, START));
     assertEquals(0, hearing.heardLateBy(7, START + 100));
     assertEquals(51, hearing.heardLateBy(7, START + 201));
@@ -142,7 +144,7 @@ class ObservedHeartbeatTest {
   @Test
   @DisplayName("is not late if it is the first of its leader")
   void firstOfItsLeader() {
-    Observations hearing = observations(Duration.ofNanos(50));
+    Metrics hearing = observations(Duration.ofNanos(50));
     assertEquals(0, hearing.heardLateBy(0, START));
     assertEquals(0, hearing.heardLateBy(1, START + 1_000));
     assertEquals(950, hearing.heardLateBy(1, START + 2_000));
@@ -152,9 +154,9 @@ class ObservedHeartbeatTest {
   @DisplayName("is counted as refused, unless members refuse each other so every day")
   void refusals() {
     for (Verdict verdict : Verdict.values()) {
-      observations.answered(HEARTBEAT, "place-2", verdict, 1);
+      metrics.answered(HEARTBEAT, "place-2", verdict, 1);
     }
-    observations.refusedSpeaker(HEARTBEAT, "place-2");
+    metrics.refusedSpeaker(HEARTBEAT, "place-2");
     Map<Refusal, Long> refused = counted().messages().refusedRequests();
     assertEquals(Refusal.values().length, refused.size());
     refused.forEach((reason, count) -> assertEquals(1, count, reason::toString));
@@ -163,9 +165,9 @@ class ObservedHeartbeatTest {
   @Test
   @DisplayName("may be missed for evidence of several kinds, each counted by itself")
   void evidence() {
-    observations.suspected(Evidence.CONNECT_REFUSED);
-    observations.suspected(Evidence.CONNECT_REFUSED);
-    observations.suspected(Evidence.CONNECTION_ENDED);
+    metrics.suspected(Evidence.CONNECT_REFUSED);
+    metrics.suspected(Evidence.CONNECT_REFUSED);
+    metrics.suspected(Evidence.CONNECTION_ENDED);
     assertEquals(
         Map.of(Evidence.CONNECT_REFUSED, 2L, Evidence.CONNECTION_ENDED, 1L),
         counted().messages().evidence());

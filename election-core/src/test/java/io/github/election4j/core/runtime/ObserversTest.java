@@ -48,9 +48,9 @@ class ObserversTest {
 
   static final ElectionEvent END = new Stopped(10_000, Optional.empty());
 
-  private final Threads threads =
-      new Threads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
-  private final Subscribers observers = new Subscribers(threads);
+  private final ElectionThreads threads =
+      new ElectionThreads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
+  private final EventDispatcher observers = new EventDispatcher(threads);
   private final Observed observed = new Observed();
 
   @AfterEach
@@ -63,11 +63,11 @@ class ObserversTest {
   }
 
   private void begin(ElectionObserverProvider... providers) {
-    observers.observeBy(List.of(providers), ELECTION);
+    observers.startObservers(List.of(providers), ELECTION);
   }
 
   private void tell(ElectionEvent event) {
-    observers.tell(Instant.now(), event, () -> {});
+    observers.dispatch(Instant.now(), event, () -> {});
   }
 
   private static Observation write(long term) {
@@ -83,7 +83,7 @@ class ObserversTest {
   void inOrder() {
     begin(observed);
     List<Observation> all = LongStream.range(0, 100).mapToObj(ObserversTest::write).toList();
-    all.forEach(observers::tell);
+    all.forEach(observers::dispatch);
     awaitLast(all.getLast());
     assertEquals(all, observed.observations());
     assertSame(ELECTION, observed.election().orElseThrow());
@@ -113,8 +113,8 @@ class ObserversTest {
         },
         election -> throwing,
         observed);
-    observers.tell(write(1));
-    observers.tell(write(2));
+    observers.dispatch(write(1));
+    observers.dispatch(write(2));
     awaitLast(write(2));
     assertEquals(List.of(write(1), write(2)), observed.observations());
     release.countDown();
@@ -130,8 +130,8 @@ class ObserversTest {
           return observed;
         });
     int extra = 10;
-    for (int term = 0; term < Subscribers.MOST_WAITING + extra; term++) {
-      observers.tell(write(term));
+    for (int term = 0; term < EventDispatcher.MAX_QUEUED + extra; term++) {
+      observers.dispatch(write(term));
     }
     ElectionEvent lost = new LeadershipLost(9_999, "on purpose");
     tell(new LeadershipGained(9_999));
@@ -139,17 +139,17 @@ class ObserversTest {
     release.countDown();
     awaitLast(new Happened(lost));
     assertEquals(
-        List.of(new LeftOut(Subscribers.MOST_WAITING + extra - 1, extra)),
+        List.of(new LeftOut(EventDispatcher.MAX_QUEUED + extra - 1, extra)),
         observed.observations(LeftOut.class));
     assertEquals(2, observed.observations(Happened.class).size());
-    assertEquals(Subscribers.MOST_WAITING, observed.observations(WriteEnded.class).size());
+    assertEquals(EventDispatcher.MAX_QUEUED, observed.observations(WriteEnded.class).size());
   }
 
   @Test
   @DisplayName("that is not there has no thread, and costs nothing")
   void none() {
     begin();
-    observers.tell(write(1));
+    observers.dispatch(write(1));
     assertTrue(threads.live().isEmpty(), () -> threads.live().toString());
   }
 }

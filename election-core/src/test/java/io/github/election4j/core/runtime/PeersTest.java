@@ -39,7 +39,7 @@ class PeersTest {
 
   private static final long PATIENCE = 100;
 
-  private final Peers.Contact contact = new Peers.Contact(Member.of("b", "b"));
+  private final PeerClient.PeerStats contact = new PeerClient.PeerStats(Member.of("b", "b"));
 
   @Test
   @DisplayName("its trouble is told from the type of what failed, however deep it lies")
@@ -55,39 +55,39 @@ class PeersTest {
   }
 
   private Kind failed(IOException reason) {
-    contact.failed(new IOException(reason.getMessage(), reason), 0, PATIENCE);
+    contact.onCallFailed(new IOException(reason.getMessage(), reason), 0, PATIENCE);
     return kind().orElseThrow();
   }
 
   @Test
   @DisplayName("its trouble is over with the next answer")
   void answered() {
-    contact.failed(new ConnectException("Connection refused"), 5, PATIENCE);
+    contact.onCallFailed(new ConnectException("Connection refused"), 5, PATIENCE);
     assertEquals(Optional.of(Kind.REFUSED), kind());
-    contact.answered(reply(Verdict.GRANTED, DISK), 10, 20);
+    contact.onReply(reply(Verdict.GRANTED, DISK), 10, 20);
     assertEquals(Optional.empty(), kind());
   }
 
   @Test
   @DisplayName("its trouble is told from what it answers, and from what it was answered")
   void verdicts() {
-    contact.answered(reply(Verdict.LEADER_ALIVE, DISK), 10, 20);
+    contact.onReply(reply(Verdict.LEADER_ALIVE, DISK), 10, 20);
     assertEquals(Optional.empty(), kind());
-    contact.answered(reply(Verdict.FOUNDERS_DIFFER, DISK), 10, 20);
+    contact.onReply(reply(Verdict.FOUNDERS_DIFFER, DISK), 10, 20);
     assertEquals(Optional.of(Kind.FOUNDERS_DIFFER), kind());
-    contact.answered(reply(Verdict.NOT_A_MEMBER, DISK), 10, 20);
+    contact.onReply(reply(Verdict.NOT_A_MEMBER, DISK), 10, 20);
     assertEquals(Optional.of(Kind.NOT_A_MEMBER), kind());
-    contact.answered(reply(Verdict.GRANTED, DISK + 1), 10, 20);
+    contact.onReply(reply(Verdict.GRANTED, DISK + 1), 10, 20);
     assertEquals(Optional.of(Kind.OTHER_DISK), kind());
-    contact.answered(reply(Verdict.GRANTED, DISK), 10, 20);
-    contact.asked(new Sender("b", 1, DISK), "host:2", Verdict.STALE_INCARNATION, 30);
+    contact.onReply(reply(Verdict.GRANTED, DISK), 10, 20);
+    contact.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.STALE_INCARNATION, 30);
     assertEquals(Optional.of(Kind.STALE_INCARNATION), kind());
-    contact.answered(reply(Verdict.GRANTED, DISK), 40, 50);
+    contact.onReply(reply(Verdict.GRANTED, DISK), 40, 50);
     assertEquals(Optional.empty(), kind());
   }
 
   private Optional<Kind> kind() {
-    return Advice.trouble(MEMBER, contact).map(Trouble::kind);
+    return OperatorMessages.trouble(MEMBER, contact).map(Trouble::kind);
   }
 
   private static PeerReply reply(Verdict verdict, long disk) {
@@ -96,7 +96,7 @@ class PeersTest {
   }
 
   private void callInVain(long nowNanos) {
-    contact.failed(new ConnectException("Connection refused"), nowNanos, PATIENCE);
+    contact.onCallFailed(new ConnectException("Connection refused"), nowNanos, PATIENCE);
   }
 
   @Test
@@ -123,10 +123,10 @@ class PeersTest {
   @DisplayName("it is alive if it still calls while it is silent, and not if it called before")
   void calls() {
     callInVain(5);
-    contact.asked(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 30);
+    contact.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 30);
     callInVain(100);
     assertFalse(contact.callsWhileSilent());
-    contact.asked(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 90);
+    contact.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 90);
     assertTrue(contact.callsWhileSilent());
   }
 
@@ -147,7 +147,7 @@ class PeersTest {
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-  private final Peers.Contact.RoundTrips trips = new Peers.Contact.RoundTrips();
+  private final PeerClient.PeerStats.RoundTrips trips = new PeerClient.PeerStats.RoundTrips();
 
   private static Optional<RoundTrip> nanos(long latest, long smoothed, long worst) {
     return Optional.of(
@@ -158,32 +158,32 @@ class PeersTest {
   @Test
   @DisplayName("its round trips are unknown before the first answer")
   void none() {
-    assertEquals(Optional.empty(), trips.soFar(0));
+    assertEquals(Optional.empty(), trips.snapshot(0));
   }
 
   @Test
   @DisplayName("its round trips are smoothed: each counts an eighth")
   void smoothed() {
-    trips.took(800, SECOND);
-    assertEquals(nanos(800, 800, 800), trips.soFar(SECOND));
-    trips.took(1_600, 2 * SECOND);
-    assertEquals(nanos(1_600, 900, 1_600), trips.soFar(2 * SECOND));
-    trips.took(100, 3 * SECOND);
-    assertEquals(nanos(100, 800, 1_600), trips.soFar(3 * SECOND));
+    trips.record(800, SECOND);
+    assertEquals(nanos(800, 800, 800), trips.snapshot(SECOND));
+    trips.record(1_600, 2 * SECOND);
+    assertEquals(nanos(1_600, 900, 1_600), trips.snapshot(2 * SECOND));
+    trips.record(100, 3 * SECOND);
+    assertEquals(nanos(100, 800, 1_600), trips.snapshot(3 * SECOND));
   }
 
   @Test
   @DisplayName("its round trips are remembered at their worst for a minute")
   void worst() {
     for (long start : new long[] {-200 * SECOND, -30 * SECOND, 0, 5 * SECOND}) {
-      Peers.Contact.RoundTrips fresh = new Peers.Contact.RoundTrips();
-      fresh.took(900, start);
-      fresh.took(300, start + 30 * SECOND);
-      assertEquals(nanos(300, 825, 900), fresh.soFar(start + 60 * SECOND));
-      assertEquals(nanos(300, 825, 300), fresh.soFar(start + 71 * SECOND));
-      fresh.took(100, start + 80 * SECOND);
-      assertEquals(300, fresh.soFar(start + 80 * SECOND).orElseThrow().worst().toNanos());
-      assertEquals(Duration.ZERO, fresh.soFar(start + 200 * SECOND).orElseThrow().worst());
+      PeerClient.PeerStats.RoundTrips fresh = new PeerClient.PeerStats.RoundTrips();
+      fresh.record(900, start);
+      fresh.record(300, start + 30 * SECOND);
+      assertEquals(nanos(300, 825, 900), fresh.snapshot(start + 60 * SECOND));
+      assertEquals(nanos(300, 825, 300), fresh.snapshot(start + 71 * SECOND));
+      fresh.record(100, start + 80 * SECOND);
+      assertEquals(300, fresh.snapshot(start + 80 * SECOND).orElseThrow().worst().toNanos());
+      assertEquals(Duration.ZERO, fresh.snapshot(start + 200 * SECOND).orElseThrow().worst());
     }
   }
 }

@@ -7,7 +7,7 @@ package io.github.election4j.core.runtime;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Member;
-import io.github.election4j.core.machine.Members;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
@@ -70,7 +70,7 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
 
   /** A heartbeat of {@code b}, of a configuration that was confirmed long ago. */
   boolean lead() throws Exception {
-    Configuration first = Members.founding(MEMBERS);
+    Configuration first = Configurations.founding(MEMBERS);
     Configuration later =
         new Configuration(new ConfigurationId(1, 2), first.origin(), first.members());
     Heartbeat heartbeat =

@@ -15,10 +15,10 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.Recovered;
 import io.github.election4j.Role;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionEngine;
@@ -57,20 +57,20 @@ class RehearsalTest {
   private final Recorder recorder = new Recorder();
   private final HangingTransport network = new HangingTransport();
   private final Transport transport = network.open(new TransportContext("default", SELF, 1));
-  private final Group host =
-      new Group(
+  private final GroupDriver driver =
+      new GroupDriver(
           new Host(),
           new ElectionMachine(
               new NodeIdentity(SELF, 1, 7),
               MachineSettings.of(SETTINGS),
               Optional.empty(),
-              Members.founding(List.of(SELF)),
+              Configurations.founding(List.of(SELF)),
               new SplittableRandom(1)),
           new NonBlockingVoteStore.Volatile(),
           transport,
           SETTINGS,
           users(true),
-          Clocks.SYSTEM);
+          Clock.SYSTEM);
 
   /** The member of the rehearsal, once it has started. */
   private final List<Election> rehearsing = new CopyOnWriteArrayList<>();
@@ -85,7 +85,8 @@ class RehearsalTest {
   }
 
   private void prepare(boolean wanted, Runnable onStart) {
-    var unused = new Rehearsal(host, new Watched(onStart), plan(users(wanted)), taken, Await.BOUND);
+    var unused =
+        new Rehearsal(driver, new Watched(onStart), plan(users(wanted)), taken, Await.BOUND);
   }
 
   private ElectionPlan plan(ElectionPlan.UserCode users) {
@@ -124,7 +125,7 @@ class RehearsalTest {
 
   @AfterEach
   void nothingIsLeft() {
-    host.perform(new Input.CloseAsked());
+    driver.submitAndWait(new Input.CloseAsked());
     transport.close();
     Await.until(
         "the rehearsal is over",
@@ -140,7 +141,7 @@ class RehearsalTest {
   @DisplayName("rehearses elections when a leader is known, and its program hears nothing")
   void rehearses() {
     prepare(true, () -> {});
-    host.start();
+    driver.start();
     Await.until("its member has started", () -> rehearsing.size() == 1);
     Await.until("its member has ended", () -> status().role() == Role.CLOSED);
     assertTrue(
@@ -162,7 +163,7 @@ class RehearsalTest {
   @DisplayName("does not rehearse if it must not")
   void doesNot() {
     prepare(false, () -> {});
-    host.start();
+    driver.start();
     assertNoRehearsal(0);
   }
 
@@ -170,7 +171,7 @@ class RehearsalTest {
   @DisplayName("leaves the rehearsal to another member if this one ends before a leader is known")
   void leftToAnother() {
     prepare(true, () -> {});
-    host.perform(new Input.CloseAsked());
+    driver.submitAndWait(new Input.CloseAsked());
     assertNoRehearsal(0);
     assertFalse(taken.get());
   }
@@ -178,8 +179,8 @@ class RehearsalTest {
   @Test
   @DisplayName("stops when an election of its own begins")
   void stops() {
-    prepare(true, () -> host.perform(new Input.ResetAsked()));
-    host.start();
+    prepare(true, () -> driver.submitAndWait(new Input.ResetAsked()));
+    driver.start();
     Await.until("its member has started", () -> rehearsing.size() == 1);
     Await.until("its member has ended", () -> status().role() == Role.CLOSED);
     assertTrue(
@@ -209,8 +210,8 @@ class RehearsalTest {
     ElectionPlan.UserCode users =
         new ElectionPlan.UserCode(
             List.of(), ElectionPlan.UserThreads.VIRTUAL, Optional.empty(), true, List.of(observer));
-    var unused = new Rehearsal(host, deaf, plan(users), taken, Duration.ofSeconds(1));
-    host.start();
+    var unused = new Rehearsal(driver, deaf, plan(users), taken, Duration.ofSeconds(1));
+    driver.start();
     Await.until("its member has started", () -> rehearsing.size() == 1);
     Await.until("its member has ended", () -> status().role() == Role.CLOSED);
     assertEquals(List.of(), observed);
@@ -227,10 +228,10 @@ class RehearsalTest {
           hangs.countDown();
           await(goesOn);
         });
-    host.start();
+    driver.start();
     hangs.await();
-    assertTrue(host.close(Deadline.in(Await.BOUND)));
-    assertEquals(List.of(), host.threads.awaitEnd(Deadline.in(Await.BOUND)));
+    assertTrue(driver.close(Deadline.in(Await.BOUND)));
+    assertEquals(List.of(), driver.threads.awaitEnd(Deadline.in(Await.BOUND)));
     goesOn.countDown();
     Await.until("the rehearsal goes on to its end", () -> rehearsing.size() == 1);
   }

@@ -11,9 +11,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.runtime.HandDrivenGroup.Repeated;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.wire.Configuration;
@@ -48,7 +48,7 @@ class RepeatedHeartbeatTest {
   /** A second heartbeat, because the answer to the first waits for the disk. */
   private Repeated follow() {
     member.ask(member.heartbeat("b", 7));
-    Await.until("the leader is known", () -> member.host().views.current().leader().isPresent());
+    Await.until("the leader is known", () -> member.driver().views.current().leader().isPresent());
     return member.hear(member.heartbeat("b", 7));
   }
 
@@ -117,7 +117,7 @@ class RepeatedHeartbeatTest {
     Repeated question = new Repeated();
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE);
 
-    member.host().receive(member.preVoteRequest("c", 8), Input.Caller.UNKNOWN, question);
+    member.driver().receive(member.preVoteRequest("c", 8), Input.Caller.UNKNOWN, question);
 
     Await.until("it is answered", () -> question.once.isPresent());
     assertTrue(((PeerReply) question.once.get()).granted());
@@ -129,11 +129,11 @@ class RepeatedHeartbeatTest {
   void otherPeerIsLost() {
     Repeated heartbeat = follow();
 
-    member.host().perform(new Input.PeerSuspected("c"));
-    member.host().perform(new Input.ProcessDead("c", 1));
+    member.driver().submitAndWait(new Input.PeerSuspected("c"));
+    member.driver().submitAndWait(new Input.ProcessDead("c", 1));
     assertFalse(heartbeat.ended);
 
-    member.host().perform(new Input.PeerSuspected("b"));
+    member.driver().submitAndWait(new Input.PeerSuspected("b"));
     assertTrue(heartbeat.ended);
   }
 
@@ -144,7 +144,7 @@ class RepeatedHeartbeatTest {
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
     member.pass(HandDrivenGroup.HEARTBEAT);
     assertEquals(0, member.unanswered("b", Heartbeat.class));
-    long before = member.host().views.current().lease().untilNanos();
+    long before = member.driver().views.current().lease().untilNanos();
 
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT);
     toPeer.repliedAgain(member.nanoTime());
@@ -152,7 +152,7 @@ class RepeatedHeartbeatTest {
     Await.until(
         "the lease is renewed",
         () ->
-            member.host().views.current().lease().untilNanos() - before
+            member.driver().views.current().lease().untilNanos() - before
                 >= HandDrivenGroup.HEARTBEAT.toNanos());
     toPeer.repliesNoMore();
     Await.until("it is sent", () -> member.unanswered("b", Heartbeat.class) == 1);
@@ -177,7 +177,7 @@ class RepeatedHeartbeatTest {
   @Test
   @DisplayName("a leader owes a heartbeat to each other peer, unless that is gone and was called")
   void otherPeer() {
-    Peers peers = member.host().peers;
+    PeerClient peers = member.driver().peers;
     member.lead();
     ReplyReceiver unused = member.repeatTo("b", ended::incrementAndGet);
     peers.suspect("c", true);
@@ -205,8 +205,9 @@ class RepeatedHeartbeatTest {
     long before = member.unanswered("b", Heartbeat.class);
 
     member
-        .host()
-        .perform(new Input.MembersProposed(List.of(Member.of("a", "a"), Member.of("c", "c"))));
+        .driver()
+        .submitAndWait(
+            new Input.MembersProposed(List.of(Member.of("a", "a"), Member.of("c", "c"))));
 
     Await.until("it ends", () -> !sentBeforeEnd.isEmpty());
     assertEquals(List.of(before), sentBeforeEnd);
@@ -249,16 +250,16 @@ class RepeatedHeartbeatTest {
       leader.answer("d", Heartbeat.class, Verdict.GRANTED);
       Await.until("the new term is written", () -> leader.configuration().id().term() == 1);
       disk.hang();
-      leader.host().perform(new Input.MembersProposed(promoted));
+      leader.driver().submitAndWait(new Input.MembersProposed(promoted));
       Await.until("the promotion is being written", disk::isHanging);
       leader.pass(HandDrivenGroup.HEARTBEAT);
       ReplyReceiver toObserver = leader.repeatTo("d", ended::incrementAndGet);
-      Lease before = leader.host().views.current().lease();
+      Lease before = leader.driver().views.current().lease();
 
       leader.passUnnoticed(HandDrivenGroup.HEARTBEAT);
       toObserver.repliedAgain(leader.nanoTime());
 
-      Lease after = leader.host().views.current().lease();
+      Lease after = leader.driver().views.current().lease();
       boolean wasRepeated = ended.get() == 0;
       disk.release();
       assertTrue(wasRepeated);
@@ -275,12 +276,13 @@ class RepeatedHeartbeatTest {
           "it leads",
           () -> {
             leader.pass(HandDrivenGroup.HEARTBEAT);
-            return leader.host().views.current().lease().held();
+            return leader.driver().views.current().lease().held();
           });
       ReplyReceiver toObserver = leader.repeatTo("b", ended::incrementAndGet);
       long sentBefore = leader.unanswered("b", Heartbeat.class);
 
-      leader.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(Group.STANDS_STILL));
+      leader.passUnnoticed(
+          HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(GroupDriver.STALL_LEASES));
       toObserver.repliedAgain(leader.nanoTime());
       leader.pass(HandDrivenGroup.HEARTBEAT);
 
@@ -292,11 +294,11 @@ class RepeatedHeartbeatTest {
   @Test
   @DisplayName("a follower ends the repetition before a postponed timer, too")
   void postponedTimer() {
-    Group group = member.host();
+    GroupDriver driver = member.driver();
     follow();
-    occupyAllCampaigns(group);
+    occupyAllCampaigns(driver);
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
-    group.steps.take(group::wakeUp);
+    driver.executor.execute(driver::onTimer);
     member.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE);
     Repeated heartbeat =
         new Repeated() {
@@ -308,19 +310,19 @@ class RepeatedHeartbeatTest {
           }
         };
 
-    group.receive(member.heartbeat("b", 7), Input.Caller.UNKNOWN, heartbeat);
-    group.perform(new Input.PeerSuspected("nobody"));
+    driver.receive(member.heartbeat("b", 7), Input.Caller.UNKNOWN, heartbeat);
+    driver.submitAndWait(new Input.PeerSuspected("nobody"));
 
     assertEquals(Role.PRE_CANDIDATE, member.role());
     assertTrue(heartbeat.ended, "the reply is repeated although the member follows nobody");
   }
 
   /** Makes the pre-votes of a member wait, so that its timer is postponed. */
-  private static void occupyAllCampaigns(Group group) {
-    Host host = group.threads.host;
-    for (int other = 0; other < Campaigns.MOST; other++) {
-      Steps steps = new Steps(host, MemberLog.ofNobody());
-      host.campaigns.new Turn(steps, group.settings, () -> true).await(true, false);
+  private static void occupyAllCampaigns(GroupDriver driver) {
+    Host host = driver.threads.host;
+    for (int other = 0; other < CampaignLimiter.MAX_PERMITS; other++) {
+      SerialExecutor executor = new SerialExecutor(host, MemberLog.ofNobody());
+      host.campaigns.new Permit(executor, driver.settings, () -> true).request(true, false);
     }
   }
 
@@ -339,7 +341,7 @@ class RepeatedHeartbeatTest {
 
   /** A confirmed configuration in which the identity of each member is known. */
   private static Configuration foundedWith(List<Member> members, Set<String> observers) {
-    return Members.founding(members)
+    return Configurations.founding(members)
         .withId(HandDrivenGroup.FOUNDED.id())
         .mapMembers(
             each ->

@@ -17,7 +17,7 @@ class RuntimeClocksTest {
   private static final long MILLI = 1_000_000;
 
   /** Clocks that stand still until they are moved. */
-  private static final class HandClocks implements Clocks {
+  private static final class HandClocks implements Clock {
 
     private long nanos;
     private long wallMillis = 1_700_000_000_000L;
@@ -40,13 +40,13 @@ class RuntimeClocksTest {
     }
 
     @Override
-    public Instant wall() {
+    public Instant wallTime() {
       return Instant.ofEpochMilli(wallMillis);
     }
   }
 
   private final HandClocks clocks = new HandClocks();
-  private final Clocks.SuspensionWatch watch = new Clocks.SuspensionWatch(clocks, 60 * MILLI);
+  private final Clock.SuspensionWatch watch = new Clock.SuspensionWatch(clocks, 60 * MILLI);
 
   @Test
   @DisplayName("no suspension is seen while both advance together, however far")

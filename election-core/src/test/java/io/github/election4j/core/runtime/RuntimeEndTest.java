@@ -64,7 +64,7 @@ class RuntimeEndTest {
   }
 
   private static List<String> liveThreads(Election election) {
-    return ((ElectionNode) election).host.threads.live();
+    return ((DefaultElection) election).driver.threads.live();
   }
 
   private static List<String> platformThreads(String prefix) {

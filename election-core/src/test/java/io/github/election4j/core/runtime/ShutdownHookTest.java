@@ -45,7 +45,7 @@ class ShutdownHookTest {
   @DisplayName("a member that is closed takes its hook away")
   void hookIsRemoved() {
     Election election = ShutdownProcess.member().start();
-    Thread hook = ((ElectionNode) election).hook.orElseThrow();
+    Thread hook = ((DefaultElection) election).hook.orElseThrow();
     election.close();
     election.close();
     assertEquals(false, Runtime.getRuntime().removeShutdownHook(hook));
@@ -55,7 +55,7 @@ class ShutdownHookTest {
   @DisplayName("a process that is asked to end while its member closes waits for that")
   void hookStaysUntilTheEnd() throws Exception {
     Election election = ShutdownProcess.member().start();
-    Thread hook = ((ElectionNode) election).hook.orElseThrow();
+    Thread hook = ((DefaultElection) election).hook.orElseThrow();
     CountDownLatch leads = new CountDownLatch(1);
     CompletableFuture<Boolean> wasThere = new CompletableFuture<>();
     election.whileLeader(

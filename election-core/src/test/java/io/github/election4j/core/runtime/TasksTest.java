@@ -34,10 +34,10 @@ class TasksTest {
   private static final Duration LONG = Duration.ofMinutes(5);
   private static final Duration SHORT = Duration.ofMillis(1);
 
-  private final Threads threads =
-      new Threads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
-  private final Steps steps = new Steps(threads.host, threads.log);
-  private Optional<Tasks> made = Optional.empty();
+  private final ElectionThreads threads =
+      new ElectionThreads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
+  private final SerialExecutor executor = new SerialExecutor(threads.host, threads.log);
+  private Optional<TaskTracker> made = Optional.empty();
   private final List<String> reports = new CopyOnWriteArrayList<>();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final CountDownLatch release = new CountDownLatch(1);
@@ -45,17 +45,17 @@ class TasksTest {
   @AfterEach
   void nothingIsLeft() {
     release.countDown();
-    made.ifPresent(tasks -> steps.take(tasks::close));
+    made.ifPresent(tasks -> executor.execute(tasks::close));
     Await.until("all bodies have ended", this::noneRuns, threads::live);
     threads.end();
     Await.until("all threads have ended", () -> threads.live().isEmpty(), threads::live);
   }
 
-  private Tasks tasks(Duration grace) {
-    Tasks tasks =
-        new Tasks(
+  private TaskTracker tasks(Duration grace) {
+    TaskTracker tasks =
+        new TaskTracker(
             threads,
-            steps,
+            executor,
             grace,
             input -> reports.add(words(input)),
             event -> overran(event, grace));
@@ -145,12 +145,12 @@ class TasksTest {
   @Test
   @DisplayName("begins with each tenure and is interrupted at its end")
   void eachTerm() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     tasks.add(patient("it"), false);
     for (long term : List.of(3L, 7L)) {
-      steps.take(() -> tasks.begin(term(term)));
+      executor.execute(() -> tasks.begin(term(term)));
       Await.until("it runs", () -> log.contains("it begins " + term));
-      steps.take(tasks::interrupt);
+      executor.execute(tasks::interrupt);
       Await.until("it has ended", () -> log.contains("it ends " + term));
     }
     awaitLog("it begins 3", "it ends 3", "it begins 7", "it ends 7");
@@ -159,16 +159,16 @@ class TasksTest {
   @Test
   @DisplayName("runs in one term only when it is to run once")
   void once() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     tasks.add(patient("once"), true);
     tasks.add(patient("always"), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     Await.until("both run", () -> log.size() == 2);
-    steps.take(tasks::interrupt);
+    executor.execute(tasks::interrupt);
     Await.until("both have ended", () -> log.size() == 4);
-    steps.take(() -> tasks.begin(term(2)));
+    executor.execute(() -> tasks.begin(term(2)));
     Await.until("the other one runs again", () -> log.contains("always begins 2"));
-    steps.take(tasks::interrupt);
+    executor.execute(tasks::interrupt);
     Await.until("it has ended", () -> log.contains("always ends 2"));
     assertFalse(log.contains("once begins 2"));
   }
@@ -176,7 +176,7 @@ class TasksTest {
   @Test
   @DisplayName("that returns or throws by itself runs again in the next term, not before")
   void endsByItself() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     tasks.add(leadership -> log.add("returns " + leadership.term()), false);
     tasks.add(
         leadership -> {
@@ -184,47 +184,47 @@ class TasksTest {
           throw new IllegalStateException("on purpose");
         },
         false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     Await.until("both have ended", () -> noneRuns() && log.size() == 2, () -> log);
     tasks.add(patient("later"), false);
     Await.until("another one begins", () -> log.contains("later begins 1"));
     assertEquals(3, log.size(), log::toString);
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.begin(term(2)));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.begin(term(2)));
     Await.until("all run again", () -> log.containsAll(List.of("returns 2", "throws 2")));
-    steps.take(tasks::close);
+    executor.execute(tasks::close);
   }
 
   @Test
   @DisplayName("never runs twice at a time: the run of an earlier term delays the next one")
   void oneBodyAtATime() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("begins 1");
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.begin(term(2)));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.begin(term(2)));
     tasks.add(patient("other"), false);
     Await.until("another one runs in term 2", () -> log.contains("other begins 2"));
     assertFalse(log.contains("begins 2"));
     release.countDown();
     Await.until("it begins", () -> log.contains("begins 2"), () -> log);
     assertTrue(log.contains("ends 1, interrupted: true"));
-    steps.take(tasks::close);
+    executor.execute(tasks::close);
   }
 
   @Test
   @DisplayName("is interrupted when somebody else takes it back, and does not run again")
   void takenBack() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     Registration registration = tasks.add(patient("it"), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("it begins 1");
     registration.close();
     registration.close();
     awaitLog("it begins 1", "it ends 1");
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.begin(term(2)));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.begin(term(2)));
     tasks.add(leadership -> log.add("another runs"), false);
     awaitLog("it begins 1", "it ends 1", "another runs");
   }
@@ -232,7 +232,7 @@ class TasksTest {
   @Test
   @DisplayName("that takes itself back goes on until it returns")
   void takesItselfBack() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     AtomicReference<Registration> self = new AtomicReference<>();
     CountDownLatch known = new CountDownLatch(1);
     self.set(
@@ -244,20 +244,20 @@ class TasksTest {
             },
             false));
     known.countDown();
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("interrupted: false");
   }
 
   @Test
   @DisplayName("that is awaited is reported when the last run of its term has ended")
   void reportsEnd() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     tasks.add(patient("it"), false);
     tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(4)));
+    executor.execute(() -> tasks.begin(term(4)));
     Await.until("both run", () -> log.size() == 2);
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.reportEnd(4));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.reportEnd(4));
     Await.until("one has ended", () -> log.contains("it ends 4"));
     settle();
     assertEquals(List.of(), reports);
@@ -268,24 +268,24 @@ class TasksTest {
   @Test
   @DisplayName("that is awaited is reported at once when none runs")
   void reportsEndAtOnce() {
-    Tasks tasks = tasks(LONG);
-    steps.take(() -> tasks.reportEnd(1));
+    TaskTracker tasks = tasks(LONG);
+    executor.execute(() -> tasks.reportEnd(1));
     awaitReports("term 1 ended");
   }
 
   @Test
   @DisplayName("of an earlier term is awaited too: no lease is released beside it")
   void earlierTermIsAwaited() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(2)));
+    executor.execute(() -> tasks.begin(term(2)));
     awaitLog("begins 2");
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.begin(term(3)));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.begin(term(3)));
     tasks.add(patient("other"), false);
     Await.until("another one runs in term 3", () -> log.contains("other begins 3"));
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.reportEnd(3));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.reportEnd(3));
     Await.until("that one has ended", () -> log.contains("other ends 3"));
     settle();
     assertEquals(List.of(), reports);
@@ -296,15 +296,15 @@ class TasksTest {
   @Test
   @DisplayName("of an earlier term whose grace is over keeps a later lease from being released")
   void earlierTermOverran() {
-    Tasks tasks = tasks(SHORT);
+    TaskTracker tasks = tasks(SHORT);
     tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(2)));
+    executor.execute(() -> tasks.begin(term(2)));
     awaitLog("begins 2");
-    steps.take(tasks::interrupt);
+    executor.execute(tasks::interrupt);
     awaitReports("term 2 overran");
-    steps.take(() -> tasks.begin(term(3)));
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.reportEnd(3));
+    executor.execute(() -> tasks.begin(term(3)));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.reportEnd(3));
     awaitReports("term 2 overran", "term 3 has not ended");
     release.countDown();
   }
@@ -312,20 +312,20 @@ class TasksTest {
   /** Waits until everything that was handed over before has been done. */
   private void settle() {
     CountDownLatch done = new CountDownLatch(1);
-    steps.takeElsewhere(done::countDown);
+    executor.executeAsync(done::countDown);
     Await.until("all has been done", () -> done.getCount() == 0);
   }
 
   @Test
   @DisplayName("that was taken back is awaited all the same: it may still act for its term")
   void takenBackIsAwaited() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     Registration registration = tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(5)));
+    executor.execute(() -> tasks.begin(term(5)));
     awaitLog("begins 5");
     registration.close();
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.reportEnd(5));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.reportEnd(5));
     settle();
     assertEquals(List.of(), reports);
     release.countDown();
@@ -335,11 +335,11 @@ class TasksTest {
   @Test
   @DisplayName("that goes on after its grace is reported, once, whether it is awaited or not")
   void overruns() {
-    Tasks tasks = tasks(SHORT);
+    TaskTracker tasks = tasks(SHORT);
     tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("begins 1");
-    steps.take(tasks::interrupt);
+    executor.execute(tasks::interrupt);
     awaitReports("term 1 overran");
     release.countDown();
     awaitLog("begins 1", "ends 1, interrupted: true");
@@ -349,12 +349,12 @@ class TasksTest {
   @Test
   @DisplayName("that is awaited and goes on after its grace is awaited no longer")
   void overrunsAwaited() {
-    Tasks tasks = tasks(Duration.ofMillis(100));
+    TaskTracker tasks = tasks(Duration.ofMillis(100));
     tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("begins 1");
-    steps.take(tasks::interrupt);
-    steps.take(() -> tasks.reportEnd(1));
+    executor.execute(tasks::interrupt);
+    executor.execute(() -> tasks.reportEnd(1));
     awaitReports("term 1 overran", "term 1 has not ended");
     release.countDown();
     awaitLog("begins 1", "ends 1, interrupted: true");
@@ -365,13 +365,13 @@ class TasksTest {
   @Test
   @DisplayName("whose end is asked for when its grace is over already is not awaited at all")
   void overranBefore() {
-    Tasks tasks = tasks(Duration.ZERO);
+    TaskTracker tasks = tasks(Duration.ZERO);
     tasks.add(stubborn(), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("begins 1");
-    steps.take(tasks::interrupt);
+    executor.execute(tasks::interrupt);
     awaitReports("term 1 overran");
-    steps.take(() -> tasks.reportEnd(1));
+    executor.execute(() -> tasks.reportEnd(1));
     awaitReports("term 1 overran", "term 1 has not ended");
     release.countDown();
   }
@@ -379,13 +379,13 @@ class TasksTest {
   @Test
   @DisplayName("is interrupted at the end of the node, after which none begins")
   void close() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     tasks.add(patient("it"), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("it begins 1");
-    steps.take(tasks::close);
+    executor.execute(tasks::close);
     awaitLog("it begins 1", "it ends 1");
-    steps.take(() -> tasks.begin(term(2)));
+    executor.execute(() -> tasks.begin(term(2)));
     tasks.add(patient("late"), false);
     settle();
     assertEquals(2, log.size(), log::toString);
@@ -395,10 +395,10 @@ class TasksTest {
   @Test
   @DisplayName("is known by its thread")
   void knowsItsThread() {
-    Tasks tasks = tasks(LONG);
+    TaskTracker tasks = tasks(LONG);
     assertFalse(tasks.isCurrentThreadOne());
     tasks.add(leadership -> log.add("a body: " + tasks.isCurrentThreadOne()), false);
-    steps.take(() -> tasks.begin(term(1)));
+    executor.execute(() -> tasks.begin(term(1)));
     awaitLog("a body: true");
   }
 }

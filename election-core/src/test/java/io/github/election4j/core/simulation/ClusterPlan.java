@@ -5,7 +5,7 @@
 package io.github.election4j.core.simulation;
 
 import io.github.election4j.Member;
-import io.github.election4j.core.machine.Members;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.wire.Configuration;
 import java.util.List;
 
@@ -18,7 +18,9 @@ record ClusterPlan(
   }
 
   Configuration firstConfiguration(int index) {
-    return index < founders ? Members.founding(members.subList(0, founders)) : Configuration.NONE;
+    return index < founders
+        ? Configurations.founding(members.subList(0, founders))
+        : Configuration.NONE;
   }
 
   /** The longest election timeout of any node: the unit of runs, faults and bounds. */

@@ -5,7 +5,7 @@
 package io.github.election4j.core.simulation;
 
 import io.github.election4j.Role;
-import io.github.election4j.core.machine.Members;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -119,7 +119,7 @@ final class FoundingRun extends FoundersRun {
 
   private void start(SimulatedNode node, List<Integer> list) {
     startedAt.put(node, timeline().now());
-    start(node, Members.founding(list.stream().map(PlayedCluster::member).toList()));
+    start(node, Configurations.founding(list.stream().map(PlayedCluster::member).toList()));
   }
 
   // ---- what must hold

@@ -130,7 +130,7 @@ final class InvariantChecker implements Watch {
 
   @Override
   public void takes(int node, Input input, NodeProcess.Instant instant) {
-    if (input instanceof Input.StoreFailed) {
+    if (input instanceof Input.Failed) {
       mayFail[node] = true;
     }
     if (input instanceof Input.RecordDurable && votersBefore.containsKey(node)) {

@@ -73,7 +73,7 @@ final class Messenger {
     OutgoingCall call =
         new OutgoingCall(
             caller, to, effect.peer(), effect.request(), nowNanos, null, new AtomicBoolean());
-    caller.timeouts().await(call, effect.patienceNanos());
+    caller.timeouts().await(call, effect.timeoutNanos());
     caller.sends(call);
     if (to < 0) {
       return;

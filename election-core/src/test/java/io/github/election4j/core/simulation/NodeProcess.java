@@ -9,7 +9,7 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
+import io.github.election4j.core.machine.Input.HeartbeatsAcked.Beat;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Cluster.World;
 import io.github.election4j.core.simulation.Messenger.CallTimeouts;
@@ -160,7 +160,7 @@ final class NodeProcess {
     boolean unused = repeated.remove(peer, heartbeat);
     OutgoingCall latest = latestCalls.get(peer);
     if (latest == null || latest.isSettled()) {
-      deliver(Delivery.of(new Input.HeartbeatDue()));
+      deliver(Delivery.of(new Input.RepetitionEnded()));
     }
   }
 
@@ -229,7 +229,7 @@ final class NodeProcess {
   /** What the machine has not heard of. An answer that came after the lease counts no more. */
   private Optional<Input> news() {
     if (heardNanos.isPresent()) {
-      return Optional.of(new Input.HeardAgain());
+      return Optional.of(new Input.LeaderHeard());
     }
     boolean told = anyNews && view.lease().isValid(now());
     anyNews = false;
@@ -240,7 +240,7 @@ final class NodeProcess {
     for (Repetition heartbeat : repeated.values()) {
       heartbeat.latest().ifPresent(beat -> beats.put(heartbeat.peer(), beat));
     }
-    return Optional.of(new Input.AnsweredAgain(beats));
+    return Optional.of(new Input.HeartbeatsAcked(beats));
   }
 
   /** Stops everything until {@link #release} was called as often. */
@@ -323,8 +323,7 @@ final class NodeProcess {
     return inbox.stream()
         .noneMatch(
             due ->
-                due.input() instanceof Input.RecordDurable
-                    || due.input() instanceof Input.StoreFailed);
+                due.input() instanceof Input.RecordDurable || due.input() instanceof Input.Failed);
   }
 
   private boolean hasStopped() {
@@ -346,7 +345,7 @@ final class NodeProcess {
   private void take(Delivery delivery) {
     Input input = delivery.input();
     latestRequest = input instanceof Input.RequestReceived received ? received.number() : 0;
-    if (heard.isPresent() && !(input instanceof Input.HeardAgain) && !machine.keepsAnswer(input)) {
+    if (heard.isPresent() && !(input instanceof Input.LeaderHeard) && !machine.keepsAnswer(input)) {
       heard.get().endByFollower();
       heard = Optional.empty();
     }
@@ -460,7 +459,7 @@ final class NodeProcess {
         commit(record);
       }
       beingWritten = Optional.empty();
-      deliver(Delivery.of(new Input.StoreFailed("the simulated disk failed")));
+      deliver(Delivery.of(new Input.Failed("the simulated disk failed")));
     }
   }
 

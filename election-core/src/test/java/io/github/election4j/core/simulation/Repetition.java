@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.simulation;
 
-import io.github.election4j.core.machine.Input.AnsweredAgain.Beat;
+import io.github.election4j.core.machine.Input.HeartbeatsAcked.Beat;
 import io.github.election4j.core.simulation.Cluster.World;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
 import io.github.election4j.wire.PeerReply;

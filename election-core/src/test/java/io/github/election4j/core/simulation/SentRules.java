@@ -49,7 +49,7 @@ public final class SentRules {
     return input instanceof Input.RequestReceived received
         ? received.number() == respond.number()
         : input instanceof Input.RecordDurable
-            || input instanceof Input.StoreFailed
+            || input instanceof Input.Failed
             || input instanceof Input.CloseAsked;
   }
 

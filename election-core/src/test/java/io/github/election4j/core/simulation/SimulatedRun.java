@@ -6,8 +6,8 @@ package io.github.election4j.core.simulation;
 
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.Members;
 import io.github.election4j.core.simulation.Campaigns.RunResult;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
@@ -162,7 +162,7 @@ final class SimulatedRun implements Run {
   private boolean isInForce(List<Member> wanted) {
     return cluster
         .agreedLeader()
-        .map(leader -> Members.of(leader.view().cluster().configuration()))
+        .map(leader -> Configurations.of(leader.view().cluster().configuration()))
         .filter(members -> Set.copyOf(members).equals(Set.copyOf(wanted)))
         .isPresent();
   }

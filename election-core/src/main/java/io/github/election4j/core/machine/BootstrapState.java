@@ -1,0 +1,183 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.VoteRecord;
+import io.github.election4j.wire.VoteRecord.Ballot;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The lists of the other founders, until the first configuration is confirmed (design, section 5
+ * rule 12). Immutable.
+ */
+record BootstrapState(
+    Set<String> agreed, Map<String, Disagreement> disagreements, boolean yielded) {
+
+  /** No list is known, or the first configuration is confirmed. */
+  static final BootstrapState NONE = new BootstrapState(Set.of(), Map.of(), false);
+
+  /** Likewise, and this node has given up its own list. */
+  static final BootstrapState YIELDED = new BootstrapState(Set.of(), Map.of(), true);
+
+  /** Why another list counts, and for how long. */
+  enum Ground {
+    /** A member of our list has it. It counts until that member shows ours. */
+    MEMBER,
+    /** It names us, but its owner is not on our list. It counts while that is repeated. */
+    STRANGER,
+    /** A member with our list has met it. It counts while that is repeated. */
+    PASSED_ON
+  }
+
+  record Disagreement(Configuration list, String differences, Ground ground, long untilNanos) {
+
+    boolean isOver(long nowNanos) {
+      return ground != Ground.MEMBER && NanoTime.isDue(untilNanos, nowNanos);
+    }
+  }
+
+  /**
+   * Whether a quorum has not yet confirmed the first configuration. An active leader then writes
+   * the next version, and no version is written again. So the number tells it at every member, also
+   * after a restart. Lists of unknown origin cannot differ.
+   */
+  static boolean isOpen(Configuration configuration) {
+    return configuration.id().version() == ConfigurationId.FIRST.version()
+        && configuration.origin() != Configuration.UNKNOWN_ORIGIN;
+  }
+
+  /** Whether the founders have found each other, and were given no list. */
+  static boolean isGathered(Configuration configuration) {
+    return configuration.origin() < 0;
+  }
+
+  /** Whether a leader was elected with this list: it has written it again under its term. */
+  static boolean isBegun(Configuration configuration) {
+    return configuration.id().isNewerThan(ConfigurationId.FIRST);
+  }
+
+  /** Whether a leader was active with this list and a quorum has confirmed it. */
+  static boolean isFounded(Configuration configuration) {
+    return configuration.id().version() > ConfigurationId.FIRST.version();
+  }
+
+  /**
+   * Whether another configuration of the same cluster replaces ours. Only a founder that was always
+   * alone can write the next version. If there is one, the founder has lost its record, even if its
+   * own terms have come further.
+   */
+  static boolean isOutdated(Configuration ours, Configuration other) {
+    boolean alwaysAlone =
+        ours.members().size() == 1 && ours.id().version() <= ConfigurationId.FIRST.version() + 1;
+    boolean later =
+        other.id().version() > ours.id().version()
+            && Era.isSame(other.id().term(), ours.id().term());
+    return other.id().isNewerThan(ours.id()) || (alwaysAlone && later);
+  }
+
+  BootstrapState withoutList() {
+    return yielded ? YIELDED : NONE;
+  }
+
+  BootstrapState withNobodyAgreed() {
+    return new BootstrapState(Set.of(), disagreements, yielded);
+  }
+
+  /** The record that a node starts with. */
+  static VoteRecord record(Optional<VoteRecord> kept, Configuration given, long identity) {
+    return kept.map(record -> asGiven(record, given))
+        .orElseGet(() -> new VoteRecord(Ballot.NONE, given, 0, 0, identity));
+  }
+
+  /**
+   * A restarted founder takes its new list if nobody has confirmed the old one. So a mistyped list
+   * can be corrected without a new disk. Vote and promise stay. A gathered list that has begun is
+   * kept, because its leader may be active and counts on it.
+   */
+  private static VoteRecord asGiven(VoteRecord kept, Configuration given) {
+    boolean bound = isGathered(kept.configuration()) && isBegun(kept.configuration());
+    boolean corrected =
+        isOpen(kept.configuration())
+            && !bound
+            && isOpen(given)
+            && kept.configuration().origin() != given.origin();
+    return corrected
+        ? new VoteRecord(
+            kept.ballot(), given, kept.longestPromiseNanos(), kept.incarnation(), kept.identity())
+        : kept;
+  }
+
+  /**
+   * A member has shown our list. This replaces its own list, but not another one that it has met.
+   */
+  BootstrapState withAgreed(String member) {
+    if (agreed.contains(member)) {
+      return this;
+    }
+    Set<String> agreeing = new HashSet<>(agreed);
+    agreeing.add(member);
+    BootstrapState now =
+        new BootstrapState(Collections.unmodifiableSet(agreeing), disagreements, yielded);
+    return passesOn(member) ? now : now.without(member);
+  }
+
+  /** The member with our list has met no other one. */
+  BootstrapState withNonePassedOn(String member) {
+    return passesOn(member) ? without(member) : this;
+  }
+
+  private boolean passesOn(String member) {
+    Disagreement disagreement = disagreements.get(member);
+    return disagreement != null && disagreement.ground == Ground.PASSED_ON;
+  }
+
+  /** A peer has another list, or has met one. */
+  BootstrapState with(String speaker, Disagreement disagreement) {
+    Set<String> agreeing = new HashSet<>(agreed);
+    agreeing.remove(speaker);
+    Map<String, Disagreement> all = new TreeMap<>(disagreements);
+    all.put(speaker, disagreement);
+    return new BootstrapState(
+        Collections.unmodifiableSet(agreeing), Collections.unmodifiableMap(all), yielded);
+  }
+
+  /** Forgets lists that were not repeated for long enough. */
+  BootstrapState at(long nowNanos) {
+    if (disagreements.isEmpty()) {
+      return this;
+    }
+    Map<String, Disagreement> lasting = new TreeMap<>(disagreements);
+    lasting.values().removeIf(disagreement -> disagreement.isOver(nowNanos));
+    return lasting.size() == disagreements.size()
+        ? this
+        : new BootstrapState(agreed, Collections.unmodifiableMap(lasting), yielded);
+  }
+
+  private BootstrapState without(String member) {
+    Map<String, Disagreement> others = new TreeMap<>(disagreements);
+    others.remove(member);
+    return new BootstrapState(agreed, Collections.unmodifiableMap(others), yielded);
+  }
+
+  List<NodeView.OtherFounders> inWords() {
+    if (disagreements.isEmpty()) {
+      return List.of();
+    }
+    List<NodeView.OtherFounders> words = new ArrayList<>(disagreements.size());
+    disagreements.forEach(
+        (speaker, disagreement) ->
+            words.add(new NodeView.OtherFounders(speaker, disagreement.differences())));
+    return words;
+  }
+}

@@ -1,0 +1,123 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Converts between the members of users and those of configurations. */
+public final class Configurations {
+
+  /** FNV-1a with 64 bits is enough to tell mistyped lists apart. */
+  private static final long ORIGIN_SEED = 0xcbf29ce484222325L;
+
+  private static final long ORIGIN_PRIME = 0x100000001b3L;
+
+  private static final int IPV6_GROUPS = 8;
+
+  private Configurations() {}
+
+  /** The first configuration of founders with a list. */
+  public static Configuration founding(List<Member> founders) {
+    return founders.isEmpty()
+        ? Configuration.NONE
+        : withOrigin(founders.stream().map(Configurations::founder).toList());
+  }
+
+  /**
+   * The first configuration of founders that have found each other. The negative origin tells it
+   * from a given list with the same members, because other rules apply.
+   */
+  public static Configuration gathered(List<Member> founders) {
+    Configuration first = founding(founders);
+    return new Configuration(first.id(), first.origin() | Long.MIN_VALUE, first.members());
+  }
+
+  /** Whether a member without a list may still look for founders. */
+  public static boolean mayGather(Configuration held) {
+    return held.equals(Configuration.NONE)
+        || (BootstrapState.isGathered(held) && !BootstrapState.isBegun(held));
+  }
+
+  /** Whether founders that have found each other have not founded their cluster yet. */
+  public static boolean areGathering(Configuration held) {
+    return BootstrapState.isGathered(held) && BootstrapState.isOpen(held);
+  }
+
+  /**
+   * Whether two lists mean the same members in other words: host names in other letters, or IPv6
+   * addresses with other zeros. The origins still differ, because all releases know them. All
+   * members take that of the winner.
+   */
+  static boolean areSameFounders(Configuration one, Configuration other) {
+    return BootstrapState.isOpen(one)
+        && BootstrapState.isOpen(other)
+        && BootstrapState.isGathered(one) == BootstrapState.isGathered(other)
+        && inSameWords(one).equals(inSameWords(other));
+  }
+
+  private static List<Member> inSameWords(Configuration founders) {
+    return founders.members().stream()
+        .map(member -> new Member(member.id(), inSameWords(member.address()), 1, member.voter()))
+        .toList();
+  }
+
+  private static String inSameWords(String address) {
+    String words = address.toLowerCase(Locale.ROOT);
+    int end = words.indexOf(']');
+    if (!words.startsWith("[") || end < 0) {
+      return words;
+    }
+    String host = words.substring(1, end);
+    long groups = Stream.of(host.split(":")).filter(group -> !group.isEmpty()).count();
+    String zeros = ":" + "0:".repeat((int) Math.max(0, IPV6_GROUPS - groups));
+    return host.replace("::", zeros).replaceAll("^:|:$|\\b0+(?=[0-9a-f])", "")
+        + words.substring(end);
+  }
+
+  private static Configuration withOrigin(List<ConfigurationMember> founders) {
+    Configuration first = new Configuration(ConfigurationId.FIRST, founders);
+    long origin = ORIGIN_SEED;
+    for (ConfigurationMember member : first.members()) {
+      String words = member.id() + " " + member.address() + " " + member.voter() + ";";
+      for (byte octet : words.getBytes(StandardCharsets.UTF_8)) {
+        origin = (origin ^ (octet & 0xff)) * ORIGIN_PRIME;
+      }
+    }
+    return new Configuration(first.id(), Math.max(1, origin & Long.MAX_VALUE), first.members());
+  }
+
+  public static List<Member> of(Configuration configuration) {
+    return configuration.members().stream().map(Configurations::member).toList();
+  }
+
+  static ElectionEvent.MembersChanged changed(long term, Configuration configuration) {
+    return new ElectionEvent.MembersChanged(term, configuration.id().toString(), of(configuration));
+  }
+
+  static ConfigurationMember founder(Member member) {
+    return with(member, ConfigurationMember.UNKNOWN_IDENTITY);
+  }
+
+  static ConfigurationMember newcomer(Member member) {
+    return with(member, ConfigurationMember.EXPECTED_IDENTITY);
+  }
+
+  private static ConfigurationMember with(Member member, long identity) {
+    return new ConfigurationMember(
+        member.id(), member.address(), member.priority(), member.voter(), identity);
+  }
+
+  public static Member member(ConfigurationMember member) {
+    return new Member(member.id(), member.address(), member.priority(), member.voter());
+  }
+}

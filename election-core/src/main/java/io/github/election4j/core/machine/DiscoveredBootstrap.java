@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.RoleState.Leader;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.List;
+
+/**
+ * Founders without a list find each other (design, section 5 rule 16). They may find different
+ * members at first. So a gathered list can be replaced until it has begun, and it founds a cluster
+ * only if all its members keep it.
+ */
+final class DiscoveredBootstrap {
+
+  private final RaftState state;
+  private final ConfigurationInstaller installer;
+  private final Warnings warnings;
+
+  DiscoveredBootstrap(RaftState state, ConfigurationInstaller installer, Warnings warnings) {
+    this.state = state;
+    this.installer = installer;
+    this.warnings = warnings;
+  }
+
+  /** Takes the found founders. They may differ from the last ones, or not include this node. */
+  void onGathered(List<Member> founders, long nowNanos) {
+    Configuration ours = state.configuration();
+    if (!Configurations.mayGather(ours) || state.bootstrap().yielded()) {
+      return;
+    }
+    Configuration found = Configurations.gathered(founders);
+    Configuration next = found.names(state.self) ? found : Configuration.NONE;
+    if (next.origin() != ours.origin()) {
+      installer.replaceFirst(next, nowNanos);
+    }
+  }
+
+  /**
+   * Whether a node may still replace its list. It keeps the list when a leader was elected with it
+   * and that is on disk, because the leader counts on it.
+   */
+  static boolean isReplaceable(Configuration list) {
+    return BootstrapState.isGathered(list) && !BootstrapState.isBegun(list);
+  }
+
+  /**
+   * Gives up a list that has not begun for one that has, and joins that cluster. A given list is
+   * given up only for a founded cluster that names this node, because the user may have mistyped
+   * either list. Returns whether it did.
+   */
+  boolean yieldsTo(String peer, Configuration theirs, long nowNanos) {
+    Configuration ours = state.configuration();
+    boolean named = BootstrapState.isFounded(theirs) && theirs.names(state.self);
+    if (BootstrapState.isBegun(ours)
+        || !BootstrapState.isBegun(theirs)
+        || !(BootstrapState.isGathered(ours) || named)) {
+      return false;
+    }
+    warnings.once(
+        peer,
+        "yielded",
+        "'%s' belongs to a cluster that others have founded, or are about to; this member joins it, and gives up the founders that it was given or has found: %s; if no leader calls it, tell the leader where it is: election members add, or move, ID=HOST:PORT"
+            .formatted(peer, BootstrapMessages.between(ours, theirs)));
+    state.setBootstrap(BootstrapState.YIELDED);
+    installer.replaceFirst(Configuration.NONE, nowNanos);
+    return true;
+  }
+
+  /**
+   * Whether all members of a gathered list have the leader's configuration on disk. They are bound
+   * to it. So of two lists with a common member, at most one ever has an active leader.
+   */
+  boolean isKeptByAll(Leader leading) {
+    Configuration ours = state.configuration();
+    return ours.members().stream()
+        .map(ConfigurationMember::id)
+        .allMatch(
+            member ->
+                member.equals(state.self)
+                    ? state.durableConfigurationId().equals(ours.id())
+                    : leading.progress().isHeldBy(member, ours.id()));
+  }
+}

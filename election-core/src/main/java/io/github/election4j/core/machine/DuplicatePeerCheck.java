@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Refuses a later start of a member while an earlier one is heard, because a restarted process is
+ * silent first (design, section 5 rule 14).
+ */
+final class DuplicatePeerCheck {
+
+  private final RaftState state;
+
+  /** When the earlier start was last heard, at the last message of the later one. */
+  private Map<String, Long> heardAtNanos = Map.of();
+
+  DuplicatePeerCheck(RaftState state) {
+    this.state = state;
+  }
+
+  /**
+   * {@code GRANTED} if no earlier start is heard. {@code UNAVAILABLE} while it may have ended
+   * since. {@code ANOTHER_ALIVE} if it was heard again after the later one had spoken: only that
+   * proves that both live.
+   */
+  Verdict judge(Sender sender, long nowNanos) {
+    long known = state.incarnations().startOf(sender.id());
+    if (known == Incarnations.NO_START || sender.incarnation() <= known) {
+      return Verdict.GRANTED;
+    }
+    Optional<Long> heard = heardAt(sender.id(), nowNanos);
+    Optional<Long> before = Optional.ofNullable(heardAtNanos.get(sender.id()));
+    note(sender.id(), heard);
+    if (heard.isEmpty()) {
+      return Verdict.GRANTED;
+    }
+    return before.isEmpty() || before.equals(heard) ? Verdict.UNAVAILABLE : Verdict.ANOTHER_ALIVE;
+  }
+
+  private void note(String peer, Optional<Long> heard) {
+    Map<String, Long> all = new HashMap<>(heardAtNanos);
+    all.remove(peer);
+    heard.ifPresent(at -> all.put(peer, at));
+    heardAtNanos = Collections.unmodifiableMap(all);
+  }
+
+  /** When a member was heard, if that was within the shortest election timeout. */
+  private Optional<Long> heardAt(String peer, long nowNanos) {
+    long within = state.settings.timing().minElectionNanos();
+    if (state.role() instanceof RoleState.Leader leading) {
+      return leading
+          .progress()
+          .answerOf(peer)
+          .map(ProgressTracker.Answer::receivedAtNanos)
+          .filter(at -> nowNanos - at < within);
+    }
+    return state
+        .leader()
+        .filter(contact -> contact.id().equals(peer) && contact.isAlive(nowNanos, within))
+        .map(LeaderContact::heardAtNanos);
+  }
+}

@@ -1,0 +1,110 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.Verdict;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Ends a node if another process uses a copy of its state directory, because both could vote
+ * (design, section 5 rule 14). One peer may be wrong or late. So a quorum must say so for longer
+ * than a start takes, or the leader with enough followers: only the leader knows whether a follower
+ * is alive.
+ */
+final class DuplicateSelfCheck {
+
+  private final RaftState state;
+  private Optional<Told> told = Optional.empty();
+
+  /**
+   * The members that say so, and since when. One answer may arrive twice. So after enough time only
+   * answers to new questions count.
+   */
+  private record Told(
+      long sinceNanos, long countedFrom, Map<String, Long> peers, Map<String, Long> hearing) {
+
+    private static final long NONE_YET = Long.MAX_VALUE;
+
+    static Told since(long nowNanos) {
+      return new Told(nowNanos, NONE_YET, Map.of(), Map.of());
+    }
+
+    Told by(String peer, long round) {
+      return new Told(sinceNanos, countedFrom, with(peers, peer, round), hearing);
+    }
+
+    Told byLeaderOf(String peer, long round) {
+      return new Told(sinceNanos, countedFrom, peers, with(hearing, peer, round));
+    }
+
+    Told lasting(long nextRound) {
+      return countedFrom == NONE_YET ? new Told(sinceNanos, nextRound, peers, hearing) : this;
+    }
+
+    private static Map<String, Long> with(Map<String, Long> some, String peer, long round) {
+      Map<String, Long> all = new TreeMap<>(some);
+      all.merge(peer, round, Math::max);
+      return Collections.unmodifiableMap(all);
+    }
+
+    long agreeing() {
+      return Stream.of(peers, hearing)
+          .flatMap(said -> said.entrySet().stream())
+          .filter(said -> said.getValue() >= countedFrom)
+          .map(Map.Entry::getKey)
+          .distinct()
+          .count();
+    }
+  }
+
+  DuplicateSelfCheck(RaftState state) {
+    this.state = state;
+  }
+
+  /** Takes a member's verdict on this node's own start. */
+  void onReply(PeerReply reply, long nowNanos) {
+    Verdict verdict = reply.header().verdict();
+    // A node with a new record takes a higher start number instead.
+    boolean outdated = verdict == Verdict.STALE_INCARNATION && !state.isFirstStart();
+    String peer = reply.header().sender().id();
+    long round = reply.header().round();
+    if (verdict == Verdict.ANOTHER_ALIVE || outdated) {
+      note(told.orElse(Told.since(nowNanos)).by(peer, round), nowNanos);
+    } else if (hearsWhoSaysSo(reply)) {
+      note(told.orElseThrow().byLeaderOf(peer, round), nowNanos);
+    } else if (verdict != Verdict.STALE_INCARNATION && verdict != Verdict.UNAVAILABLE) {
+      told = Optional.empty();
+    }
+  }
+
+  private boolean hearsWhoSaysSo(PeerReply reply) {
+    Optional<String> leader = reply.header().hints().leader().map(ReplyHeader.LeaderHint::id);
+    return reply.header().verdict() == Verdict.LEADER_ALIVE
+        && told.filter(now -> leader.filter(now.peers()::containsKey).isPresent()).isPresent();
+  }
+
+  private void note(Told now, long nowNanos) {
+    long patience = 2 * state.settings.timing().maxElectionNanos();
+    boolean lasts = nowNanos - now.sinceNanos() > patience;
+    Told counted = lasts ? now.lasting(state.peekNextRound()) : now;
+    told = Optional.of(counted);
+    if (counted.agreeing() >= enough()) {
+      state.fail(
+          "another process uses the member id '%s' with a copy of this state directory, as %s say: stop both, keep one of the two directories, delete the copy, and start the member on the one that is kept; another member joins under an id of its own"
+              .formatted(state.self, String.join(", ", counted.peers().keySet())));
+    }
+  }
+
+  private int enough() {
+    int others = state.configuration().members().size() - 1;
+    return Math.min(state.quorum(), Math.max(1, others));
+  }
+}

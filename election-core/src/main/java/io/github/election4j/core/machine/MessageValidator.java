@@ -1,0 +1,180 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.Activation;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Sender;
+import java.util.Optional;
+
+/**
+ * Refuses values that no correct member sends. A term never goes back and a promise must be kept,
+ * so an implausible message changes nothing (design, section 3 rule 8).
+ */
+final class MessageValidator {
+
+  /** A process that starts once a second reaches this in twelve days. */
+  private static final long MAX_MISSED_INCARNATIONS = 1L << 20;
+
+  /** A million changes of members while one member is away are implausible. */
+  private static final long MAX_MISSED_CHANGES = 1L << 20;
+
+  /**
+   * A member with volatile votes draws a start number below 2^40, because no record tells it the
+   * last one.
+   */
+  private static final long WIDEST_DRAW = 1L << 40;
+
+  /**
+   * Any number up to this one passes, because the first release used a clock in milliseconds. A
+   * false number uses up only one part in two million of all numbers.
+   */
+  private static final long CLOCK_STARTS = 1L << 42;
+
+  private final RaftState state;
+
+  MessageValidator(RaftState state) {
+    this.state = state;
+  }
+
+  /** The fault of a request, in words. */
+  Optional<String> validate(PeerRequest request) {
+    long term = request.header().term();
+    Optional<String> ofSender =
+        first(validateTerm(term), validateIncarnation(request.header().sender()));
+    return first(
+        ofSender,
+        switch (request) {
+          case PeerRequest.PreVoteRequest preVote ->
+              first(
+                  validateTerm(preVote.proposedTerm()),
+                  validate(preVote.configuration().id(), term));
+          case PeerRequest.VoteRequest vote ->
+              // A candidate begins its term, so no configuration of that term exists.
+              first(
+                  validatePromise(vote.promiseNanos()),
+                  validate(vote.configuration().id(), term - 1));
+          case PeerRequest.Heartbeat heartbeat ->
+              first(
+                  validatePromise(heartbeat.promiseNanos()),
+                  validate(heartbeat.configurationId(), term));
+          case PeerRequest.TimeoutNow ignored -> Optional.empty();
+        });
+  }
+
+  /** The fault of a reply, in words. */
+  Optional<String> validate(PeerReply reply) {
+    long term = reply.header().term();
+    Optional<Long> ownStart = reply.header().hints().incarnation();
+    Optional<Configuration> shown = reply.header().hints().configuration();
+    Optional<String> ofSender =
+        first(validateTerm(term), validateIncarnation(reply.header().sender()));
+    Optional<String> ofOwnStart =
+        ownStart.isPresent() ? validateOwnIncarnation(ownStart.get()) : Optional.empty();
+    Optional<String> ofWait =
+        reply instanceof PeerReply.VoteReply vote
+            ? validateRemainingPromise(vote)
+            : Optional.empty();
+    Optional<String> ofConfiguration =
+        shown.isPresent() ? validate(shown.get().id(), term) : Optional.empty();
+    return first(first(ofSender, ofOwnStart), first(ofWait, ofConfiguration));
+  }
+
+  private static Optional<String> first(Optional<String> one, Optional<String> other) {
+    return one.isPresent() ? one : other;
+  }
+
+  private Optional<String> validateTerm(long term) {
+    long own = state.term();
+    if (isJoining()) {
+      return Optional.empty();
+    }
+    if (!Era.isSame(term, own)) {
+      return Optional.of(
+          "term %d is of another era than term %d of this member; expected one of the same, which only a recovery changes"
+              .formatted(term, own));
+    }
+    long highest = Era.highestPlausible(own);
+    return term <= highest
+        ? Optional.empty()
+        : Optional.of(
+            "term %d is too far above term %d of this member; expected at most %d"
+                .formatted(term, own, highest));
+  }
+
+  /**
+   * A joining node adopts the era of its cluster. So does a node that is alone, because it may have
+   * lost its disk, and its cluster may have been recovered.
+   */
+  private boolean isJoining() {
+    return state.configuration().id().equals(ConfigurationId.NONE)
+        || (state.isSoleVoter() && state.knowsNobody());
+  }
+
+  /** No member holds a configuration of a later term than its own (design, section 5 rule 7). */
+  private Optional<String> validate(ConfigurationId configuration, long term) {
+    if (configuration.term() > term) {
+      return Optional.of(
+          "configuration %s is ahead of its sender's term; expected none above term %d"
+              .formatted(configuration, term));
+    }
+    ConfigurationId own = state.configuration().id();
+    boolean ofOwnTerm =
+        state.role() instanceof RoleState.Leader
+            && configuration.term() == state.term()
+            && !state.isSoleVoter();
+    if (ofOwnTerm && configuration.isNewerThan(own)) {
+      return Optional.of(
+          "configuration %s is of the term that this member leads, and it has written none above %s"
+              .formatted(configuration, own));
+    }
+    return isJoining() || configuration.version() <= own.version() + MAX_MISSED_CHANGES
+        ? Optional.empty()
+        : Optional.of(
+            "configuration %s is too many changes ahead of %s; expected at most %d"
+                .formatted(configuration, own, MAX_MISSED_CHANGES));
+  }
+
+  private Optional<String> validatePromise(long promiseNanos) {
+    // The rules for settings keep the own promise shorter.
+    long longest =
+        Math.max(state.settings.promiseNanos(), 2 * state.settings.timing().maxElectionNanos());
+    return promiseNanos <= longest
+        ? Optional.empty()
+        : Optional.of(
+            "a promise of %d ms is asked for, or said to be owed; expected at most %d ms, twice the longest election timeout of this member: give all members the same timing"
+                .formatted(promiseNanos / 1_000_000, longest / 1_000_000));
+  }
+
+  /** Otherwise a false voter could make a winner wait. */
+  private Optional<String> validateRemainingPromise(PeerReply.VoteReply vote) {
+    return state.settings.activation() == Activation.WHEN_EXCLUSIVE
+        ? validatePromise(vote.remainingPromiseNanos())
+        : Optional.empty();
+  }
+
+  private Optional<String> validateIncarnation(Sender sender) {
+    long known = state.incarnations().startOf(sender.id());
+    return validateSender(sender.incarnation(), known, sender.identity());
+  }
+
+  private Optional<String> validateOwnIncarnation(long incarnation) {
+    return validateSender(incarnation, state.sender().incarnation(), state.sender().identity());
+  }
+
+  private static Optional<String> validateSender(long incarnation, long known, long identity) {
+    boolean drawn = identity == ConfigurationMember.VOLATILE_IDENTITY;
+    long highest = Math.max(known, CLOCK_STARTS) + (drawn ? WIDEST_DRAW : MAX_MISSED_INCARNATIONS);
+    return incarnation <= highest
+        ? Optional.empty()
+        : Optional.of(
+            "start number %d was given after %d; expected at most %d"
+                .formatted(incarnation, known, highest));
+  }
+}

@@ -1,0 +1,208 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Role;
+import io.github.election4j.core.machine.DurableState.Parts;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.Verdict;
+import io.github.election4j.wire.VoteRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the effects of a step in order, and keeps those back that must wait for the disk. */
+final class Outbox {
+
+  /** Bounds the requests that wait for a disk that does not answer. */
+  private static final int MAX_HELD = 1_024;
+
+  private final DurableState durable;
+  private final List<Effect> effects = new ArrayList<>();
+
+  /** The effects that wait for the disk, in order. */
+  private List<Held> held = List.of();
+
+  /** So many writes must end first. */
+  private record Held(Effect effect, int writes) {}
+
+  Outbox(DurableState durable) {
+    this.durable = durable;
+  }
+
+  /**
+   * The only place that decides whether an effect waits for the disk (Raft, figure 2: "updated on
+   * stable storage before responding to RPCs").
+   */
+  void add(Effect effect) {
+    if (effect instanceof Effect.Respond respond && held.size() >= MAX_HELD) {
+      refuse(respond);
+      return;
+    }
+    int writes = durable.writesUntil(dependsOn(effect));
+    if (writes == 0) {
+      effects.add(effect);
+    } else {
+      hold(effect, writes);
+    }
+  }
+
+  /** Shows the loss of a leadership at once, and no earlier view after it. */
+  void publishNow(NodeView view) {
+    held = held.stream().filter(each -> !(each.effect instanceof Effect.Publish)).toList();
+    effects.add(new Effect.Publish(view));
+  }
+
+  private Parts dependsOn(Effect effect) {
+    return switch (effect) {
+      case Effect.Respond respond -> dependsOn(respond.reply());
+      // Two majorities of a term share a voter. A crash could take back only the candidate's own
+      // vote, and the candidate counts it when it is durable.
+      case Effect.Call call when call.request() instanceof PeerRequest.VoteRequest vote ->
+          isOfDurableStart(vote) ? Parts.NONE : Parts.BALLOT;
+      // The loss is real, whatever happens to the disk.
+      case Effect.Announce told when told.event() instanceof ElectionEvent.LeadershipLost ->
+          Parts.NONE;
+      // It comes first and shows the loaded record.
+      case Effect.Announce told when told.event() instanceof ElectionEvent.Started -> Parts.NONE;
+      case Effect.Announce told when told.event() instanceof ElectionEvent.MembersChanged ->
+          Parts.BALLOT_AND_CONFIGURATION;
+      // A restart must not go back behind a term that others have seen.
+      case Effect.Call ignored -> Parts.BALLOT;
+      case Effect.Announce ignored -> Parts.BALLOT;
+      case Effect.Publish ignored -> Parts.BALLOT;
+      case Effect.HandOverEnded ignored -> Parts.NONE;
+      case Effect.MembersProgress ignored -> Parts.NONE;
+      case Effect.Persist ignored -> Parts.NONE;
+      case Effect.ArmTimer ignored -> Parts.NONE;
+      case Effect.EndTasks ignored -> Parts.NONE;
+      case Effect.ReplyRefused ignored -> Parts.NONE;
+    };
+  }
+
+  /** After a crash another start would have the same number (design, section 3 rule 1). */
+  private boolean isOfDurableStart(PeerRequest request) {
+    return request.header().sender().incarnation() == durable.durable().incarnation();
+  }
+
+  private Parts dependsOn(PeerReply reply) {
+    return switch (reply) {
+      // One record holds term, vote and configuration. The promise is part of the answer.
+      case PeerReply.VoteReply vote when vote.granted() -> Parts.ALL;
+      // The reply confirms only the configuration that it names, which may be older than the
+      // present write.
+      case PeerReply.HeartbeatReply heartbeat when heartbeat.granted() ->
+          heartbeat.configurationId().equals(durable.durable().configuration().id())
+              ? Parts.BALLOT_AND_PROMISE
+              : Parts.ALL;
+      default -> Parts.BALLOT;
+    };
+  }
+
+  /** Refuses a request at once, and shows no more than a restart would know. */
+  void refuse(Effect.Respond respond) {
+    PeerReply reply = respond.reply();
+    ReplyHeader header =
+        new ReplyHeader(
+            durable.sender(),
+            durable.durable().ballot().term(),
+            reply.header().round(),
+            Verdict.UNAVAILABLE,
+            Hints.NONE);
+    effects.add(
+        new Effect.Respond(
+            respond.number(),
+            switch (reply) {
+              case PeerReply.PreVoteReply ignored -> new PeerReply.PreVoteReply(header);
+              case PeerReply.VoteReply ignored -> new PeerReply.VoteReply(header, 0);
+              case PeerReply.HeartbeatReply ignored ->
+                  new PeerReply.HeartbeatReply(header, durable.durable().configuration().id());
+              case PeerReply.TimeoutNowReply ignored -> new PeerReply.TimeoutNowReply(header);
+            }));
+  }
+
+  /** Keeps only the latest view, and one request of each kind for each peer. */
+  private void hold(Effect effect, int writes) {
+    List<Held> all = new ArrayList<>(held);
+    all.removeIf(earlier -> earlier.writes == writes && isReplaced(earlier.effect, effect));
+    all.add(new Held(effect, writes));
+    held = List.copyOf(all);
+  }
+
+  private static boolean isReplaced(Effect earlier, Effect effect) {
+    return effect instanceof Effect.Call call
+        ? earlier instanceof Effect.Call before
+            && before.peer().equals(call.peer())
+            && before.request().getClass() == call.request().getClass()
+        : effect instanceof Effect.Publish && earlier instanceof Effect.Publish;
+  }
+
+  /** Returns whether the write has made the latest ballot durable. */
+  boolean onDurable() {
+    List<Held> others = new ArrayList<>();
+    for (Held each : held) {
+      if (each.writes == 1) {
+        effects.add(each.effect);
+      } else {
+        others.add(new Held(each.effect, each.writes - 1));
+      }
+    }
+    held = List.copyOf(others);
+    return durable.endWrite();
+  }
+
+  /**
+   * Ends the step. The write begins first, so that the disk works in parallel. None of the other
+   * effects rests on it.
+   */
+  List<Effect> drain() {
+    Optional<VoteRecord> begun = durable.beginWrite();
+    if (begun.isPresent()) {
+      effects.addFirst(new Effect.Persist(begun.get()));
+    }
+    List<Effect> handedOut = List.copyOf(effects);
+    effects.clear();
+    return handedOut;
+  }
+
+  /**
+   * Drops the actions of the step, and keeps its reports. An announced loss of leadership is never
+   * dropped.
+   */
+  void keepReports() {
+    effects.removeIf(
+        effect ->
+            !(effect instanceof Effect.Announce
+                || effect instanceof Effect.Publish
+                || effect instanceof Effect.HandOverEnded
+                || effect instanceof Effect.MembersProgress));
+  }
+
+  /** Drops all effects that wait for the disk, and refuses the waiting requests. */
+  void dropHeld() {
+    List<Held> dropped = held;
+    held = List.of();
+    for (Held each : dropped) {
+      if (each.effect instanceof Effect.Respond respond) {
+        refuse(respond);
+      }
+    }
+  }
+
+  /** The role that was announced last, if later changes wait for the disk. */
+  Optional<Role> lastAnnouncedRole() {
+    for (Held each : held) {
+      if (each.effect instanceof Effect.Announce told
+          && told.event() instanceof ElectionEvent.RoleChanged changed) {
+        return Optional.of(changed.from());
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,486 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Leader;
+import io.github.election4j.Role;
+import io.github.election4j.core.machine.DurableState.Parts;
+import io.github.election4j.core.machine.Effect.HandOverOutcome;
+import io.github.election4j.core.machine.Effect.MembersOutcome;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerRequest.Release;
+import io.github.election4j.wire.RequestHeader;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.VoteRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/**
+ * The state of one node, shared by the rules, and the few ways to change it. The parts are
+ * immutable.
+ */
+final class RaftState {
+
+  final String self;
+  final MachineSettings settings;
+  private final RandomGenerator random;
+
+  /** The election timeout that was drawn last. */
+  private long timeoutNanos;
+
+  private final boolean firstStart;
+  final DurableState durable;
+  private final Outbox outbox;
+
+  private RoleState role;
+  private Promises promises = Promises.NONE;
+  private Optional<LeaderContact> leader = Optional.empty();
+  private Optional<Release> release = Optional.empty();
+  private Optional<List<ConfigurationMember>> inherited = Optional.empty();
+  private Incarnations incarnations = Incarnations.NONE;
+  private CampaignHolds holds = CampaignHolds.NONE;
+  private BootstrapState bootstrap = BootstrapState.NONE;
+  private long lastRound;
+  private long seenTerm;
+
+  private Optional<String> failure = Optional.empty();
+  private Optional<Leader> announcedLeader = Optional.empty();
+  private Optional<NodeView> published = Optional.empty();
+
+  RaftState(
+      NodeIdentity identity,
+      MachineSettings settings,
+      Optional<VoteRecord> loaded,
+      Configuration founders,
+      RandomGenerator random) {
+    this.self = identity.self().id();
+    this.settings = settings;
+    this.random = random;
+    this.firstStart = loaded.isEmpty();
+    VoteRecord record = BootstrapState.record(loaded, founders, identity.identityHint());
+    long incarnation = Math.max(identity.incarnationHint(), record.incarnation() + 1);
+    this.durable =
+        new DurableState(
+            new Sender(self, incarnation, record.identity(), identity.self().priority()), record);
+    this.outbox = new Outbox(durable);
+    this.role = isVoter() ? new RoleState.Follower(0) : new RoleState.Observer(0);
+  }
+
+  // ---- knowledge
+
+  Sender sender() {
+    return durable.sender();
+  }
+
+  long term() {
+    return durable.ballot().term();
+  }
+
+  Optional<String> vote() {
+    return durable.ballot().vote();
+  }
+
+  Configuration configuration() {
+    return durable.configuration();
+  }
+
+  /** The configuration that this node may confirm. */
+  ConfigurationId durableConfigurationId() {
+    return durable.durable().configuration().id();
+  }
+
+  /** Whether term and vote would survive a crash. */
+  boolean isBallotDurable() {
+    return durable.writesUntil(Parts.BALLOT) == 0;
+  }
+
+  RoleState role() {
+    return role;
+  }
+
+  Promises promises() {
+    return promises;
+  }
+
+  Optional<LeaderContact> leader() {
+    return leader;
+  }
+
+  Optional<Release> release() {
+    return release;
+  }
+
+  Incarnations incarnations() {
+    return incarnations;
+  }
+
+  CampaignHolds holds() {
+    return holds;
+  }
+
+  BootstrapState bootstrap() {
+    return bootstrap;
+  }
+
+  boolean isFirstStart() {
+    return firstStart;
+  }
+
+  /** Whether this node is a voter, and has the state directory of its first confirmation. */
+  boolean isVoter() {
+    return isVoterIn(configuration());
+  }
+
+  boolean isVoterIn(Configuration judging) {
+    Optional<ConfigurationMember> member = judging.member(self);
+    return member.isPresent() && member.get().voter() && isOwnDisk(member.get());
+  }
+
+  private boolean isOwnDisk(ConfigurationMember member) {
+    return !member.isIdentified() || member.identity() == sender().identity();
+  }
+
+  /** A member with its declared priority, which counts until the configuration records it. */
+  Optional<ConfigurationMember> member(String id) {
+    return configuration().member(id).map(this::withDeclaredPriority);
+  }
+
+  ConfigurationMember withDeclaredPriority(ConfigurationMember member) {
+    if (member.identity() != ConfigurationMember.UNKNOWN_IDENTITY) {
+      return member;
+    }
+    return member.id().equals(self)
+        ? member.withPriority(sender().priority())
+        : incarnations
+            .of(member.id())
+            .map(peer -> member.withPriority(peer.priority()))
+            .orElse(member);
+  }
+
+  boolean mayLead(String id) {
+    return member(id).map(ConfigurationMember::mayLead).orElse(false);
+  }
+
+  /** Whether this node may campaign: it is a voter and no witness, and there are enough voters. */
+  boolean mayCampaign() {
+    return isVoter()
+        && mayLead(self)
+        && Era.leftAfter(Math.max(term(), seenTerm)) > 0
+        && configuration().voterCount() >= settings.minimumQuorum();
+  }
+
+  /** Whether every election needs this node's vote, so that no other member can become active. */
+  boolean isSoleVoter() {
+    return quorum() == 1 && configuration().voterCount() == 1 && isVoter();
+  }
+
+  /**
+   * Whether the configuration has no identity of another member, so that their word counts without
+   * proof.
+   */
+  boolean knowsNobody() {
+    for (ConfigurationMember member : configuration().members()) {
+      if (member.isIdentified() && !member.id().equals(self)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  boolean isEnded() {
+    return role instanceof RoleState.Ended;
+  }
+
+  int quorum() {
+    return Quorum.size(configuration(), settings.minimumQuorum());
+  }
+
+  String whyNotAsked() {
+    return "this member does not lead: its role is %s; ask the leader".formatted(role.role());
+  }
+
+  // ---- the one door for role changes
+
+  /** Changes the role. The old lease ends first, before any other effect. */
+  void become(RoleState next, Cause cause, String reason) {
+    Role from = role.role();
+    boolean early =
+        role instanceof RoleState.Candidate candidate
+            && !candidate.round().granted().contains(self);
+    replaceRole(next, cause, reason);
+    emit(next.entered(term(), from, early ? Cause.BEFORE_OWN_VOTE : cause, reason));
+  }
+
+  private void replaceRole(RoleState next, Cause cause, String reason) {
+    Transitions.check(role.role(), next.role(), reason);
+    Optional<RoleState.Leader> before =
+        role instanceof RoleState.Leader leading ? Optional.of(leading) : Optional.empty();
+    role = next;
+    before.ifPresent(leading -> endTenure(leading, cause, reason));
+  }
+
+  /** Changes the state within the role. */
+  void updateRoleState(RoleState next) {
+    Invariants.check(
+        role.role() == next.role(),
+        "role %s is not %s; it changes by one door",
+        role.role(),
+        next.role());
+    role = next;
+  }
+
+  private void endTenure(RoleState.Leader leading, Cause cause, String reason) {
+    leader = Optional.empty();
+    durable.settleStaged();
+    publishLoss(leading, cause, reason);
+    boolean released = leading.handOver().phase() == HandOverProgress.Phase.RELEASED;
+    if (leading.handOver().isUnderWay()) {
+      emit(
+          new Effect.HandOverEnded(
+              released ? HandOverOutcome.RELEASED : HandOverOutcome.NOT_LEADER, reason));
+    }
+    if (leading.change().wanted().isPresent()) {
+      emit(
+          new Effect.MembersProgress(
+              released ? MembersOutcome.LEFT_TO_SUCCESSOR : MembersOutcome.NOT_LEADER,
+              "leadership ended half-way (%s); configuration %s is in force here"
+                  .formatted(reason, configuration().id()),
+              released ? leading.handOver().onlyTried() : Optional.empty()));
+    }
+  }
+
+  /** Gives up the lease for the rest of the term, while the node still leads and hands over. */
+  void giveUp(RoleState.Leader leading, HandOverProgress handOver, Cause cause, String reason) {
+    updateRoleState(leading.with(leading.tenure().with(Tenure.Stage.GIVEN_UP)).with(handOver));
+    publishLoss(leading, cause, reason);
+  }
+
+  /** No reader may see a valid lease after this, whatever follows. */
+  private void publishLoss(RoleState.Leader leading, Cause cause, String reason) {
+    NodeView view = view();
+    published = Optional.of(view);
+    outbox.publishNow(view);
+    if (leading.tenure().wasAnnounced()) {
+      outbox.add(new Effect.Announce(new ElectionEvent.LeadershipLost(term(), reason), cause));
+    }
+  }
+
+  // ---- durable state
+
+  /** Begins a higher term, with or without a vote in it. */
+  void beginTerm(long term, Optional<String> vote) {
+    Invariants.check(
+        !(role instanceof RoleState.Leader), "a leader must step down before term %d begins", term);
+    durable.vote(term, vote);
+    leader = Optional.empty();
+  }
+
+  void promise(long term, String holder, long nowNanos, long promiseNanos) {
+    promises = promises.with(term, holder, nowNanos, promiseNanos);
+    durable.notePromise(promiseNanos);
+    forgetLongPromises(nowNanos);
+  }
+
+  /**
+   * Lowers the promise that a restart must assume, when longer ones have run out. It stays at least
+   * the usual promise, so that usual promises cause no write.
+   */
+  void forgetLongPromises(long nowNanos) {
+    if (durable.longestPromiseNanos() > settings.promiseNanos()) {
+      durable.lowerLongestPromise(
+          Math.max(promises.longestOwedNanos(nowNanos), settings.promiseNanos()));
+    }
+  }
+
+  /** A node with a new record continues with a higher start number than others know. */
+  void incarnateAfter(long incarnation) {
+    if (firstStart && incarnation >= sender().incarnation()) {
+      durable.incarnate(incarnation + 1);
+    }
+  }
+
+  // ---- state that a crash may forget
+
+  void acceptRelease(Release accepted) {
+    promises = promises.released(accepted);
+    release = Optional.of(accepted);
+  }
+
+  /** An ended process is active in no term, so the promise to it is void. */
+  void forgetPromiseTo(LeaderContact dead) {
+    promises = promises.released(new Release(dead.id(), dead.term()));
+  }
+
+  void rememberPromisesOfEarlierStart(long nowNanos) {
+    promises = Promises.afterRestart(nowNanos, firstStart ? 0 : durable.longestPromiseNanos());
+  }
+
+  void setLeader(LeaderContact contact) {
+    leader = Optional.of(contact);
+  }
+
+  void forgetLeader() {
+    leader = Optional.empty();
+  }
+
+  /** Takes over the unfinished change of members of the leader that hands over. */
+  void inherit(Optional<List<ConfigurationMember>> unfinished) {
+    inherited = unfinished;
+  }
+
+  ReconfigurationState inheritedChange() {
+    return inherited.map(ReconfigurationState.NONE::withWanted).orElse(ReconfigurationState.NONE);
+  }
+
+  void forgetConsent() {
+    release = Optional.empty();
+    inherited = Optional.empty();
+  }
+
+  void setHolds(CampaignHolds newHolds) {
+    holds = newHolds;
+  }
+
+  void setBootstrap(BootstrapState newBootstrap) {
+    bootstrap = newBootstrap;
+  }
+
+  void noteIncarnation(Sender peer, boolean known) {
+    incarnations = known ? incarnations.with(peer) : incarnations.withWordOf(peer);
+  }
+
+  RequestHeader header(long round) {
+    return new RequestHeader(sender(), term(), round);
+  }
+
+  long nextRound() {
+    return ++lastRound;
+  }
+
+  /** Remembers the term of an answer to a pre-vote, without adopting it. */
+  void noteTerm(long term) {
+    seenTerm = Math.max(seenTerm, term);
+  }
+
+  /** The term of the next candidacy: above all known terms. */
+  long nextTerm() {
+    return Math.max(term(), seenTerm) + 1;
+  }
+
+  long peekNextRound() {
+    return lastRound + 1;
+  }
+
+  /**
+   * Random between both election timeouts, so that few followers campaign at the same time (Raft
+   * 5.2).
+   */
+  long drawDeadline(long nowNanos) {
+    long spread = settings.timing().maxElectionNanos() - settings.timing().minElectionNanos();
+    timeoutNanos =
+        settings.timing().minElectionNanos() + (spread > 0 ? random.nextLong(spread) : 0);
+    return nextDeadline(nowNanos);
+  }
+
+  /**
+   * With the timeout that was drawn last. So a heartbeat only ever postpones the deadline, and no
+   * earlier timer has to be set.
+   */
+  long nextDeadline(long nowNanos) {
+    return holds.backingOff()
+        ? NanoTime.later(nowNanos, holds.campaignFromNanos()) + timeoutNanos
+        : nowNanos + timeoutNanos;
+  }
+
+  // ---- effects
+
+  void emit(Effect effect) {
+    outbox.add(effect);
+  }
+
+  void publishChanges() {
+    Optional<Leader> known = knownLeader();
+    if (isBallotDurable()) {
+      announceLeader(known);
+    }
+    if (published.isEmpty() || !isCurrent(published.get(), known)) {
+      NodeView view = view();
+      published = Optional.of(view);
+      emit(new Effect.Publish(view));
+    }
+  }
+
+  /** Most steps change nothing visible, and make no view. */
+  private boolean isCurrent(NodeView view, Optional<Leader> known) {
+    return view.shows(role.role(), term(), known, role.lease())
+        && view.cluster().shows(publishedConfiguration(), failure, bootstrap.inWords());
+  }
+
+  void announceLeader() {
+    announceLeader(knownLeader());
+  }
+
+  private void announceLeader(Optional<Leader> known) {
+    if (!known.equals(announcedLeader)) {
+      announcedLeader = known;
+      emit(new Effect.Announce(new ElectionEvent.LeaderElected(term(), known)));
+    }
+  }
+
+  private Optional<Leader> knownLeader() {
+    return leader.isPresent()
+        ? leader.get().asTold(configuration(), announcedLeader)
+        : Optional.empty();
+  }
+
+  List<Effect> drain() {
+    return outbox.drain();
+  }
+
+  // ---- faults
+
+  /** The write has ended, so the effects that waited for it leave. */
+  boolean onDurable() {
+    return outbox.onDurable();
+  }
+
+  /** Ends the node because it cannot go on safely. */
+  void fail(String reason) {
+    outbox.keepReports();
+    failure = Optional.of(reason);
+    end(Role.FAILED, Cause.FAILED, reason);
+  }
+
+  /**
+   * Ends the node. Changes that are not durable are dropped. No other member has seen them, and
+   * requests that waited for them are refused.
+   */
+  void end(Role last, Cause cause, String reason) {
+    Role told = outbox.lastAnnouncedRole().orElse(role.role());
+    durable.rollBack();
+    outbox.dropHeld();
+    replaceRole(new RoleState.Ended(last), cause, reason);
+    emit(new Effect.Announce(new ElectionEvent.RoleChanged(term(), told, last, reason), cause));
+    forgetLeader();
+    publishChanges();
+    emit(new Effect.Announce(new ElectionEvent.Stopped(term(), failure)));
+  }
+
+  NodeView view() {
+    NodeView.Cluster cluster =
+        new NodeView.Cluster(publishedConfiguration(), failure, bootstrap.inWords());
+    return new NodeView(role.role(), term(), knownLeader(), role.lease(), cluster);
+  }
+
+  /** A configuration that is not durable is not shown, because a crash would take it back. */
+  private Configuration publishedConfiguration() {
+    boolean isDurable = durable.writesUntil(Parts.CONFIGURATION) == 0;
+    return isDurable ? configuration() : durable.durable().configuration();
+  }
+}

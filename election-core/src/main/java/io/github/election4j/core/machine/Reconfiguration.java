@@ -1,0 +1,264 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.Effect.MembersOutcome;
+import io.github.election4j.core.machine.ReconfigurationState.RemovedPeers;
+import io.github.election4j.core.machine.RoleState.Leader;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How a leader changes the members without a log, after Schultz et al. (design, section 5). A
+ * quorum must first confirm, in one answer, the leader's term and exactly the current
+ * configuration. Then one voter changes at a time.
+ */
+final class Reconfiguration {
+
+  private final RaftState state;
+  private final LeaderDuties duties;
+  private final HandOver handOver;
+  private final BootstrapRules bootstrap;
+
+  Reconfiguration(
+      RaftState state, LeaderDuties duties, HandOver handOver, BootstrapRules bootstrap) {
+    this.state = state;
+    this.duties = duties;
+    this.handOver = handOver;
+    this.bootstrap = bootstrap;
+  }
+
+  // ---- requests
+
+  void onProposed(List<Member> members, long nowNanos) {
+    if (!(state.role() instanceof Leader leading)) {
+      report(MembersOutcome.NOT_LEADER, state.whyNotAsked());
+      return;
+    }
+    if (leading.handOver().isUnderWay()) {
+      report(MembersOutcome.NOT_LEADER, "this leader hands over: ask the next one");
+      return;
+    }
+    Optional<String> fault =
+        ReconfigurationPlanner.validate(members, state.settings.minimumQuorum());
+    if (fault.isPresent()) {
+      report(MembersOutcome.REFUSED, fault.get());
+      return;
+    }
+    state.updateRoleState(
+        leading.with(
+            leading.change().withWanted(members.stream().map(Configurations::newcomer).toList())));
+    advance(nowNanos);
+  }
+
+  // ---- steps
+
+  /** Takes the next step if the last one is confirmed. */
+  void advance(long nowNanos) {
+    if (!(state.role() instanceof Leader now) || isSettled(now)) {
+      return;
+    }
+    noteConfirmation(nowNanos);
+    if (!(state.role() instanceof Leader leading)
+        || state.durable.isStaging()
+        || !mayChange(leading, nowNanos)) {
+      return;
+    }
+    if (hasSomebodyToIdentify(leading) || bootstrap.isOpen()) {
+      write(withIdentities(leading));
+    } else if (leading.change().wanted().isPresent()) {
+      walk(leading, leading.change().wanted().get(), nowNanos);
+    }
+  }
+
+  private void noteConfirmation(long nowNanos) {
+    if (!(state.role() instanceof Leader leading) || !isConfirmed(leading)) {
+      return;
+    }
+    if (leading.change().previous().isPresent()) {
+      state.updateRoleState(leading.with(leading.change().confirmed()));
+      duties.renewLease(nowNanos);
+    }
+    reportConfirmed();
+  }
+
+  private void reportConfirmed() {
+    if (state.role() instanceof Leader leading && leading.change().reportDue()) {
+      state.updateRoleState(leading.with(leading.change().reported()));
+      String confirmed = state.configuration().id().toString();
+      state.emit(new Effect.Announce(new ElectionEvent.MembersConfirmed(state.term(), confirmed)));
+      report(
+          MembersOutcome.STEP_CONFIRMED,
+          "configuration %s is confirmed by a quorum".formatted(confirmed));
+    }
+  }
+
+  /**
+   * Whether a change may begin. The current configuration is confirmed, and the promises to earlier
+   * leaders have run out. After two steps their quorums might share no voter with the new ones.
+   */
+  private boolean mayChange(Leader leading, long nowNanos) {
+    return leading.tenure().isActive(nowNanos)
+        && NanoTime.isDue(leading.tenure().start().exclusiveFromNanos(), nowNanos)
+        && !leading.handOver().isUnderWay()
+        && leading.change().previous().isEmpty()
+        && isConfirmed(leading);
+  }
+
+  /** Whether a quorum, this node included, has the current configuration on disk. */
+  private boolean isConfirmed(Leader leading) {
+    if (!state.durableConfigurationId().equals(state.configuration().id())) {
+      return false;
+    }
+    Set<String> confirming = new HashSet<>(Set.of(state.self));
+    for (ConfigurationMember member : state.configuration().members()) {
+      if (holdsCurrent(leading, member.id())) {
+        confirming.add(member.id());
+      }
+    }
+    return Quorum.isReached(state.configuration(), state.settings.minimumQuorum(), confirming);
+  }
+
+  /** An answer counts only for the configuration that it names. */
+  private boolean holdsCurrent(Leader leading, String peer) {
+    return leading.progress().isHeldBy(peer, state.configuration().id());
+  }
+
+  /**
+   * Records the identities of the state directories, so that a wiped disk is recognised (design,
+   * section 5 rule 13). The voters stay the same. The first new version also ends the founding.
+   */
+  private Configuration withIdentities(Leader leading) {
+    return state
+        .configuration()
+        .mapMembers(
+            member ->
+                isToBeIdentified(leading, member)
+                    ? state.withDeclaredPriority(member).withIdentity(identityOf(member))
+                    : member);
+  }
+
+  private boolean hasSomebodyToIdentify(Leader leading) {
+    for (ConfigurationMember member : state.configuration().members()) {
+      if (isToBeIdentified(leading, member)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * A founder is identified when it has answered, so that one version has them all. A later member
+   * must hold the configuration first: it may have left, and come back with another directory.
+   */
+  private boolean isToBeIdentified(Leader leading, ConfigurationMember member) {
+    return !member.isIdentified()
+        && identityOf(member) != ConfigurationMember.UNKNOWN_IDENTITY
+        && (member.identity() == ConfigurationMember.UNKNOWN_IDENTITY
+            || holdsCurrent(leading, member.id()));
+  }
+
+  private long identityOf(ConfigurationMember member) {
+    return state.incarnations().identityOf(member.id());
+  }
+
+  boolean isSettled(Leader leading) {
+    return !leading.change().isUnderWay() && !hasSomebodyToIdentify(leading) && !bootstrap.isOpen();
+  }
+
+  private void walk(Leader leading, List<ConfigurationMember> wanted, long nowNanos) {
+    ReconfigurationPlanner plan =
+        new ReconfigurationPlanner(
+            state.configuration(),
+            wanted,
+            state.self,
+            state.settings.minimumQuorum(),
+            peer -> handOver.isReady(leading, peer, nowNanos));
+    switch (plan.next()) {
+      case ReconfigurationPlanner.Step step -> write(step.configuration());
+      case ReconfigurationPlanner.Wait ignored -> {}
+      case ReconfigurationPlanner.LeaveLast ignored -> {
+        if (handOver.hasSuccessor(leading, nowNanos)) {
+          handOver.onAsked(Optional.empty(), nowNanos);
+        }
+      }
+      case ReconfigurationPlanner.Done ignored -> {
+        state.updateRoleState(leading.with(leading.change().withoutWanted()));
+        report(
+            MembersOutcome.DONE,
+            "configuration %s with the wanted members is in force"
+                .formatted(state.configuration().id()));
+      }
+    }
+  }
+
+  /**
+   * Writes the next configuration. Until it is durable, the leader leads with the current one and
+   * shows no other.
+   */
+  private void write(Configuration next) {
+    long version = state.configuration().id().version() + 1;
+    state.durable.stage(next.withId(new ConfigurationId(state.term(), version)));
+  }
+
+  /** Puts the written configuration in force, and sends it to all members, old and new. */
+  void onDurable(long nowNanos) {
+    Configuration before = state.configuration();
+    if (!(state.role() instanceof Leader leading) || !state.durable.enforceStaged()) {
+      return;
+    }
+    ReconfigurationState change = leading.change().written(removedPeers(leading, before, nowNanos));
+    if (before.voters().equals(state.configuration().voters())) {
+      state.updateRoleState(leading.with(change));
+    } else {
+      ReconfigurationState unconfirmed =
+          change.unconfirmed(before, leaseBefore(leading, before, nowNanos));
+      state.updateRoleState(
+          leading
+              .with(unconfirmed)
+              .with(leading.progress().withElectorateSince(state.peekNextRound())));
+    }
+    state.emit(new Effect.Announce(Configurations.changed(state.term(), state.configuration())));
+    duties.sendHeartbeats(nowNanos);
+    duties.renewLease(nowNanos);
+    noteConfirmation(nowNanos);
+    handOver.onConfigured(nowNanos);
+  }
+
+  /**
+   * The change does not shorten earlier promises. A sole voter needed none, so its lease ends like
+   * one that begins now.
+   */
+  private long leaseBefore(Leader leading, Configuration before, long nowNanos) {
+    return before.voterCount() == 1
+        ? nowNanos + state.settings.leaseNanos()
+        : leading.tenure().leaseUntilNanos();
+  }
+
+  private RemovedPeers removedPeers(Leader leading, Configuration before, long nowNanos) {
+    RemovedPeers old = leading.change().removedPeers();
+    Set<String> leaving = new HashSet<>();
+    if (!NanoTime.isDue(old.untilNanos(), nowNanos)) {
+      leaving.addAll(old.members());
+    }
+    before.members().forEach(member -> leaving.add(member.id()));
+    state.configuration().members().forEach(member -> leaving.remove(member.id()));
+    return leaving.isEmpty()
+        ? RemovedPeers.NONE
+        : new RemovedPeers(
+            Set.copyOf(leaving), nowNanos + 2 * state.settings.timing().maxElectionNanos());
+  }
+
+  private void report(MembersOutcome outcome, String detail) {
+    state.emit(new Effect.MembersProgress(outcome, detail));
+  }
+}

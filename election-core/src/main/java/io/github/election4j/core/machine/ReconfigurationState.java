@@ -1,0 +1,68 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How far a leader has come in a change of members (design, section 5). Immutable. {@code previous}
+ * is the configuration before a step that changes voters and is not confirmed yet. Promises from
+ * before that step last until {@code frozenLeaseNanos}.
+ */
+record ReconfigurationState(
+    Optional<Configuration> previous,
+    long frozenLeaseNanos,
+    Optional<List<ConfigurationMember>> wanted,
+    RemovedPeers removedPeers,
+    boolean reportDue) {
+
+  static final ReconfigurationState NONE =
+      new ReconfigurationState(Optional.empty(), 0, Optional.empty(), RemovedPeers.NONE, false);
+
+  /**
+   * Removed members, which still get heartbeats for a while, so that they learn of their removal.
+   */
+  record RemovedPeers(Set<String> members, long untilNanos) {
+
+    static final RemovedPeers NONE = new RemovedPeers(Set.of(), 0);
+  }
+
+  /** Whether a step is not confirmed yet, or more steps follow. */
+  boolean isUnderWay() {
+    return previous.isPresent() || wanted.isPresent();
+  }
+
+  ReconfigurationState withWanted(List<ConfigurationMember> members) {
+    return new ReconfigurationState(
+        previous, frozenLeaseNanos, Optional.of(members), removedPeers, reportDue);
+  }
+
+  ReconfigurationState withoutWanted() {
+    return new ReconfigurationState(
+        previous, frozenLeaseNanos, Optional.empty(), removedPeers, reportDue);
+  }
+
+  ReconfigurationState unconfirmed(Configuration before, long leaseUntilNanos) {
+    return new ReconfigurationState(
+        Optional.of(before), leaseUntilNanos, wanted, removedPeers, reportDue);
+  }
+
+  ReconfigurationState confirmed() {
+    return new ReconfigurationState(Optional.empty(), 0, wanted, removedPeers, reportDue);
+  }
+
+  ReconfigurationState written(RemovedPeers newRemovedPeers) {
+    return new ReconfigurationState(
+        previous, frozenLeaseNanos, wanted, newRemovedPeers, wanted.isPresent());
+  }
+
+  ReconfigurationState reported() {
+    return new ReconfigurationState(previous, frozenLeaseNanos, wanted, removedPeers, false);
+  }
+}

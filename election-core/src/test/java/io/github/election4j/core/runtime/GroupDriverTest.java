@@ -1,0 +1,87 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionEvent.LeadershipGained;
+import io.github.election4j.ElectionEvent.LeadershipLost;
+import io.github.election4j.ElectionEvent.Stopped;
+import io.github.election4j.Role;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The host of the machine, while it leads,")
+class GroupDriverTest {
+
+  private final HandDrivenGroup member = new HandDrivenGroup(new TestStore());
+
+  @BeforeEach
+  void lead() {
+    member.lead();
+  }
+
+  @AfterEach
+  void end() {
+    member.close();
+  }
+
+  private <E extends ElectionEvent> E only(Class<E> kind) {
+    member.awaitEvent(kind);
+    assertEquals(1, member.recorder.events(kind).size(), member.recorder::toString);
+    return member.recorder.events(kind).getFirst();
+  }
+
+  private void assertFailed(String why) {
+    assertEquals(Role.FAILED, member.role());
+    assertTrue(member.driver().ended().getMessage().contains(why), why);
+    assertTrue(only(Stopped.class).failure().isPresent());
+    assertTrue(only(LeadershipLost.class).term() > 0);
+  }
+
+  @Test
+  @DisplayName("ends the leadership where it sees that the machine was suspended")
+  void suspension() {
+    member.suspend();
+    assertTrue(only(LeadershipLost.class).reason().contains("wall clock"));
+    member.lead();
+    Await.until("it leads again", () -> member.role() == Role.LEADER);
+  }
+
+  @Test
+  @DisplayName("tells when a lease has ended, and not when a process that stood still notices it")
+  void momentOfLoss() {
+    member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(6));
+    member.awaitEvent(LeadershipLost.class);
+    Instant lost = member.recorder.moment(LeadershipLost.class);
+    Instant gained = member.recorder.moment(LeadershipGained.class);
+    assertTrue(
+        lost.isBefore(gained.plus(HandDrivenGroup.LONGER_THAN_THE_LEASE)),
+        () -> "gained at %s, lost at %s".formatted(gained, lost));
+  }
+
+  @Test
+  @DisplayName("fails the node without a step when nothing moves for lack of memory")
+  void fullHeap() {
+    member.driver().failForMemory();
+    assertFailed("heap is full");
+  }
+
+  @Test
+  @DisplayName("fails the node, and nothing else, when an error comes from where none is expected")
+  void error() {
+    member.breakClocks();
+    member.pass(Duration.ZERO);
+    assertFailed("a fault on purpose");
+    member.pass(Duration.ZERO);
+    assertEquals(Role.FAILED, member.role());
+  }
+}
