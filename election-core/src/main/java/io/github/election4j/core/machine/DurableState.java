@@ -77,6 +77,11 @@ final class DurableState {
     return longestPromiseNanos;
   }
 
+  /** Whether a write has begun and not ended. */
+  boolean isWriting() {
+    return underWay.isPresent();
+  }
+
   /** The record that a crash would leave now. */
   VoteRecord durable() {
     return durable;

@@ -42,6 +42,13 @@ public sealed interface Effect {
   /** Shows the node's state to readers that take no lock. */
   record Publish(NodeView view) implements Effect {}
 
+  /**
+   * Ends all repetitions of this leader's heartbeats, so that no confirmation renews a later view.
+   * It comes with the loss of the lease, and before a new configuration is published or sent
+   * (design, section 4 rule 16, Repetition).
+   */
+  record StopRepeating() implements Effect {}
+
   /** Tells the listeners. */
   record Announce(ElectionEvent event, Cause cause) implements Effect {
 

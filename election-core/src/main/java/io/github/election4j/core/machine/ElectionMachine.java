@@ -15,7 +15,6 @@ import io.github.election4j.core.machine.RoleState.Observer;
 import io.github.election4j.core.machine.RoleState.PreCandidate;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
-import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
@@ -46,6 +45,7 @@ public final class ElectionMachine {
   private final HandOver handOver;
   private final Replies replies;
   private final Reconfiguration reconfiguration;
+  private final RepetitionRules repetition;
 
   private boolean started;
   private OptionalLong armedNanos = OptionalLong.empty();
@@ -71,6 +71,7 @@ public final class ElectionMachine {
     voter = new Voter(state, terms, senders, stepDown, campaign);
     handOver = new HandOver(state, stepDown);
     reconfiguration = new Reconfiguration(state, duties, handOver, bootstrap);
+    repetition = new RepetitionRules(state, duties, reconfiguration, handOver, bootstrap);
     replies = new Replies(state, terms, senders, campaign, duties, handOver);
   }
 
@@ -139,7 +140,7 @@ public final class ElectionMachine {
       }
       case Input.RecordDurable ignored -> onDurable(nowNanos);
       case Input.ReplyReceived received -> replies.onReply(received, nowNanos);
-      case Input.LeaderHeard ignored -> voter.onLeaderHeard(nowNanos);
+      case Input.LeaderHeard heard -> voter.onLeaderHeard(heard.heardNanos());
       case Input.HeartbeatsAcked again -> {
         duties.onHeartbeatsAcked(again.beats(), nowNanos);
         duties.endIfLeaseIsOver(nowNanos);
@@ -324,40 +325,22 @@ public final class ElectionMachine {
     return state.view();
   }
 
-  /** Whether the timer is for nothing but heartbeats, so that it moves with repeated ones. */
-  public boolean movesWithBeats(long nowNanos) {
-    return state.role() instanceof Leader leading
-        ? duties.onlyBeats(leading, nowNanos)
-            && reconfiguration.isSettled(leading)
-            && handOver.leadsOn(leading)
-        : !state.holds().backingOff() && !state.holds().isQuiet(nowNanos);
+  public RepetitionRules repetition() {
+    return repetition;
   }
 
-  /** Whether an input changes nothing now: only the end of the leader's process matters. */
+  /** The rule for {@link #view()} between steps. Unlike this machine it is safe for any thread. */
+  public LeaseRenewal leaseRenewal() {
+    return new LeaseRenewal(state.self, state.settings);
+  }
+
+  /** Whether an input would change nothing: evidence matters only if it is about the leader. */
   public boolean ignores(Input input) {
     return switch (input) {
-      case Input.PeerSuspected suspected -> !hears(suspected.peer());
-      case Input.ProcessDead dead -> !hears(dead.peer());
+      case Input.PeerSuspected suspected -> !state.isLeader(suspected.peer());
+      case Input.ProcessDead dead -> !state.isLeader(dead.peer());
       default -> false;
     };
-  }
-
-  /** Whether a follower answers its leader as before after an input: a pre-vote binds nobody. */
-  public boolean keepsAnswer(Input input) {
-    return input instanceof Input.RequestReceived received
-        && received.request() instanceof PreVoteRequest question
-        && !hears(question.header().sender().id())
-        && !bootstrap.isOpen()
-        && !BootstrapState.isOutdated(state.configuration(), question.configuration());
-  }
-
-  private boolean hears(String peer) {
-    return state.leader().filter(leader -> leader.id().equals(peer)).isPresent();
-  }
-
-  /** Whether this leader has accepted a peer's answer to a round, or to a newer one. */
-  public boolean counts(String peer, long round) {
-    return state.role() instanceof Leader leading && leading.progress().hasAnswered(round, peer);
   }
 
   /** The member as it was started. */

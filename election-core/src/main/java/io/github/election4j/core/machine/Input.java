@@ -38,15 +38,15 @@ public sealed interface Input {
   record ReplyReceived(String peer, PeerRequest request, PeerReply reply) implements Input {}
 
   /**
-   * The last heartbeat that this node has granted has come again, and got the same answer. No input
-   * has come since that could change the answer.
+   * The latest heartbeat that this node has granted was repeated at {@code heardNanos}, and its
+   * reply promises again from then. No input that could change the reply has come since the grant.
    */
-  record LeaderHeard() implements Input {}
+  record LeaderHeard(long heardNanos) implements Input {}
 
-  /** Peers have given their answers to these rounds again. */
+  /** The latest beat that each peer has confirmed, by the id of the peer. */
   record HeartbeatsAcked(Map<String, Beat> beats) implements Input {
 
-    /** The heartbeat of a round was sent again at a moment. */
+    /** The heartbeat of a round was repeated by a beat that was sent at {@code sentNanos}. */
     public record Beat(long round, long sentNanos) {}
 
     /** Copies the map. */
@@ -55,7 +55,7 @@ public sealed interface Input {
     }
   }
 
-  /** The transport has stopped repeating this leader's heartbeat. */
+  /** The transport has stopped repeating this leader's heartbeat to a peer. */
   record RepetitionEnded() implements Input {}
 
   /** A request gets no answer. */
@@ -117,6 +117,6 @@ public sealed interface Input {
   /** The record of the last {@link Effect.Persist} is durable. */
   record RecordDurable() implements Input {}
 
-  /** The vote store has failed, or the runtime cannot go on. */
+  /** The member cannot go on: its vote store, its transport or its driver has failed. */
   record Failed(String reason) implements Input {}
 }

@@ -316,14 +316,21 @@ final class LeaderDuties {
   }
 
   /**
-   * Whether the transport still repeats the heartbeat to a peer. Giving up the lease and changing
-   * the configuration end all repetitions without an input. A leader that overlooked that would
-   * fall silent, and lose its followers while its tasks still use their grace.
+   * Whether the transport still repeats the heartbeat to a peer. A leader that took an ended
+   * repetition for running would fall silent, and lose its followers while its tasks still use
+   * their grace.
    */
   private boolean isRepeatedTo(Leader leading, String peer) {
-    return leading.progress().repeating().contains(peer)
-        && leading.tenure().wasAnnounced()
-        && leading.progress().isHeldBy(peer, state.configuration().id());
+    return leading.progress().repeating().contains(peer) && isRepeatable(leading, peer);
+  }
+
+  /** Whether the lease is held, and a member has confirmed the configuration that is published. */
+  boolean isRepeatable(Leader leading, String peer) {
+    Configuration inForce = state.configuration();
+    return leading.tenure().wasAnnounced()
+        && inForce.id().equals(state.publishedConfiguration().id())
+        && inForce.names(peer)
+        && leading.progress().isHeldBy(peer, inForce.id());
   }
 
   /** Whether it is active with a lease that ends, and has no farewell to send. */

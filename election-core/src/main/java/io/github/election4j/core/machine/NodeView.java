@@ -22,6 +22,21 @@ public record NodeView(
     return lease.isValid(nowNanos);
   }
 
+  /** Whether the node was closed or has failed. */
+  public boolean isEnded() {
+    return role == Role.CLOSED || role == Role.FAILED;
+  }
+
+  /** Whether the leadership of a term was gained and not given up. Its lease may have expired. */
+  public boolean holdsLease(long ofTerm) {
+    return role == Role.LEADER && term == ofTerm && lease.held();
+  }
+
+  /** How long the node stays active without a renewal; 0 if it is not active. */
+  public long remainingNanos(long nowNanos) {
+    return isActive(nowNanos) ? lease.untilNanos() - nowNanos : 0;
+  }
+
   /** Compares without making a view, because most steps change nothing visible. */
   public boolean shows(Role itsRole, long itsTerm, Optional<Leader> itsLeader, Lease itsLease) {
     return role == itsRole && term == itsTerm && leader.equals(itsLeader) && lease.equals(itsLease);

@@ -82,6 +82,7 @@ final class Outbox {
       case Effect.Persist ignored -> Parts.NONE;
       case Effect.ArmTimer ignored -> Parts.NONE;
       case Effect.EndTasks ignored -> Parts.NONE;
+      case Effect.StopRepeating ignored -> Parts.NONE;
       case Effect.ReplyRefused ignored -> Parts.NONE;
     };
   }

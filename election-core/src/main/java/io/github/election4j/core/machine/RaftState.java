@@ -112,6 +112,11 @@ final class RaftState {
     return leader;
   }
 
+  /** Whether a member is the leader that this node knows. */
+  boolean isLeader(String id) {
+    return leader.isPresent() && leader.get().id().equals(id);
+  }
+
   Optional<Release> release() {
     return release;
   }
@@ -267,6 +272,7 @@ final class RaftState {
     published = Optional.of(view);
     outbox.publishNow(view);
     if (leading.tenure().wasAnnounced()) {
+      outbox.add(new Effect.StopRepeating());
       outbox.add(new Effect.Announce(new ElectionEvent.LeadershipLost(term(), reason), cause));
     }
   }
@@ -479,7 +485,7 @@ final class RaftState {
   }
 
   /** A configuration that is not durable is not shown, because a crash would take it back. */
-  private Configuration publishedConfiguration() {
+  Configuration publishedConfiguration() {
     boolean isDurable = durable.writesUntil(Parts.CONFIGURATION) == 0;
     return isDurable ? configuration() : durable.durable().configuration();
   }

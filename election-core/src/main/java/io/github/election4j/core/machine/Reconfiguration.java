@@ -227,6 +227,9 @@ final class Reconfiguration {
               .with(unconfirmed)
               .with(leading.progress().withElectorateSince(state.peekNextRound())));
     }
+    // Confirmations of older heartbeats would renew the lease without a quorum of both
+    // configurations (design, section 5 rule 6, The lease during a change).
+    state.emit(new Effect.StopRepeating());
     state.emit(new Effect.Announce(Configurations.changed(state.term(), state.configuration())));
     duties.sendHeartbeats(nowNanos);
     duties.renewLease(nowNanos);

@@ -277,8 +277,8 @@ final class Voter {
     state.promise(state.term(), leader.id(), nowNanos, request.promiseNanos());
   }
 
-  /** The last heartbeat counts again, because its answer was given again. */
-  void onLeaderHeard(long nowNanos) {
+  /** The last heartbeat counts again from this time, because its reply was repeated. */
+  void onLeaderHeard(long heardNanos) {
     Heartbeat last = lastHeartbeat.orElseThrow();
     Sender sender = last.header().sender();
     Invariants.check(
@@ -290,7 +290,7 @@ final class Voter {
         "'%s' is not followed in term %d, and its heartbeat was granted again",
         sender.id(),
         last.header().term());
-    hear(last, nowNanos);
+    hear(last, heardNanos);
   }
 
   /**

@@ -5,6 +5,9 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.Member;
+import io.github.election4j.core.app.ElectionThreads;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
@@ -30,20 +33,29 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class BlockingTransport implements NonBlockingTransport {
 
-  private static final long SHORTEST_PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long MIN_START_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final Transport transport;
   private final ElectionThreads threads;
-  private final long patienceNanos;
+  private final Scheduler scheduler;
+  private final MemberLog log;
+  private final long startTimeoutNanos;
   private final Queue<Thread> calling = new ConcurrentLinkedQueue<>();
   private volatile boolean starved;
   private volatile boolean closed;
 
-  /** Adapts a transport. A virtual thread may take a quarter of a heartbeat interval to begin. */
-  BlockingTransport(Transport transport, ElectionThreads threads, Duration heartbeatInterval) {
+  /** A virtual thread may take a quarter of a heartbeat interval to begin. */
+  BlockingTransport(
+      Transport transport,
+      ElectionThreads threads,
+      Scheduler scheduler,
+      MemberLog log,
+      Duration heartbeatInterval) {
     this.transport = transport;
     this.threads = threads;
-    patienceNanos = Math.max(SHORTEST_PATIENCE_NANOS, heartbeatInterval.toNanos() / 4);
+    this.scheduler = scheduler;
+    this.log = log;
+    startTimeoutNanos = Math.max(MIN_START_TIMEOUT_NANOS, heartbeatInterval.toNanos() / 4);
   }
 
   @Override
@@ -56,16 +68,16 @@ final class BlockingTransport implements NonBlockingTransport {
           }
         };
     if (starved || !startVirtual(member, call)) {
-      threads.work("call", call);
+      threads.executeBlocking("call", call);
       return;
     }
-    threads.host.after(patienceNanos, () -> callInstead(begun, call));
+    scheduler.schedule(startTimeoutNanos, () -> fallBackToWorker(begun, call));
   }
 
   private boolean startVirtual(Member member, Runnable call) {
     try {
       threads.start(
-          threads.virtual(
+          threads.newVirtualThread(
               "call-" + member.id(),
               () -> {
                 starved = false;
@@ -73,15 +85,15 @@ final class BlockingTransport implements NonBlockingTransport {
               }));
       return true;
     } catch (RuntimeException | Error noThread) {
-      threads.log.survived("no virtual thread could be had for a request", noThread);
+      log.survived("no virtual thread could be had for a request", noThread);
       return false;
     }
   }
 
-  private void callInstead(AtomicBoolean begun, Runnable call) {
+  private void fallBackToWorker(AtomicBoolean begun, Runnable call) {
     if (!begun.get()) {
       starved = true;
-      threads.work("call", call);
+      threads.executeBlocking("call", call);
     }
   }
 
@@ -98,7 +110,7 @@ final class BlockingTransport implements NonBlockingTransport {
     } catch (InterruptedException ending) {
       receiver.failed(new IOException("the member ends", ending));
     } catch (Throwable fault) {
-      threads.log.warning("the transport failed to call '%s'".formatted(member.id()), fault);
+      log.warning("the transport failed to call '%s'".formatted(member.id()), fault);
       receiver.failed(new IOException(fault));
     } finally {
       calling.remove(self);

@@ -4,18 +4,15 @@
  */
 package io.github.election4j.core.runtime;
 
-import static java.util.Objects.requireNonNull;
-
 import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
-import io.github.election4j.ElectionSettings;
-import io.github.election4j.Member;
 import io.github.election4j.Recovered;
+import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
-import io.github.election4j.core.machine.Recovery;
+import io.github.election4j.core.monitor.OperatorMessages;
+import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionEngine;
@@ -27,56 +24,32 @@ import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
-/**
- * Starts members: opens their store and transport, and closes them if the start fails. Recovers
- * those that have lost their majority.
- */
+/** Starts members: opens their store and transport, and closes both again if the start fails. */
 public final class CoreElectionEngine implements ElectionEngine {
 
-  private static final long HIGHEST_DRAWN_INCARNATION = 1L << 40;
-
-  /** Where Linux and other systems like it have the numbers that the JDK's own generator reads. */
-  private static final Path RANDOM = Path.of("/dev/urandom");
-
-  /** Drawn together, so that a thousand elections do not each open that file. */
-  private static final Queue<Long> SECRETS = new ConcurrentLinkedQueue<>();
-
-  private static final int SECRETS_AT_ONCE = 64;
+  private static final long MAX_RANDOM_INCARNATION = 1L << 40;
 
   /** Each further election of a process yields so much later. */
   private static final Duration YIELD_STEP = Duration.ofMillis(3);
 
-  private final Supplier<Host> hosts;
+  private final HostRegistry hosts;
+  private final Platform platform;
 
-  /** Made by {@code ServiceLoader}. All elections that it starts share the host of this process. */
+  /** Called by {@code ServiceLoader}. All elections of the process share their threads. */
   public CoreElectionEngine() {
-    this(Host::join);
+    this(HostRegistry.DEFAULT);
   }
 
-  /** Takes hosts that count each election as a user. */
-  CoreElectionEngine(Supplier<Host> hosts) {
+  CoreElectionEngine(HostRegistry hosts) {
     this.hosts = hosts;
+    this.platform = hosts.platform();
   }
 
   @Override
@@ -92,45 +65,50 @@ public final class CoreElectionEngine implements ElectionEngine {
           open(plan, "its vote store cannot be opened", () -> openStore(plan));
       opened.push(store::close);
       ElectionMachine machine =
-          machine(plan, yieldAfter, open(plan, "its vote record cannot be read", store::load));
+          newMachine(plan, yieldAfter, open(plan, "its vote record cannot be read", store::load));
       TransportContext context =
           new TransportContext(
               plan.settings().group(), plan.self(), machine.sender().incarnation());
       Transport transport =
           open(plan, "its address cannot be taken", () -> plan.seams().transport().open(context));
       opened.push(transport::close);
-      GroupDriver driver =
-          new GroupDriver(
-              hosts.get(), machine, store, transport, plan.settings(), plan.users(), Clock.SYSTEM);
-      DefaultElection node = new DefaultElection(driver, plan.seams().transport()::addressFault);
-      opened.push(node::close);
-      begin(plan, driver, node);
-      return node;
-    } catch (Throwable fault) {
+      Components parts =
+          Components.wire(
+              hosts.acquire(), machine, store, transport, plan.settings(), plan.users());
+      DefaultElection election = new DefaultElection(parts, plan.seams().transport()::addressFault);
+      opened.push(election::close);
+      start(plan, election);
+      return election;
+    } catch (Throwable failure) {
       opened.forEach(Runnable::run);
-      throw fault;
+      throw failure;
     }
   }
 
-  private static void begin(ElectionPlan plan, GroupDriver driver, DefaultElection node) {
+  private void start(ElectionPlan plan, DefaultElection election) {
+    Components parts = election.parts();
     Optional<String> otherMembers =
-        OperatorMessages.givenMembers(plan, driver.views.current().cluster().configuration());
+        OperatorMessages.givenMembers(plan, parts.view().current().cluster().configuration());
+    // The hook and the observers come first, because the member may lead before its start returns.
     if (plan.settings().handOver().onShutdown()) {
-      // Before it takes part: it may lead before its start returns.
-      node.closeOnShutdown();
+      election.shutdown().installHook();
     }
-    // They see the member from its first event on.
-    driver.subscribers.startObservers(plan.users().observers(), node);
-    driver.start();
-    Optional<String> failure = driver.views.current().cluster().failure();
+    parts.events().startObservers(plan.users().observers(), election);
+    parts.blocking().start();
+    Optional<String> failure = parts.view().current().cluster().failure();
     if (failure.isPresent()) {
       throw new ElectionException(
-          "member '%s' cannot start: %s".formatted(driver.self, failure.get()));
+          "member '%s' cannot start: %s".formatted(parts.self(), failure.get()));
     }
-    otherMembers.ifPresent(driver::warn);
-    driver.transport.serve(new Requests(driver, node));
-    plan.users().expected().ifPresent(expected -> Discovery.found(driver, plan, expected));
-    Rehearsal.prepare(driver, plan);
+    otherMembers.ifPresent(parts.driver()::warn);
+    parts.transport().serve(new RequestRouter(election));
+    plan.users()
+        .expected()
+        .ifPresent(expected -> FounderSearch.start(parts, plan.self(), expected));
+    if (plan.users().rehearse() && !hosts.rehearsed().get()) {
+      ElectionEngine separate = new CoreElectionEngine(new HostRegistry(platform));
+      new Rehearsal(parts, separate, hosts.rehearsed(), Rehearsal.TIMEOUT).schedule();
+    }
   }
 
   private interface Opener<T> {
@@ -149,31 +127,32 @@ public final class CoreElectionEngine implements ElectionEngine {
     }
   }
 
-  private static NonBlockingVoteStore openStore(ElectionPlan plan) throws IOException {
+  private NonBlockingVoteStore openStore(ElectionPlan plan) throws IOException {
     String group = plan.settings().group();
     String self = plan.self().id();
     return switch (plan.seams().storage()) {
       case Storage.Volatile ignored -> new NonBlockingVoteStore.Volatile();
       case Storage.Custom custom ->
-          new NonBlockingVoteStore.Blocking(() -> custom.provider().open(group, self));
+          new NonBlockingVoteStore.Blocking(platform, () -> custom.provider().open(group, self));
       case Storage.Directory where -> FileVoteStore.open(where.directory(), group, self);
     };
   }
 
-  private static ElectionMachine machine(
+  private ElectionMachine newMachine(
       ElectionPlan plan, Duration yieldAfter, Optional<VoteRecord> loaded) {
     return new ElectionMachine(
         loaded.isPresent()
             ? new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY)
             : newIdentity(plan),
-        MachineSettings.of(beatingEarly(plan.settings()), staggered(yieldAfter, Host.elections())),
+        GroupDriver.machineSettings(plan.settings(), staggered(yieldAfter, hosts.elections())),
         loaded,
         Configurations.founding(plan.founders()),
-        // Before JDK 23 the default generator is in a module that small images lack.
-        new SplittableRandom());
+        platform.newRandom());
   }
 
-  /** Hundreds of hand-overs to a process that has returned would be too much for it at once. */
+  /**
+   * Spreads the yields of a process, or hundreds of hand-overs would hit a returned one at once.
+   */
   static Duration staggered(Duration yieldAfter, int earlierElections) {
     return yieldAfter.isZero()
         ? yieldAfter
@@ -181,137 +160,29 @@ public final class CoreElectionEngine implements ElectionEngine {
   }
 
   /**
-   * Leaves time to wait for the heartbeats of other elections, see {@link
-   * ElectionTimer#alignToBeat}.
+   * The identity of a member without a record. A volatile member has none after each start. Its
+   * incarnation is random and not a time, because the clock may have been set back; if it is lower
+   * than the previous one, peers refuse it, and the machine takes a higher one.
    */
-  private static ElectionSettings beatingEarly(ElectionSettings settings) {
-    ElectionSettings.Timing timing = settings.timing();
-    Duration interval = timing.heartbeatInterval();
-    return settings.withTiming(
-        new ElectionSettings.Timing(
-            interval.minusNanos(interval.toNanos() / ElectionTimer.EARLY_DIVISOR),
-            timing.minElectionTimeout(),
-            timing.maxElectionTimeout(),
-            timing.rpcTimeout()));
-  }
-
-  /**
-   * What the member is known by if it has no record. A volatile member has none after each start:
-   * its number is random, since a clock may have been set back. If that is lower than the last one,
-   * peers refuse it, and the member takes a higher one.
-   */
-  private static NodeIdentity newIdentity(ElectionPlan plan) {
+  private NodeIdentity newIdentity(ElectionPlan plan) {
+    long secret = platform.nextSecret();
     return plan.seams().storage() instanceof Storage.Volatile
         ? new NodeIdentity(
             plan.self(),
-            1 + Math.floorMod(secret(), HIGHEST_DRAWN_INCARNATION - 1),
+            1 + Math.floorMod(secret, MAX_RANDOM_INCARNATION - 1),
             ConfigurationMember.VOLATILE_IDENTITY)
-        // Never one of the constants, which are small.
-        : new NodeIdentity(plan.self(), 1, secret() | Long.MIN_VALUE);
+        // The sign bit keeps it apart from UNKNOWN_IDENTITY and VOLATILE_IDENTITY.
+        : new NodeIdentity(plan.self(), 1, secret | Long.MIN_VALUE);
   }
-
-  /** A number that nobody can guess. To load the JDK's generator takes 18 ms of a first start. */
-  private static long secret() {
-    Long drawn = SECRETS.poll();
-    if (drawn != null) {
-      return drawn;
-    }
-    try (InputStream random = Files.newInputStream(RANDOM)) {
-      ByteBuffer numbers = ByteBuffer.wrap(random.readNBytes(SECRETS_AT_ONCE * Long.BYTES));
-      while (numbers.remaining() > Long.BYTES) {
-        SECRETS.add(numbers.getLong());
-      }
-      return numbers.getLong();
-    } catch (IOException | BufferUnderflowException noSuchFile) {
-      return new SecureRandom().nextLong();
-    }
-  }
-
-  // ---- recovery, in the state directory of a member that does not run
 
   @Override
   public Recovered recover(RecoveryPlan plan) throws ElectionException {
-    return recover(
-            plan,
-            known -> {
-              if (known.size() > 1) {
-                throw new ElectionException(
-                    "state directory '%s' has elections of %d groups, such as '%s'; expected the names of those to recover, or that all are meant"
-                        .formatted(plan.directory(), known.size(), known.get(0)));
-              }
-              return known;
-            })
-        .get(0);
+    return OfflineRecovery.recoverOnly(plan);
   }
 
   @Override
   public List<Recovered> recoverGroups(RecoveryPlan plan, Set<String> groups)
       throws ElectionException {
-    return recover(
-        plan,
-        known -> {
-          for (String group : groups) {
-            if (!known.contains(group)) {
-              throw new ElectionException(
-                  "state directory '%s' has no election of group '%s'; expected one of its %d groups, such as '%s'"
-                      .formatted(plan.directory(), group, known.size(), known.get(0)));
-            }
-          }
-          return known.stream().filter(each -> groups.isEmpty() || groups.contains(each)).toList();
-        });
-  }
-
-  private static List<Recovered> recover(RecoveryPlan plan, UnaryOperator<List<String>> choice) {
-    List<Recovered> recovered = new ArrayList<>();
-    try {
-      FileVoteStore.change(
-          plan.directory(),
-          (member, records) -> {
-            requireAmongMembers(member, plan);
-            Map<String, VoteRecord> changed = new HashMap<>();
-            for (String group : choice.apply(List.copyOf(records.keySet()))) {
-              VoteRecord record = recovered(plan, requireNonNull(records.get(group)));
-              changed.put(group, record);
-              recovered.add(
-                  new Recovered(
-                      member,
-                      group,
-                      record.ballot().term(),
-                      record.configuration().id().toString()));
-            }
-            return changed;
-          });
-      return recovered;
-    } catch (IOException failed) {
-      throw new ElectionException("nothing was recovered: " + failed.getMessage(), failed);
-    }
-  }
-
-  private static VoteRecord recovered(RecoveryPlan plan, Optional<VoteRecord> found) {
-    VoteRecord old =
-        found.orElseThrow(
-            () ->
-                new ElectionException(
-                    "state directory '%s' holds no vote record yet; start the member with its members instead"
-                        .formatted(plan.directory())));
-    long lease = plan.longestLease().toNanos();
-    if (plan.era().isPresent()) {
-      return Recovery.distrusting(old, plan.members(), lease, plan.era().getAsInt());
-    }
-    if (Recovery.eraAfter(old).isEmpty()) {
-      throw new ElectionException(
-          "nothing was recovered: the record in '%s' holds term %d, after which there is no era of terms left; expected a term that elections lead to; name the era to begin, later than any that the cluster really had: 1 if it was never recovered before"
-              .formatted(plan.directory(), old.ballot().term()));
-    }
-    return Recovery.recovered(old, plan.members(), lease);
-  }
-
-  private static void requireAmongMembers(String owner, RecoveryPlan plan) {
-    if (plan.members().stream().noneMatch(member -> member.id().equals(owner))) {
-      throw new ElectionException(
-          "state directory '%s' belongs to member '%s'; expected it among the members %s"
-              .formatted(
-                  plan.directory(), owner, plan.members().stream().map(Member::id).toList()));
-    }
+    return OfflineRecovery.recoverGroups(plan, groups);
   }
 }

@@ -4,20 +4,16 @@
  */
 package io.github.election4j.core.store;
 
-import static java.util.Objects.requireNonNull;
-
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.core.platform.Platform;
 import io.github.election4j.spi.VoteStore;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 
-/** A vote store that does without a thread of its caller's: its results come later. */
+/** A vote store whose saves return at once and complete later, so that no step waits for a disk. */
 public interface NonBlockingVoteStore extends VoteStore {
 
   /**
@@ -31,12 +27,12 @@ public interface NonBlockingVoteStore extends VoteStore {
 
   @Override
   default void save(VoteRecord record) throws IOException {
-    Long unused = StoreThread.await(saveLater(record));
+    StoreThread.await(saveLater(record));
   }
 
   @Override
   default void close() {
-    Void unused = closeLater().join();
+    closeLater().join();
   }
 
   /** Keeps the record in memory: it lives as long as the member. Safe for use by any thread. */
@@ -69,12 +65,14 @@ public interface NonBlockingVoteStore extends VoteStore {
   /** A store of the application, which may block: a thread of its own uses it. */
   final class Blocking implements NonBlockingVoteStore {
 
-    private final StoreThread thread =
-        new StoreThread(Thread.currentThread().getContextClassLoader());
+    private final Clock clock;
+    private final StoreThread thread;
     private final VoteStore store;
 
     /** Opens the store on its thread. */
-    public Blocking(Callable<VoteStore> opener) throws IOException {
+    public Blocking(Platform platform, Callable<VoteStore> opener) throws IOException {
+      clock = platform;
+      thread = new StoreThread(platform, Thread.currentThread().getContextClassLoader());
       try {
         store = thread.call(opener);
       } catch (Throwable notOpened) {
@@ -90,18 +88,18 @@ public interface NonBlockingVoteStore extends VoteStore {
 
     @Override
     public CompletableFuture<Long> saveLater(VoteRecord record) {
-      return thread.begin(
+      return thread.submit(
           () -> {
-            long since = System.nanoTime();
+            long since = clock.nanoTime();
             store.save(record);
-            return System.nanoTime() - since;
+            return clock.nanoTime() - since;
           });
     }
 
     @Override
     public CompletableFuture<Void> closeLater() {
       return thread
-          .<Void>begin(
+          .<Void>submit(
               () -> {
                 try (thread) {
                   store.close();
@@ -109,69 +107,6 @@ public interface NonBlockingVoteStore extends VoteStore {
                 return null;
               })
           .exceptionally(closedBefore -> null);
-    }
-  }
-
-  /**
-   * The one thread that waits for the disk of a store. The JDK closes a file channel for good when
-   * the thread that uses it is interrupted, and the program may interrupt its own threads.
-   */
-  final class StoreThread implements AutoCloseable {
-
-    private final ExecutorService thread;
-
-    /** Takes the loader of the code that the thread runs. */
-    StoreThread(ClassLoader loader) {
-      thread =
-          Executors.newFixedThreadPool(
-              1,
-              body -> {
-                Thread made = Thread.ofPlatform().daemon().name("election-store").unstarted(body);
-                made.setContextClassLoader(loader);
-                return made;
-              });
-    }
-
-    /** Does something after all that was begun before; fails if the thread has ended. */
-    <T> CompletableFuture<T> begin(Callable<T> action) {
-      CompletableFuture<T> result = new CompletableFuture<>();
-      try {
-        thread.execute(
-            () -> {
-              try {
-                result.complete(action.call());
-              } catch (Throwable failure) {
-                result.completeExceptionally(failure);
-              }
-            });
-      } catch (RejectedExecutionException ended) {
-        result.completeExceptionally(ended);
-      }
-      return result;
-    }
-
-    /** Does something, and returns or throws the result, also if the caller is interrupted. */
-    <T> T call(Callable<T> action) throws IOException {
-      return await(begin(action));
-    }
-
-    static <T> T await(CompletableFuture<T> result) throws IOException {
-      try {
-        return result.join();
-      } catch (CompletionException failed) {
-        switch (requireNonNull(failed.getCause())) {
-          case IOException refused -> throw refused;
-          case RuntimeException fault -> throw fault;
-          case Error fault -> throw fault;
-          default -> throw failed;
-        }
-      }
-    }
-
-    /** Ends the thread when all is done that was begun. */
-    @Override
-    public void close() {
-      thread.shutdown();
     }
   }
 }

@@ -5,6 +5,7 @@
 package io.github.election4j.core.store;
 
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.platform.SystemPlatform;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -305,7 +306,7 @@ final class StateDirectory implements Closeable {
   /** The user whose files this process makes, as this file system tells users apart. */
   private static UserPrincipal owner(Path directory) throws IOException {
     // The JDK's own names for such files need its secure random numbers, which take 15 ms to load.
-    Path probe = Files.createFile(directory.resolve(PROBE + System.nanoTime()));
+    Path probe = Files.createFile(directory.resolve(PROBE + SystemPlatform.INSTANCE.nanoTime()));
     try {
       return Files.getOwner(probe, LinkOption.NOFOLLOW_LINKS);
     } finally {

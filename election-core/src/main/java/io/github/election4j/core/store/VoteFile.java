@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /** The bytes of a vote store on disk. A seam: tests hand in files that fail or tear. */
-interface VoteFile extends Closeable {
+public interface VoteFile extends Closeable {
 
   @FunctionalInterface
   interface Opener {

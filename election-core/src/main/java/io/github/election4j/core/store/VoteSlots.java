@@ -36,7 +36,7 @@ import java.util.zip.CRC32C;
  * {@link #FILLER}, so that a truncated file and a damaged last change differ from a slot with fewer
  * changes.
  */
-final class VoteSlots implements Closeable {
+public final class VoteSlots implements Closeable {
 
   /** A multiple of any sector size, and enough for one election. */
   static final int BLOCK = 196 * 1_024;
@@ -81,7 +81,7 @@ final class VoteSlots implements Closeable {
    *
    * @throws IOException if there is none, or if the file shows that a save was lost
    */
-  VoteSlots(Path path, VoteFile file) throws IOException {
+  public VoteSlots(Path path, VoteFile file) throws IOException {
     this(path, file, warning -> MemberLog.ofNobody().warning(warning));
   }
 
@@ -120,7 +120,7 @@ final class VoteSlots implements Closeable {
    * save changes no size and finds no full disk. The empty save says that nothing was saved yet; a
    * file of zeros is damaged.
    */
-  static void initialize(VoteFile file, String group, String memberId) throws IOException {
+  public static void initialize(VoteFile file, String group, String memberId) throws IOException {
     file.write(ByteBuffer.allocate(SMALLEST_FILE), 0);
     file.write(new Save(0, memberId, Map.of(group, NONE)).encode(), 0);
     file.force();
@@ -134,7 +134,7 @@ final class VoteSlots implements Closeable {
     return records.keySet();
   }
 
-  Optional<VoteRecord> record(String group) throws IOException {
+  public Optional<VoteRecord> record(String group) throws IOException {
     byte[] record = records.getOrDefault(group, NONE);
     return record.length == 0 ? Optional.empty() : Optional.of(VoteRecordCodec.decode(record));
   }

@@ -130,6 +130,7 @@ final class StepEffects {
         case Effect.Announce announce -> rules.announces(announce.event(), durable);
         case Effect.EndTasks ignored -> {}
         case Effect.ReplyRefused ignored -> {}
+        case Effect.StopRepeating ignored -> {}
         case Effect.HandOverEnded ignored -> {}
         case Effect.MembersProgress ignored -> {}
       }

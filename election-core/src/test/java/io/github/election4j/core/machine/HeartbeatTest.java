@@ -206,7 +206,7 @@ class HeartbeatTest {
 
     for (int beat = 0; beat < 100; beat++) {
       a.pass(MachineDriver.MIN_ELECTION - 1);
-      a.step(new Input.LeaderHeard());
+      a.step(new Input.LeaderHeard(a.nowNanos()));
     }
 
     assertEquals(Role.FOLLOWER, a.role());
@@ -222,7 +222,7 @@ class HeartbeatTest {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.heartbeat("b", 5, MachineDriver.MIN_ELECTION + 40);
     a.pass(100);
-    a.step(new Input.LeaderHeard());
+    a.step(new Input.LeaderHeard(a.nowNanos()));
 
     a.standStill(MachineDriver.MIN_ELECTION);
 
@@ -235,7 +235,7 @@ class HeartbeatTest {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.askVote("c", 6, Optional.of(new PeerRequest.Release("b", 5)));
 
-    a.step(new Input.LeaderHeard());
+    a.step(new Input.LeaderHeard(a.nowNanos()));
 
     assertEquals(Role.FAILED, a.role());
   }
@@ -313,16 +313,16 @@ class HeartbeatTest {
     partingWithOne.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
     partingWithOne.acknowledge("b");
 
-    assertTrue(movesWithBeats(MachineDriver.confirmed("a", "b", "c")));
-    assertTrue(movesWithBeats(MachineDriver.following(5, "a", "b", "c")));
-    assertFalse(movesWithBeats(changing));
-    assertFalse(movesWithBeats(partingWithOne));
-    assertFalse(movesWithBeats(MachineDriver.resigning("a", "b", "c")));
-    assertFalse(movesWithBeats(MachineDriver.confirmed("a", "b:observer")));
+    assertTrue(timerSlides(MachineDriver.confirmed("a", "b", "c")));
+    assertTrue(timerSlides(MachineDriver.following(5, "a", "b", "c")));
+    assertFalse(timerSlides(changing));
+    assertFalse(timerSlides(partingWithOne));
+    assertFalse(timerSlides(MachineDriver.resigning("a", "b", "c")));
+    assertFalse(timerSlides(MachineDriver.confirmed("a", "b:observer")));
   }
 
-  private static boolean movesWithBeats(MachineDriver node) {
-    return node.machine().movesWithBeats(node.nowNanos());
+  private static boolean timerSlides(MachineDriver node) {
+    return node.machine().repetition().timerSlides(node.nowNanos());
   }
 
   @Test

@@ -367,6 +367,7 @@ final class ScenarioCommands {
                 "members %s: %s".formatted(word(progress.outcome()), progress.detail()));
         case Effect.ArmTimer ignored -> {}
         case Effect.ReplyRefused ignored -> {}
+        case Effect.StopRepeating ignored -> {}
         case Effect.Publish ignored -> {}
       }
     }

@@ -62,8 +62,8 @@ class YieldTest {
     answered(preferred, STEADY / 2, "b", "c");
     answered(other, STEADY / 2, "b", "c");
 
-    assertTrue(preferred.machine().movesWithBeats(preferred.nowNanos()));
-    assertFalse(other.machine().movesWithBeats(other.nowNanos()));
+    assertTrue(preferred.machine().repetition().timerSlides(preferred.nowNanos()));
+    assertFalse(other.machine().repetition().timerSlides(other.nowNanos()));
   }
 
   @Test

@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.spi.ElectionPlan.UserThreads;
+import io.github.election4j.core.app.ElectionThreads;
+import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
@@ -35,8 +37,8 @@ class BlockingTransportTest {
   private static final PeerRequest REQUEST =
       new PreVoteRequest(new RequestHeader(new Sender("a", 1, 2), 0, 1), 1, Configuration.NONE);
 
-  private final ElectionThreads threads =
-      new ElectionThreads(new Host(), MemberLog.beforeStart("g", "a"), UserThreads.VIRTUAL);
+  private final TestThreads fixture = TestThreads.on(SystemPlatform.INSTANCE);
+  private final ElectionThreads threads = fixture.threads();
   private final List<String> results = new CopyOnWriteArrayList<>();
 
   private record Failing(Supplier<? extends Throwable> fault) implements Transport {
@@ -72,13 +74,13 @@ class BlockingTransportTest {
 
   @AfterEach
   void nothingIsLeft() {
-    threads.end();
-    Await.until("all threads have ended", () -> threads.live().isEmpty(), threads::live);
+    fixture.shutdown();
   }
 
   private void call(Supplier<? extends Throwable> fault) {
     BlockingTransport calls =
-        new BlockingTransport(new Failing(fault), threads, Duration.ofSeconds(4));
+        new BlockingTransport(
+            new Failing(fault), threads, fixture.scheduler(), fixture.log(), Duration.ofSeconds(4));
     calls.send(Member.of("b", "b"), REQUEST, Duration.ofSeconds(1), new Results());
     Await.until("the result is told", () -> !results.isEmpty());
     calls.close();

@@ -10,6 +10,7 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.NotLeaderException;
 import io.github.election4j.PeerStatus;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +96,7 @@ final class Clusters {
   static Leader transfer(Election leader, String successor) throws Exception {
     while (true) {
       try {
-        return leader.transferTo(successor, Await.BOUND);
+        return leader.transferTo(successor, Await.TIMEOUT);
       } catch (NotLeaderException lost) {
         throw lost;
       } catch (ElectionException notYet) {

@@ -23,6 +23,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.spi.VoteStore;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
@@ -133,18 +134,15 @@ class CountersTest {
             "a reply is of a later term",
             Defeat.OVERTAKEN,
             it -> it.answer(VoteRequest.class, b, Verdict.TERM_NOT_NEWER, 2)),
-        row(
-            "of a reset",
-            Defeat.INTERRUPTED,
-            it -> it.driver().submitAndWait(new Input.ResetAsked())),
+        row("of a reset", Defeat.INTERRUPTED, it -> it.submit(new Input.ResetAsked())),
         row("members have changed", Defeat.INTERRUPTED, it -> it.refuseVote("b", newer)),
         row(
             "the member is ended without its machine",
             Defeat.INTERRUPTED,
             it -> {
-              it.driver().abandon();
+              it.parts().driver().abandon();
               // What is left to tell is told by a step.
-              it.driver().submitAndWait(new Input.TimerFired());
+              it.submit(new Input.TimerFired());
             }));
   }
 
@@ -231,14 +229,14 @@ class CountersTest {
             Loss.HANDED_OVER,
             it -> {
               it.answer("b", Heartbeat.class, Verdict.GRANTED);
-              it.driver().submitAndWait(new Input.ResignAsked(Optional.empty()));
+              it.submit(new Input.ResignAsked(Optional.empty()));
               assertEquals(Role.LEADER, it.role());
             }),
         row(
             "it is given up, though there is no successor",
             Loss.HANDED_OVER,
             it -> {
-              it.driver().submitAndWait(new Input.ResignAsked(Optional.empty()));
+              it.submit(new Input.ResignAsked(Optional.empty()));
               it.pass(HandDrivenGroup.HEARTBEAT.multipliedBy(2));
               assertEquals(Role.FOLLOWER, it.role());
             }),
@@ -250,13 +248,10 @@ class CountersTest {
               it.ask(it.heartbeat("c", 2));
             }),
         row("of a later term", Loss.OVERTAKEN, it -> it.ask(it.heartbeat("c", 2))),
-        row("of a reset", Loss.RESET, it -> it.driver().submitAndWait(new Input.ResetAsked())),
+        row("of a reset", Loss.RESET, it -> it.submit(new Input.ResetAsked())),
         row("the machine was suspended", Loss.SUSPENDED, HandDrivenGroup::suspend),
-        row(
-            "the member ends",
-            Loss.CLOSED,
-            it -> it.driver().submitAndWait(new Input.CloseAsked())),
-        row("it fails", Loss.FAILED, it -> it.driver().submitAndWait(new Input.Failed("full"))));
+        row("the member ends", Loss.CLOSED, it -> it.submit(new Input.CloseAsked())),
+        row("it fails", Loss.FAILED, it -> it.submit(new Input.Failed("full"))));
   }
 
   @ParameterizedTest(name = "{0}")

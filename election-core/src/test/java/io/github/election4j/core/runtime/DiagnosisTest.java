@@ -14,6 +14,7 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionEvent.Warning;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.PeerStatus;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.wire.ConfigurationId;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
+import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ class DiscoveryTest {
   @AfterEach
   void nothingIsLeft() {
     election.close();
-    assertEquals(List.of(), ((DefaultElection) election).driver.threads.live());
+    assertEquals(List.of(), ((DefaultElection) election).parts().threads().running());
   }
 
   private Set<Member> members() {
@@ -101,7 +102,8 @@ class DiscoveryTest {
         () ->
             asked.get() == 1
                 && ((DefaultElection) election)
-                    .driver.threads.live().stream().noneMatch(name -> name.endsWith("discovery")));
+                    .parts().threads().running().stream()
+                        .noneMatch(name -> name.endsWith("discovery")));
   }
 
   @Test

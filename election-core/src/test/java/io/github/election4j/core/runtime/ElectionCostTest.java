@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Request;
 import java.time.Duration;

@@ -11,16 +11,10 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionHealth.Condition;
-import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.machine.Configurations;
-import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
-import io.github.election4j.wire.Configuration;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -110,45 +104,5 @@ class ElectionHealthTest {
       awaitHealth(member, Condition.FAILED);
       assertHealth(false, false, "no space left on the device", member.health());
     }
-  }
-
-  // ---- what is over before a test could see it
-
-  private static final Configuration FOUNDED = Configurations.founding(List.of(VOTER, OBSERVER));
-
-  private static NodeView view(Role role, Lease lease, Configuration configuration) {
-    return new NodeView(
-        role,
-        1,
-        Optional.of(new Leader("a", "place-1", 1)),
-        lease,
-        new NodeView.Cluster(configuration, Optional.empty()));
-  }
-
-  @Test
-  @DisplayName("not ready while it hears nothing of a leader that others know")
-  void leaderUnheard() {
-    NodeView view = view(Role.FOLLOWER, Lease.NONE, FOUNDED);
-    assertEquals(Condition.LEADER_UNHEARD, HealthCheck.condition(view, true, 10));
-    assertEquals(Condition.WELL, HealthCheck.condition(view, false, 10));
-    assertHealth(true, false, "", new ElectionHealth(Condition.LEADER_UNHEARD, ""));
-  }
-
-  @Test
-  @DisplayName("not ready as a leader that is not active yet, or not any more")
-  void leaderNotActive() {
-    NodeView view = view(Role.LEADER, new Lease(true, 20, 30), FOUNDED);
-    assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
-    assertEquals(Condition.WELL, HealthCheck.condition(view, false, 20));
-    assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 30));
-    assertHealth(true, false, "", new ElectionHealth(Condition.LEADER_NOT_ACTIVE, ""));
-  }
-
-  @Test
-  @DisplayName("not ready before founders that have found one another have agreed")
-  void gathering() {
-    Configuration gathered = new Configuration(FOUNDED.id(), -1, FOUNDED.members());
-    NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);
-    assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
   }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.Election;
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,7 +35,8 @@ class FounderSearchTest {
     members
         .values()
         .forEach(
-            member -> assertEquals(List.of(), ((DefaultElection) member).driver.threads.live()));
+            member ->
+                assertEquals(List.of(), ((DefaultElection) member).parts().threads().running()));
   }
 
   private Election start(String id, Supplier<List<Member>> supplier) {

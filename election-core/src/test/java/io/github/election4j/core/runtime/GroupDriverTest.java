@@ -12,6 +12,8 @@ import io.github.election4j.ElectionEvent.LeadershipGained;
 import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.DriverParts;
+import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The host of the machine, while it leads,")
+@DisplayName("The driver, while it leads,")
 class GroupDriverTest {
 
   private final HandDrivenGroup member = new HandDrivenGroup(new TestStore());
@@ -42,7 +44,7 @@ class GroupDriverTest {
 
   private void assertFailed(String why) {
     assertEquals(Role.FAILED, member.role());
-    assertTrue(member.driver().ended().getMessage().contains(why), why);
+    assertTrue(member.parts().blocking().endedException().getMessage().contains(why), why);
     assertTrue(only(Stopped.class).failure().isPresent());
     assertTrue(only(LeadershipLost.class).term() > 0);
   }
@@ -71,14 +73,17 @@ class GroupDriverTest {
   @Test
   @DisplayName("fails the node without a step when nothing moves for lack of memory")
   void fullHeap() {
-    member.driver().failForMemory();
+    member.platform().fillHeap();
+    member.passUnnoticed(
+        HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(DriverParts.STALL_LEASES + 1));
+    member.platform().tick();
     assertFailed("heap is full");
   }
 
   @Test
   @DisplayName("fails the node, and nothing else, when an error comes from where none is expected")
   void error() {
-    member.breakClocks();
+    member.platform().failNextReading();
     member.pass(Duration.ZERO);
     assertFailed("a fault on purpose");
     member.pass(Duration.ZERO);

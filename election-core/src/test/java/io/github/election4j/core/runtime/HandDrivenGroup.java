@@ -9,17 +9,22 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Speaker;
 import io.github.election4j.spi.VoteStore;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply;
@@ -37,19 +42,21 @@ import io.github.election4j.wire.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * The host of member {@code a}, with all that it has but time and peers: its clocks are advanced by
- * the test, which also plays the voters {@code b} and {@code c}. So nothing happens by itself, and
- * what is counted can be told to the last one.
+ * Member {@code a}, wired as in production but on a {@link ManualPlatform}. The test advances its
+ * clocks and plays the voters {@code b} and {@code c}, so nothing happens by itself and counts are
+ * exact.
  */
 final class HandDrivenGroup implements AutoCloseable {
 
@@ -80,22 +87,18 @@ final class HandDrivenGroup implements AutoCloseable {
                   member.id().equals("b") ? member.withIdentity(sender("b").identity()) : member);
 
   final Recorder recorder = new Recorder();
+  private final List<Sent> everSent = new CopyOnWriteArrayList<>();
+
+  /** The requests that have no result yet. */
   private final List<Sent> sent = new CopyOnWriteArrayList<>();
 
-  /** So far ahead of the real clock that no timer ever fires. */
-  private final AtomicLong nanos = new AtomicLong(System.nanoTime() + Duration.ofDays(1).toNanos());
-
-  private static final long MICRO = 1_000;
-
-  private final AtomicLong readings = new AtomicLong();
-  private final AtomicLong wallAheadMillis = new AtomicLong();
+  private final ManualPlatform platform = new ManualPlatform();
   private final AtomicLong rounds = new AtomicLong(1_000);
-  private final GroupDriver driver;
+  private final Components parts;
+  private final PeerHandler peers;
 
   /** How long the process stands still when it sends the next request. */
   private volatile Duration pause = Duration.ZERO;
-
-  private volatile boolean broken;
 
   /** A request that has left, and who waits for its reply. */
   private record Sent(String peer, PeerRequest request, ReplyReceiver receiver) {}
@@ -105,9 +108,9 @@ final class HandDrivenGroup implements AutoCloseable {
   }
 
   HandDrivenGroup(VoteStore store, Configuration first) {
-    driver =
-        new GroupDriver(
-            new Host(),
+    parts =
+        Components.wire(
+            new Host(platform),
             new ElectionMachine(
                 new NodeIdentity(MEMBERS.getFirst(), 1, 99),
                 MachineSettings.of(SETTINGS),
@@ -122,35 +125,16 @@ final class HandDrivenGroup implements AutoCloseable {
                 ElectionPlan.UserThreads.VIRTUAL,
                 Optional.empty(),
                 false,
-                List.of()),
-            new Advanced());
-    driver.start();
+                List.of()));
+    peers = new PeerHandler(parts.driver(), SETTINGS, parts.monitor(), parts.log());
+    parts.blocking().start();
   }
 
-  private static NonBlockingVoteStore blocking(VoteStore store) {
+  private NonBlockingVoteStore blocking(VoteStore store) {
     try {
-      return new NonBlockingVoteStore.Blocking(() -> store);
+      return new NonBlockingVoteStore.Blocking(platform, () -> store);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
-    }
-  }
-
-  private final class Advanced implements Clock {
-
-    @Override
-    public long nanoTime() {
-      if (broken) {
-        throw new AssertionError("a fault on purpose");
-      }
-      return nanos.get();
-    }
-
-    @Override
-    public Instant wallTime() {
-      // No two readings agree to the microsecond.
-      return Instant.EPOCH
-          .plusNanos(nanos.get() - MICRO * readings.incrementAndGet())
-          .plusMillis(wallAheadMillis.get());
     }
   }
 
@@ -159,14 +143,16 @@ final class HandDrivenGroup implements AutoCloseable {
 
     @Override
     public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
-      nanos.addAndGet(pause.toNanos());
+      platform.pause(pause);
       pause = Duration.ZERO;
-      sent.add(new Sent(member.id(), (PeerRequest) request, receiver));
+      Sent call = new Sent(member.id(), (PeerRequest) request, receiver);
+      everSent.add(call);
+      sent.add(call);
     }
 
     @Override
     public void serve(RequestHandler handler) {
-      throw new IllegalStateException("requests are given to the host itself");
+      throw new IllegalStateException("requests are given to the driver itself");
     }
 
     @Override
@@ -183,29 +169,52 @@ final class HandDrivenGroup implements AutoCloseable {
     public void close() {}
   }
 
-  GroupDriver driver() {
-    return driver;
+  Components parts() {
+    return parts;
+  }
+
+  ManualPlatform platform() {
+    return platform;
+  }
+
+  PeerHandler peers() {
+    return peers;
+  }
+
+  NodeView view() {
+    return parts.view().current();
   }
 
   ElectionCounters counters() {
-    return driver.counters();
+    return parts.monitor().status().counters();
   }
 
   Role role() {
-    return driver.views.current().role();
+    return view().role();
+  }
+
+  /** Returns when the machine has taken the input. */
+  void submit(Input input) {
+    parts.blocking().submit(input);
   }
 
   // ---- time
 
-  /** Lets time pass, and the timer fire once. */
+  /** Lets time pass, and then gives the machine its timer's input once. */
   void pass(Duration time) {
-    nanos.addAndGet(time.toNanos());
-    driver.submitAndWait(new Input.TimerFired());
+    platform.pause(time);
+    submit(new Input.TimerFired());
   }
 
-  /** Lets time pass, and no timer fire: the process stands still. */
+  /** Lets time pass with the real timer, which fires whenever it is due. */
+  void elapse(Duration time) {
+    platform.elapse(time);
+    awaitTurn();
+  }
+
+  /** Lets time pass, and no timer fire: the process is paused. */
   void passUnnoticed(Duration time) {
-    nanos.addAndGet(time.toNanos());
+    platform.pause(time);
   }
 
   /** Lets time pass within the next step that sends something. */
@@ -215,13 +224,8 @@ final class HandDrivenGroup implements AutoCloseable {
 
   /** The machine below it was suspended, and only the wall clock has seen it. */
   void suspend() {
-    wallAheadMillis.addAndGet(TOLERANCE.plusSeconds(1).toMillis());
-    driver.submitAndWait(new Input.TimerFired());
-  }
-
-  /** From here on each look at the time throws an error. */
-  void breakClocks() {
-    broken = true;
+    platform.suspend(TOLERANCE.plusSeconds(1));
+    submit(new Input.TimerFired());
   }
 
   // ---- peers
@@ -244,6 +248,14 @@ final class HandDrivenGroup implements AutoCloseable {
   /** How many requests of a kind a peer has not answered yet. */
   long unanswered(String peer, Class<? extends PeerRequest> kind) {
     return sent.stream().filter(each -> isFor(each, peer, kind)).count();
+  }
+
+  /** For all such heartbeats that were sent, whether the transport was asked to repeat them. */
+  Set<Boolean> repeatableHeartbeats(Predicate<Heartbeat> such) {
+    return everSent.stream()
+        .filter(each -> each.request() instanceof Heartbeat heartbeat && such.test(heartbeat))
+        .map(each -> each.receiver().repeatEvery().isPositive())
+        .collect(Collectors.toSet());
   }
 
   private static boolean isFor(Sent each, String peer, Class<? extends PeerRequest> kind) {
@@ -346,13 +358,17 @@ final class HandDrivenGroup implements AutoCloseable {
   /** Hears a leader whose transport repeats the heartbeat. */
   Repeated hear(Heartbeat heartbeat) {
     Repeated answer = new Repeated();
-    driver.receive(heartbeat, Input.Caller.UNKNOWN, answer);
+    receive(heartbeat, answer);
     Await.until("the answer stands", () -> answer.again.isPresent());
     return answer;
   }
 
+  void receive(PeerRequest request, RequestHandler.Answer answer) {
+    peers.receive(request, new RequestHandler.Origin("", false, new Speaker.Untold()), answer);
+  }
+
   long nanoTime() {
-    return nanos.get();
+    return platform.nanoTime();
   }
 
   /** The latest request of a kind gets no answer. */
@@ -361,9 +377,9 @@ final class HandDrivenGroup implements AutoCloseable {
     awaitTurn();
   }
 
-  /** A peer asks something, and nobody looks at the answer but the host itself. */
+  /** A peer asks something; the reply is dropped. */
   void ask(PeerRequest request) {
-    driver.receive(request, Input.Caller.UNKNOWN, new Ignored());
+    receive(request, new Ignored());
     awaitTurn();
   }
 
@@ -372,7 +388,7 @@ final class HandDrivenGroup implements AutoCloseable {
    * until it is done, by an input behind it that nothing comes of.
    */
   private void awaitTurn() {
-    driver.submitAndWait(new Input.PeerSuspected("nobody"));
+    submit(new Input.PeerSuspected("nobody"));
   }
 
   private record Ignored() implements RequestHandler.Answer {
@@ -412,7 +428,7 @@ final class HandDrivenGroup implements AutoCloseable {
   }
 
   Configuration configuration() {
-    return driver.views.current().cluster().configuration();
+    return view().cluster().configuration();
   }
 
   // ---- what has come of it
@@ -452,8 +468,7 @@ final class HandDrivenGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    broken = false;
-    driver.submitAndWait(new Input.CloseAsked());
-    Await.until("all threads end", () -> driver.threads.live().isEmpty(), driver.threads::live);
+    submit(new Input.CloseAsked());
+    Await.until("all threads end", parts.threads().terminated()::isDone, parts.threads()::running);
   }
 }

@@ -10,7 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.core.machine.ElectionMachine;
-import io.github.election4j.spi.Turn;
+import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.net.MalformedURLException;
 import java.net.URI;
@@ -18,12 +19,9 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -73,30 +71,31 @@ class HostTest {
   @Test
   @DisplayName("ends an election although hundreds of others do not end")
   void closesBesideMany() throws Exception {
-    Host host = new Host();
+    Host host = new Host(SystemPlatform.INSTANCE);
     CountDownLatch others = new CountDownLatch(1);
     CountDownLatch last = new CountDownLatch(1);
     try {
       for (int other = 0; other < 200; other++) {
-        host.close(() -> hang(others), true);
+        host.closePool().submit(() -> hang(others), true);
       }
-      host.close(last::countDown, false);
+      host.closePool().submit(last::countDown, false);
       assertTrue(last.await(20, TimeUnit.SECONDS));
     } finally {
       others.countDown();
-      host.leave();
+      host.release();
     }
   }
 
   @Test
   @DisplayName("ends an election that has failed, and was its last user, on a thread of its own")
   void closesAfterItsEnd() throws Exception {
-    Host host = new Host();
-    host.leave();
+    Host host = new Host(SystemPlatform.INSTANCE);
+    host.release();
     for (Thread.Builder kind : List.of(Thread.ofPlatform(), Thread.ofVirtual())) {
       CompletableFuture<Thread> ending = new CompletableFuture<>();
       Thread caller =
-          kind.start(() -> host.close(() -> ending.complete(Thread.currentThread()), false));
+          kind.start(
+              () -> host.closePool().submit(() -> ending.complete(Thread.currentThread()), false));
       assertNotEquals(caller, ending.get(20, TimeUnit.SECONDS));
     }
   }
@@ -195,65 +194,5 @@ class HostTest {
       other.close();
       awaitThreads(second);
     }
-  }
-
-  @Test
-  @DisplayName("runs all that is due in one turn, so its messages leave together")
-  void oneTurn() {
-    List<String> order = new ArrayList<>();
-    // On a cold or busy machine a turn may last so long that it has an end in between.
-    for (int attempt = 0; attempt < 1_000 && order.size() != 4; attempt++) {
-      order.clear();
-      takeTurn(order);
-    }
-    assertEquals(List.of("a", "b", "c", "write"), order);
-  }
-
-  private static void takeTurn(List<String> order) {
-    Runnable write = () -> order.add("write");
-    Queue<Runnable> due = new ArrayDeque<>();
-    for (String election : List.of("a", "b", "c")) {
-      due.add(
-          () -> {
-            order.add(election);
-            Turn.atEnd(write);
-          });
-    }
-    new Host.Turns(due).take(due.remove());
-  }
-
-  @Test
-  @DisplayName("ends a turn in time although more is due, so no message waits for long")
-  void boundedTurns() {
-    Host host = new Host();
-    List<String> order = new CopyOnWriteArrayList<>();
-    Runnable write = () -> order.add("write");
-    Runnable slow =
-        () -> {
-          order.add("step");
-          Turn.atEnd(write);
-          long begun = System.nanoTime();
-          while (System.nanoTime() - begun <= Host.LONGEST_TURN_NANOS) {
-            Thread.onSpinWait();
-          }
-        };
-    for (int i = 0; i < 3; i++) {
-      host.soon(slow);
-    }
-    Await.until("all have ended", () -> order.size() == 6, () -> order);
-    assertEquals(List.of("step", "write", "step", "write", "step", "write"), order);
-    host.leave();
-  }
-
-  @Test
-  @DisplayName("has one timer for all that rings at the same moment")
-  void sameMoment() {
-    Host host = new Host();
-    int others = host.timer.getQueue().size();
-    for (int election = 0; election < 3; election++) {
-      host.ringAt(7, Duration.ofHours(1).toNanos(), () -> {});
-    }
-    assertEquals(1, host.timer.getQueue().size() - others);
-    host.leave();
   }
 }

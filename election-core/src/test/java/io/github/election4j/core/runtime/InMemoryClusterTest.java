@@ -16,6 +16,7 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
 import java.util.Collection;

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.github.election4j.Election;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.Role;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -13,6 +13,7 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.time.Duration;
 import java.util.ArrayList;

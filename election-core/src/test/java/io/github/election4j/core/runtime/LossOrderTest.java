@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent.LeadershipGained;
 import io.github.election4j.ElectionEvent.LeadershipLost;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
 import io.github.election4j.wire.Verdict;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Leader;
 import io.github.election4j.NotLeaderException;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -30,6 +30,7 @@ import io.github.election4j.spi.Observation.RequestRefused;
 import io.github.election4j.spi.Observation.WriteEnded;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import io.github.election4j.transport.inmemory.LinkQuality;
 import io.github.election4j.wire.PeerReply;
@@ -51,7 +52,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("What is noticed of a member")
 class ObservationsTest {
 
-  private static final Duration BOUND = Await.BOUND;
+  private static final Duration BOUND = Await.TIMEOUT;
 
   private final InMemoryNetwork network = new InMemoryNetwork();
   private final Map<String, Election> members = new LinkedHashMap<>();

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An observer that keeps what it is told, and its provider. */
-final class Observed implements ElectionObserver, ElectionObserverProvider {
+public final class Observed implements ElectionObserver, ElectionObserverProvider {
 
   private final List<Observation> observations = new CopyOnWriteArrayList<>();
   private volatile Optional<Election> election = Optional.empty();
@@ -36,19 +36,19 @@ final class Observed implements ElectionObserver, ElectionObserverProvider {
     closed = true;
   }
 
-  Optional<Election> election() {
+  public Optional<Election> election() {
     return election;
   }
 
-  boolean isClosed() {
+  public boolean isClosed() {
     return closed;
   }
 
-  List<Observation> observations() {
+  public List<Observation> observations() {
     return List.copyOf(observations);
   }
 
-  <O extends Observation> List<O> observations(Class<O> kind) {
+  public <O extends Observation> List<O> observations(Class<O> kind) {
     return observations.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 

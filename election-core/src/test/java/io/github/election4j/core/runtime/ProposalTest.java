@@ -30,6 +30,6 @@ class ProposalTest {
             Optional.of(new Leader(leader, "somewhere", term)),
             Lease.NONE,
             new NodeView.Cluster(Configuration.NONE, Optional.empty()));
-    assertEquals(abandoned, DefaultElection.isAbandoned(Optional.of("b"), 7, view));
+    assertEquals(abandoned, MembersCommand.isAbandoned(Optional.of("b"), 7, view));
   }
 }

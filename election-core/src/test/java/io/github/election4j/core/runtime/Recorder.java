@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A listener that keeps what it is told. */
-final class Recorder implements ElectionListener {
+public final class Recorder implements ElectionListener {
 
   private final List<ElectionEvent> events = new CopyOnWriteArrayList<>();
   private final List<Instant> moments = new CopyOnWriteArrayList<>();
@@ -22,20 +22,20 @@ final class Recorder implements ElectionListener {
     events.add(event);
   }
 
-  List<ElectionEvent> events() {
+  public List<ElectionEvent> events() {
     return List.copyOf(events);
   }
 
   /** When each event happened, in the order in which they were told. */
-  List<Instant> moments() {
+  public List<Instant> moments() {
     return List.copyOf(moments);
   }
 
-  Instant moment(Class<? extends ElectionEvent> kind) {
+  public Instant moment(Class<? extends ElectionEvent> kind) {
     return moments.get(events.indexOf(events(kind).getFirst()));
   }
 
-  <E extends ElectionEvent> List<E> events(Class<E> kind) {
+  public <E extends ElectionEvent> List<E> events(Class<E> kind) {
     return events.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 

@@ -11,6 +11,7 @@ import io.github.election4j.Election;
 import io.github.election4j.Role;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.Speaker;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;

@@ -20,13 +20,14 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionEngine;
-import io.github.election4j.spi.ElectionObserverProvider;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.RecoveryPlan;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +58,9 @@ class RehearsalTest {
   private final Recorder recorder = new Recorder();
   private final HangingTransport network = new HangingTransport();
   private final Transport transport = network.open(new TransportContext("default", SELF, 1));
-  private final GroupDriver driver =
-      new GroupDriver(
-          new Host(),
+  private final Components parts =
+      Components.wire(
+          new Host(SystemPlatform.INSTANCE),
           new ElectionMachine(
               new NodeIdentity(SELF, 1, 7),
               MachineSettings.of(SETTINGS),
@@ -69,8 +70,7 @@ class RehearsalTest {
           new NonBlockingVoteStore.Volatile(),
           transport,
           SETTINGS,
-          users(true),
-          Clock.SYSTEM);
+          users(true));
 
   /** The member of the rehearsal, once it has started. */
   private final List<Election> rehearsing = new CopyOnWriteArrayList<>();
@@ -84,9 +84,8 @@ class RehearsalTest {
     return rehearsing.get(0).status();
   }
 
-  private void prepare(boolean wanted, Runnable onStart) {
-    var unused =
-        new Rehearsal(driver, new Watched(onStart), plan(users(wanted)), taken, Await.BOUND);
+  private void prepare(Runnable onStart) {
+    new Rehearsal(parts, new Watched(onStart), taken, Await.TIMEOUT).schedule();
   }
 
   private ElectionPlan plan(ElectionPlan.UserCode users) {
@@ -111,6 +110,7 @@ class RehearsalTest {
     @Override
     public Election start(ElectionPlan plan) {
       assertFalse(plan.users().rehearse());
+      assertEquals(List.of(), plan.users().observers());
       onStart.run();
       Election started = engine.start(plan);
       rehearsing.add(started);
@@ -125,7 +125,7 @@ class RehearsalTest {
 
   @AfterEach
   void nothingIsLeft() {
-    driver.submitAndWait(new Input.CloseAsked());
+    parts.blocking().submit(new Input.CloseAsked());
     transport.close();
     Await.until(
         "the rehearsal is over",
@@ -140,14 +140,14 @@ class RehearsalTest {
   @Test
   @DisplayName("rehearses elections when a leader is known, and its program hears nothing")
   void rehearses() {
-    prepare(true, () -> {});
-    driver.start();
+    prepare(() -> {});
+    parts.blocking().start();
     Await.until("its member has started", () -> rehearsing.size() == 1);
     Await.until("its member has ended", () -> status().role() == Role.CLOSED);
     assertTrue(
         status().counters().elections().won() >= 4, () -> "elections won: " + status().counters());
     assertEquals(1, recorder.events(LeadershipGained.class).size(), recorder::toString);
-    prepare(true, () -> {});
+    prepare(() -> {});
     assertNoRehearsal(1);
   }
 
@@ -162,16 +162,19 @@ class RehearsalTest {
   @Test
   @DisplayName("does not rehearse if it must not")
   void doesNot() {
-    prepare(false, () -> {});
-    driver.start();
-    assertNoRehearsal(0);
+    HostRegistry hosts = new HostRegistry(SystemPlatform.INSTANCE);
+    try (Election member = new CoreElectionEngine(hosts).start(plan(users(false)))) {
+      Await.until("it leads", member::isLeader);
+      Await.holdsFor(
+          Duration.ofMillis(2_500), "none begins", () -> !hosts.rehearsed().get(), member::status);
+    }
   }
 
   @Test
   @DisplayName("leaves the rehearsal to another member if this one ends before a leader is known")
   void leftToAnother() {
-    prepare(true, () -> {});
-    driver.submitAndWait(new Input.CloseAsked());
+    prepare(() -> {});
+    parts.blocking().submit(new Input.CloseAsked());
     assertNoRehearsal(0);
     assertFalse(taken.get());
   }
@@ -179,8 +182,8 @@ class RehearsalTest {
   @Test
   @DisplayName("stops when an election of its own begins")
   void stops() {
-    prepare(true, () -> driver.submitAndWait(new Input.ResetAsked()));
-    driver.start();
+    prepare(() -> parts.blocking().submit(new Input.ResetAsked()));
+    parts.blocking().start();
     Await.until("its member has started", () -> rehearsing.size() == 1);
     Await.until("its member has ended", () -> status().role() == Role.CLOSED);
     assertTrue(
@@ -190,12 +193,6 @@ class RehearsalTest {
   @Test
   @DisplayName("ends a rehearsal whose members never agree, and nobody's recordings tell of it")
   void endsWithoutAnElection() {
-    List<Election> observed = new CopyOnWriteArrayList<>();
-    ElectionObserverProvider observer =
-        election -> {
-          observed.add(election);
-          return (at, observation) -> {};
-        };
     ElectionEngine deaf =
         new Watched(() -> {}) {
           @Override
@@ -207,14 +204,10 @@ class RehearsalTest {
                     plan.self(), plan.founders(), plan.settings(), seams, plan.users()));
           }
         };
-    ElectionPlan.UserCode users =
-        new ElectionPlan.UserCode(
-            List.of(), ElectionPlan.UserThreads.VIRTUAL, Optional.empty(), true, List.of(observer));
-    var unused = new Rehearsal(driver, deaf, plan(users), taken, Duration.ofSeconds(1));
-    driver.start();
+    new Rehearsal(parts, deaf, taken, Duration.ofSeconds(1)).schedule();
+    parts.blocking().start();
     Await.until("its member has started", () -> rehearsing.size() == 1);
     Await.until("its member has ended", () -> status().role() == Role.CLOSED);
-    assertEquals(List.of(), observed);
   }
 
   @Test
@@ -223,15 +216,15 @@ class RehearsalTest {
     CountDownLatch hangs = new CountDownLatch(1);
     CountDownLatch goesOn = new CountDownLatch(1);
     prepare(
-        true,
         () -> {
           hangs.countDown();
           await(goesOn);
         });
-    driver.start();
+    parts.blocking().start();
     hangs.await();
-    assertTrue(driver.close(Deadline.in(Await.BOUND)));
-    assertEquals(List.of(), driver.threads.awaitEnd(Deadline.in(Await.BOUND)));
+    new Shutdown(parts).close();
+    assertTrue(parts.view().current().isEnded());
+    assertEquals(List.of(), parts.threads().running());
     goesOn.countDown();
     Await.until("the rehearsal goes on to its end", () -> rehearsing.size() == 1);
   }

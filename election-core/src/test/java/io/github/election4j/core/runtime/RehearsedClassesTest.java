@@ -7,6 +7,7 @@ package io.github.election4j.core.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.testkit.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ class RehearsedClassesTest {
       List<String> said = output.lines().toList();
       assertTrue(said.contains("gained, rehearses false"), said::toString);
       assertEquals(List.of(), said.stream().filter(line -> line.contains("rehearsal-")).toList());
-      assertTrue(process.waitFor(Await.BOUND.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     } finally {
       process.destroyForcibly();
     }

@@ -6,6 +6,7 @@ package io.github.election4j.core.runtime;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.testkit.Await;
 import java.util.concurrent.CountDownLatch;
 
 /**

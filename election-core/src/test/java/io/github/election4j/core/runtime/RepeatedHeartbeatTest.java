@@ -10,12 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.driver.DriverParts;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.runtime.HandDrivenGroup.Repeated;
+import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -48,7 +50,7 @@ class RepeatedHeartbeatTest {
   /** A second heartbeat, because the answer to the first waits for the disk. */
   private Repeated follow() {
     member.ask(member.heartbeat("b", 7));
-    Await.until("the leader is known", () -> member.driver().views.current().leader().isPresent());
+    Await.until("the leader is known", () -> member.view().leader().isPresent());
     return member.hear(member.heartbeat("b", 7));
   }
 
@@ -117,7 +119,7 @@ class RepeatedHeartbeatTest {
     Repeated question = new Repeated();
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE);
 
-    member.driver().receive(member.preVoteRequest("c", 8), Input.Caller.UNKNOWN, question);
+    member.receive(member.preVoteRequest("c", 8), question);
 
     Await.until("it is answered", () -> question.once.isPresent());
     assertTrue(((PeerReply) question.once.get()).granted());
@@ -129,11 +131,11 @@ class RepeatedHeartbeatTest {
   void otherPeerIsLost() {
     Repeated heartbeat = follow();
 
-    member.driver().submitAndWait(new Input.PeerSuspected("c"));
-    member.driver().submitAndWait(new Input.ProcessDead("c", 1));
+    member.submit(new Input.PeerSuspected("c"));
+    member.submit(new Input.ProcessDead("c", 1));
     assertFalse(heartbeat.ended);
 
-    member.driver().submitAndWait(new Input.PeerSuspected("b"));
+    member.submit(new Input.PeerSuspected("b"));
     assertTrue(heartbeat.ended);
   }
 
@@ -144,16 +146,14 @@ class RepeatedHeartbeatTest {
     ReplyReceiver toPeer = member.repeatTo("b", ended::incrementAndGet);
     member.pass(HandDrivenGroup.HEARTBEAT);
     assertEquals(0, member.unanswered("b", Heartbeat.class));
-    long before = member.driver().views.current().lease().untilNanos();
+    long before = member.view().lease().untilNanos();
 
     member.passUnnoticed(HandDrivenGroup.HEARTBEAT);
     toPeer.repliedAgain(member.nanoTime());
 
     Await.until(
         "the lease is renewed",
-        () ->
-            member.driver().views.current().lease().untilNanos() - before
-                >= HandDrivenGroup.HEARTBEAT.toNanos());
+        () -> member.view().lease().untilNanos() - before >= HandDrivenGroup.HEARTBEAT.toNanos());
     toPeer.repliesNoMore();
     Await.until("it is sent", () -> member.unanswered("b", Heartbeat.class) == 1);
   }
@@ -177,17 +177,26 @@ class RepeatedHeartbeatTest {
   @Test
   @DisplayName("a leader owes a heartbeat to each other peer, unless that is gone and was called")
   void otherPeer() {
-    PeerClient peers = member.driver().peers;
     member.lead();
-    ReplyReceiver unused = member.repeatTo("b", ended::incrementAndGet);
-    peers.suspect("c", true);
-    assertFalse(peers.needNoHeartbeat());
+    ReplyReceiver toB = member.repeatTo("b", ended::incrementAndGet);
+    member.peers().suspect("c", Evidence.CONNECT_REFUSED);
+    assertTrue(heartbeatsToC(toB) > 0);
 
     member.fail("c", Heartbeat.class);
-    assertTrue(peers.needNoHeartbeat());
+    assertEquals(0, heartbeatsToC(toB));
 
-    peers.suspect("c", false);
-    assertFalse(peers.needNoHeartbeat());
+    member.peers().acquit("c");
+    assertTrue(heartbeatsToC(toB) > 0);
+  }
+
+  /** How many heartbeats the leader sends to {@code c} while {@code b} confirms twelve beats. */
+  private long heartbeatsToC(ReplyReceiver toB) {
+    long before = member.unanswered("c", Heartbeat.class);
+    for (int beat = 0; beat < 12; beat++) {
+      toB.repliedAgain(member.nanoTime());
+      member.elapse(HandDrivenGroup.HEARTBEAT);
+    }
+    return member.unanswered("c", Heartbeat.class) - before;
   }
 
   @Test
@@ -200,14 +209,10 @@ class RepeatedHeartbeatTest {
         "all disks are known",
         () ->
             member.configuration().members().stream().allMatch(ConfigurationMember::isIdentified));
-    ReplyReceiver unused =
-        member.repeatTo("c", () -> sentBeforeEnd.add(member.unanswered("b", Heartbeat.class)));
+    member.repeatTo("c", () -> sentBeforeEnd.add(member.unanswered("b", Heartbeat.class)));
     long before = member.unanswered("b", Heartbeat.class);
 
-    member
-        .driver()
-        .submitAndWait(
-            new Input.MembersProposed(List.of(Member.of("a", "a"), Member.of("c", "c"))));
+    member.submit(new Input.MembersProposed(List.of(Member.of("a", "a"), Member.of("c", "c"))));
 
     Await.until("it ends", () -> !sentBeforeEnd.isEmpty());
     assertEquals(List.of(before), sentBeforeEnd);
@@ -217,7 +222,7 @@ class RepeatedHeartbeatTest {
   @DisplayName("a leader notices the end of a repetition that comes before its beginning")
   void endBeforeBeginning() {
     member.lead();
-    ReplyReceiver unused = member.repeatTo("b", ReplyReceiver::repliesNoMore, () -> {});
+    member.repeatTo("b", ReplyReceiver::repliesNoMore, () -> {});
     long sentBefore = member.unanswered("b", Heartbeat.class);
 
     member.pass(HandDrivenGroup.HEARTBEAT);
@@ -229,7 +234,7 @@ class RepeatedHeartbeatTest {
   @DisplayName("a leader ends the repetition with its lease")
   void leaseEnds() {
     member.lead();
-    ReplyReceiver unused = member.repeatTo("b", ended::incrementAndGet);
+    member.repeatTo("b", ended::incrementAndGet);
     assertEquals(0, ended.get());
 
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE);
@@ -250,16 +255,16 @@ class RepeatedHeartbeatTest {
       leader.answer("d", Heartbeat.class, Verdict.GRANTED);
       Await.until("the new term is written", () -> leader.configuration().id().term() == 1);
       disk.hang();
-      leader.driver().submitAndWait(new Input.MembersProposed(promoted));
+      leader.submit(new Input.MembersProposed(promoted));
       Await.until("the promotion is being written", disk::isHanging);
       leader.pass(HandDrivenGroup.HEARTBEAT);
       ReplyReceiver toObserver = leader.repeatTo("d", ended::incrementAndGet);
-      Lease before = leader.driver().views.current().lease();
+      Lease before = leader.view().lease();
 
       leader.passUnnoticed(HandDrivenGroup.HEARTBEAT);
       toObserver.repliedAgain(leader.nanoTime());
 
-      Lease after = leader.driver().views.current().lease();
+      Lease after = leader.view().lease();
       boolean wasRepeated = ended.get() == 0;
       disk.release();
       assertTrue(wasRepeated);
@@ -276,13 +281,13 @@ class RepeatedHeartbeatTest {
           "it leads",
           () -> {
             leader.pass(HandDrivenGroup.HEARTBEAT);
-            return leader.driver().views.current().lease().held();
+            return leader.view().lease().held();
           });
       ReplyReceiver toObserver = leader.repeatTo("b", ended::incrementAndGet);
       long sentBefore = leader.unanswered("b", Heartbeat.class);
 
       leader.passUnnoticed(
-          HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(GroupDriver.STALL_LEASES));
+          HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(DriverParts.STALL_LEASES));
       toObserver.repliedAgain(leader.nanoTime());
       leader.pass(HandDrivenGroup.HEARTBEAT);
 
@@ -294,12 +299,10 @@ class RepeatedHeartbeatTest {
   @Test
   @DisplayName("a follower ends the repetition before a postponed timer, too")
   void postponedTimer() {
-    GroupDriver driver = member.driver();
     follow();
-    occupyAllCampaigns(driver);
+    DriverParts.occupyAllCampaigns(member.parts().host().environment());
     member.pass(HandDrivenGroup.LONGER_THAN_THE_LEASE.plusNanos(2));
-    driver.executor.execute(driver::onTimer);
-    member.passUnnoticed(HandDrivenGroup.LONGER_THAN_THE_LEASE);
+    member.elapse(HandDrivenGroup.LONGER_THAN_THE_LEASE.multipliedBy(2));
     Repeated heartbeat =
         new Repeated() {
           // The process pauses for an election timeout between the reply and the timer.
@@ -310,20 +313,11 @@ class RepeatedHeartbeatTest {
           }
         };
 
-    driver.receive(member.heartbeat("b", 7), Input.Caller.UNKNOWN, heartbeat);
-    driver.submitAndWait(new Input.PeerSuspected("nobody"));
+    member.receive(member.heartbeat("b", 7), heartbeat);
+    member.submit(new Input.PeerSuspected("nobody"));
 
     assertEquals(Role.PRE_CANDIDATE, member.role());
     assertTrue(heartbeat.ended, "the reply is repeated although the member follows nobody");
-  }
-
-  /** Makes the pre-votes of a member wait, so that its timer is postponed. */
-  private static void occupyAllCampaigns(GroupDriver driver) {
-    Host host = driver.threads.host;
-    for (int other = 0; other < CampaignLimiter.MAX_PERMITS; other++) {
-      SerialExecutor executor = new SerialExecutor(host, MemberLog.ofNobody());
-      host.campaigns.new Permit(executor, driver.settings, () -> true).request(true, false);
-    }
   }
 
   @Test
@@ -351,5 +345,16 @@ class RepeatedHeartbeatTest {
                     each.priority(),
                     !observers.contains(each.id()),
                     each.id().equals("a") ? 99 : HandDrivenGroup.sender(each.id()).identity()));
+  }
+
+  @Test
+  @DisplayName("a heartbeat that carries a configuration is not repeated, and later ones are")
+  void heartbeatWithConfiguration() {
+    member.lead();
+    member.repeatTo("b", ended::incrementAndGet);
+
+    assertEquals(
+        Set.of(false), member.repeatableHeartbeats(each -> each.configuration().isPresent()));
+    assertTrue(member.repeatableHeartbeats(each -> each.configuration().isEmpty()).contains(true));
   }
 }

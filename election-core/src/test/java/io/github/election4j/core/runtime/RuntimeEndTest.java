@@ -17,6 +17,7 @@ import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Role;
+import io.github.election4j.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ class RuntimeEndTest {
   }
 
   private static List<String> liveThreads(Election election) {
-    return ((DefaultElection) election).driver.threads.live();
+    return ((DefaultElection) election).parts().threads().running();
   }
 
   private static List<String> platformThreads(String prefix) {

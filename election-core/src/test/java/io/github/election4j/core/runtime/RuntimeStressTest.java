@@ -18,6 +18,7 @@ import io.github.election4j.LeadershipTask;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import io.github.election4j.transport.inmemory.LinkQuality;
 import java.time.Duration;

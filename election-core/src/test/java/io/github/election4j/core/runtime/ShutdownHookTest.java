@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.testkit.Await;
 import java.io.BufferedReader;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +36,7 @@ class ShutdownHookTest {
       List<String> rest = events.lines().filter(line -> line.matches("\\w+")).toList();
       assertTrue(rest.contains("LeadershipLost"), rest::toString);
       assertEquals("Stopped", rest.getLast());
-      assertTrue(process.waitFor(Await.BOUND.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     } finally {
       process.destroyForcibly();
     }
@@ -45,7 +46,7 @@ class ShutdownHookTest {
   @DisplayName("a member that is closed takes its hook away")
   void hookIsRemoved() {
     Election election = ShutdownProcess.member().start();
-    Thread hook = ((DefaultElection) election).hook.orElseThrow();
+    Thread hook = ((DefaultElection) election).shutdown().hook().orElseThrow();
     election.close();
     election.close();
     assertEquals(false, Runtime.getRuntime().removeShutdownHook(hook));
@@ -55,7 +56,7 @@ class ShutdownHookTest {
   @DisplayName("a process that is asked to end while its member closes waits for that")
   void hookStaysUntilTheEnd() throws Exception {
     Election election = ShutdownProcess.member().start();
-    Thread hook = ((DefaultElection) election).hook.orElseThrow();
+    Thread hook = ((DefaultElection) election).shutdown().hook().orElseThrow();
     CountDownLatch leads = new CountDownLatch(1);
     CompletableFuture<Boolean> wasThere = new CompletableFuture<>();
     election.whileLeader(
@@ -67,9 +68,9 @@ class ShutdownHookTest {
             wasThere.complete(Runtime.getRuntime().removeShutdownHook(hook));
           }
         });
-    assertTrue(leads.await(Await.BOUND.toSeconds(), TimeUnit.SECONDS));
+    assertTrue(leads.await(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     election.close();
-    assertTrue(wasThere.get(Await.BOUND.toSeconds(), TimeUnit.SECONDS));
+    assertTrue(wasThere.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   /** A process with one member that hands over when the process is asked to end. */

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
+import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.platform.SystemPlatform;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
@@ -16,6 +18,7 @@ import io.github.election4j.spi.Speaker;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.BufferedReader;
@@ -155,7 +158,7 @@ class StarvedTest {
       Thread unused = Thread.startVirtualThread(Pin::touch);
       Await.until("there is no carrier left", () -> BEGUN.getCount() == 0);
       long term = leader.status().term();
-      Deadline deadline = Deadline.in(STARVED);
+      Deadline deadline = Deadline.after(SystemPlatform.INSTANCE, STARVED);
       boolean held = true;
       while (deadline.remainingNanos() > 0) {
         held &= leader.isLeader();

@@ -11,6 +11,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
 import io.github.election4j.Leader;
 import io.github.election4j.NotLeaderException;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
 import java.util.List;

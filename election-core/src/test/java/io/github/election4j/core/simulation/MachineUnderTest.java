@@ -11,6 +11,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
 import java.util.List;
@@ -27,9 +28,9 @@ public interface MachineUnderTest {
 
   Sender sender();
 
-  boolean counts(String peer, long round);
+  boolean countsConfirmations(String peer, PeerRequest request);
 
-  boolean keepsAnswer(Input input);
+  boolean endsRepeatedReply(Input input);
 
   /** {@link io.github.election4j.core.machine.LeaseRenewal} with this machine's settings. */
   NodeView renew(NodeView view, Confirmations confirmations, long nowNanos);
@@ -54,13 +55,13 @@ public interface MachineUnderTest {
       }
 
       @Override
-      public boolean counts(String peer, long round) {
-        return machine.counts(peer, round);
+      public boolean countsConfirmations(String peer, PeerRequest request) {
+        return machine.countsConfirmations(peer, request);
       }
 
       @Override
-      public boolean keepsAnswer(Input input) {
-        return machine.keepsAnswer(input);
+      public boolean endsRepeatedReply(Input input) {
+        return machine.endsRepeatedReply(input);
       }
 
       @Override

@@ -195,8 +195,8 @@ final class NodeProcess {
         node.index(), again, new Effect.Respond(asked.received().number(), answer), instant());
   }
 
-  boolean counts(String peer, long round) {
-    return machine.counts(peer, round);
+  boolean counts(String peer, PeerRequest request) {
+    return machine.countsConfirmations(peer, request);
   }
 
   /** Readers see a longer lease at once. The machine hears of it soon, or with its next input. */
@@ -229,7 +229,7 @@ final class NodeProcess {
   /** What the machine has not heard of. An answer that came after the lease counts no more. */
   private Optional<Input> news() {
     if (heardNanos.isPresent()) {
-      return Optional.of(new Input.LeaderHeard());
+      return Optional.of(new Input.LeaderHeard(heardNanos.getAsLong()));
     }
     boolean told = anyNews && view.lease().isValid(now());
     anyNews = false;
@@ -345,11 +345,13 @@ final class NodeProcess {
   private void take(Delivery delivery) {
     Input input = delivery.input();
     latestRequest = input instanceof Input.RequestReceived received ? received.number() : 0;
-    if (heard.isPresent() && !(input instanceof Input.LeaderHeard) && !machine.keepsAnswer(input)) {
+    if (heard.isPresent()
+        && !(input instanceof Input.LeaderHeard)
+        && machine.endsRepeatedReply(input)) {
       heard.get().endByFollower();
       heard = Optional.empty();
     }
-    stepNanos = heardNanos.orElse(now());
+    stepNanos = now();
     heardNanos = OptionalLong.empty();
     world.trace().add(node.index(), Trace.Verb.TAKES, input);
     watch.takes(node.index(), input, instant());
@@ -367,19 +369,9 @@ final class NodeProcess {
           "the step of %s with %s threw %s".formatted(node.id(), input, thrown),
           thrown);
     }
-    if (input instanceof Input.RecordDurable
-        && effects.stream().anyMatch(NodeProcess::changesMembers)) {
-      repeated.values().forEach(Repetition::endByLeader);
-      repeated.clear();
-    }
     nextEffect = 0;
     shown = false;
     watch.stepped(node.index(), input, effects, node.store().load());
-  }
-
-  private static boolean changesMembers(Effect effect) {
-    return effect instanceof Effect.Announce told
-        && told.event() instanceof ElectionEvent.MembersChanged;
   }
 
   private Asked asked(Input.RequestReceived received, OutgoingCall call) {
@@ -410,6 +402,10 @@ final class NodeProcess {
       case Effect.EndTasks endTasks -> endTasks(endTasks.term());
       case Effect.HandOverEnded ignored -> {}
       case Effect.ReplyRefused ignored -> {}
+      case Effect.StopRepeating ignored -> {
+        repeated.values().forEach(Repetition::endByLeader);
+        repeated.clear();
+      }
       case Effect.MembersProgress progress ->
           watch.changesMembers(node.index(), progress.outcome(), machine.view());
     }

@@ -13,6 +13,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class RealMachine implements MachineUnderTest {
       Configuration founders,
       RandomGenerator random) {
     machine = new ElectionMachine(identity, settings, loaded, founders, random);
-    renewal = new LeaseRenewal(identity.self().id(), settings);
+    renewal = machine.leaseRenewal();
   }
 
   @Override
@@ -55,13 +56,13 @@ public final class RealMachine implements MachineUnderTest {
   }
 
   @Override
-  public boolean counts(String peer, long round) {
-    return machine.counts(peer, round);
+  public boolean countsConfirmations(String peer, PeerRequest request) {
+    return machine.repetition().countsConfirmations(peer, request);
   }
 
   @Override
-  public boolean keepsAnswer(Input input) {
-    return machine.keepsAnswer(input);
+  public boolean endsRepeatedReply(Input input) {
+    return machine.repetition().endsRepeatedReply(input);
   }
 
   @Override

@@ -43,7 +43,7 @@ final class Repetition {
 
   /** The leader has the answer, and relies on the repetition if it has accepted that. */
   void begin() {
-    stands &= leader().counts(heartbeat.peerId(), heartbeat.request().header().round());
+    stands &= leader().counts(heartbeat.peerId(), heartbeat.request());
     if (stands) {
       begun = true;
       leader().repeatTo(heartbeat.peer(), this);

@@ -1,0 +1,198 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.app;
+
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.spi.ElectionPlan.UserThreads;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Makes and tracks the threads of one election, so that a close can wait for them and name those
+ * that do not end. Code of the application gets threads of its own; other blocking work runs on the
+ * scheduler's workers.
+ *
+ * <p>Nothing here takes a lock. A virtual thread that waited for one might find no free carrier
+ * when its turn came, and steps would wait behind it.
+ */
+public final class ElectionThreads {
+
+  /** The delay before work is tried again for which no thread could be started. */
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final Platform platform;
+  private final Scheduler scheduler;
+  private final MemberLog log;
+  private final UserThreads userThreads;
+  private final Runnable onTerminated;
+
+  /** That of the thread which started the election. */
+  private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+  private final Queue<Running> running = new ConcurrentLinkedQueue<>();
+  private final CompletableFuture<Void> terminated = new CompletableFuture<>();
+  private volatile boolean shutDown;
+
+  /** A thread, or work without a thread of its own. Two with the same name are not equal. */
+  private static final class Running {
+
+    private final String name;
+    private final Optional<Thread> thread;
+
+    Running(String name, Optional<Thread> thread) {
+      this.name = name;
+      this.thread = thread;
+    }
+  }
+
+  /** {@code onTerminated} runs once, when {@link #terminated} completes. */
+  public ElectionThreads(
+      Platform platform,
+      Scheduler scheduler,
+      MemberLog log,
+      UserThreads userThreads,
+      Runnable onTerminated) {
+    this.onTerminated = onTerminated;
+    this.platform = platform;
+    this.scheduler = scheduler;
+    this.log = log;
+    this.userThreads = userThreads;
+  }
+
+  /** An unstarted thread of the kind that the application has chosen for its code. */
+  Thread newUserThread(String purpose, Runnable body) {
+    return userThreads == UserThreads.PLATFORM
+        ? newPlatformThread(purpose, body)
+        : newVirtualThread(purpose, body);
+  }
+
+  public Thread newVirtualThread(String purpose, Runnable body) {
+    return withLoader(platform.newVirtualThread(name(purpose), () -> runThenUntrack(body)));
+  }
+
+  /** An unstarted daemon thread. */
+  public Thread newPlatformThread(String purpose, Runnable body) {
+    return withLoader(platform.newPlatformThread(name(purpose), () -> runThenUntrack(body)));
+  }
+
+  /** The creating thread may belong to another election, whose loader must not be inherited. */
+  private Thread withLoader(Thread thread) {
+    thread.setContextClassLoader(loader);
+    return thread;
+  }
+
+  private void runThenUntrack(Runnable body) {
+    try {
+      body.run();
+    } finally {
+      untrack(Thread.currentThread());
+    }
+  }
+
+  private String name(String purpose) {
+    return "election-" + log.member() + "-" + purpose;
+  }
+
+  /** Starts and tracks a thread that was made here. */
+  public void start(Thread thread) {
+    running.add(new Running(thread.getName(), Optional.of(thread)));
+    try {
+      thread.start();
+    } catch (RuntimeException | Error noThread) {
+      untrack(thread);
+      throw noThread;
+    }
+  }
+
+  /**
+   * Stops waiting for a thread: it has ended, or is about to wait for {@link #terminated} itself.
+   */
+  public void untrack(Thread thread) {
+    running.removeIf(each -> each.thread.equals(Optional.of(thread)));
+    checkTerminated();
+  }
+
+  /** Tracks work that runs elsewhere, until it completes in any way. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The owner of the work reports its failure.
+  public void track(String purpose, CompletableFuture<?> work) {
+    Runnable untrack = track(purpose);
+    work.whenComplete((result, failure) -> untrack.run());
+  }
+
+  /** Tracks work until the result is run. */
+  private Runnable track(String purpose) {
+    Running work = new Running(name(purpose), Optional.empty());
+    running.add(work);
+    return () -> {
+      running.remove(work);
+      checkTerminated();
+    };
+  }
+
+  /** Runs tracked work on a worker, and retries as long as no thread can be started. */
+  public void executeBlocking(String purpose, Runnable body) {
+    Runnable untrack = track(purpose);
+    submit(
+        name(purpose),
+        () -> {
+          try {
+            body.run();
+          } finally {
+            untrack.run();
+          }
+        });
+  }
+
+  private void submit(String name, Runnable body) {
+    if (Thread.currentThread().isVirtual()) {
+      scheduler.execute(() -> submit(name, body));
+      return;
+    }
+    try {
+      scheduler.executeBlocking(name, loader, body);
+    } catch (RuntimeException | Error noThread) {
+      log.survived("no thread could be had: " + name + " comes later", noThread);
+      scheduler.schedule(RETRY_NANOS, () -> submit(name, body));
+    }
+  }
+
+  /** Notes that the election has ended. Idempotent; it interrupts nothing. */
+  public void shutdown() {
+    shutDown = true;
+    checkTerminated();
+  }
+
+  private void checkTerminated() {
+    if (shutDown && running.isEmpty() && terminated.complete(null)) {
+      onTerminated.run();
+    }
+  }
+
+  /** Completes after {@link #shutdown}, when nothing runs any more. */
+  public CompletableFuture<Void> terminated() {
+    return terminated;
+  }
+
+  /** The names of the threads and the work that have not ended. */
+  public List<String> running() {
+    return running.stream().map(each -> each.name).toList();
+  }
+
+  /**
+   * Interrupts the virtual threads that have not ended. Workers and platform threads are spared.
+   */
+  public void interruptVirtualThreads() {
+    running.stream()
+        .flatMap(each -> each.thread.stream())
+        .filter(Thread::isVirtual)
+        .forEach(Thread::interrupt);
+  }
+}

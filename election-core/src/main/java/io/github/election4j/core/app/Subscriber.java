@@ -1,0 +1,133 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.app;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.spi.ElectionObserver;
+import io.github.election4j.spi.Observation;
+import java.time.Instant;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * The queue and the loop of one listener or observer. When the queue is full, observations are
+ * dropped, and one {@link Observation.LeftOut} in their place says how many. Gains, losses and the
+ * end of the member are never dropped.
+ */
+final class Subscriber {
+
+  /** The length of the queue from which on observations are dropped. */
+  static final int MAX_QUEUED = 1_024;
+
+  private final String name;
+  private final Callable<ElectionObserver> factory;
+  private final MemberLog log;
+
+  /** A queue without a lock, so that a step never waits for the subscriber's thread. */
+  private final BlockingQueue<Consumer<ElectionObserver>> queue = new LinkedTransferQueue<>();
+
+  /** The number dropped since the latest notice, and the term and the time of the last of them. */
+  private final AtomicLong dropped = new AtomicLong();
+
+  private volatile long droppedTerm;
+  private volatile Instant droppedAt = Instant.EPOCH;
+  private volatile boolean ended;
+
+  /** {@code factory} is code of the application, so {@link #run} calls it. */
+  Subscriber(String name, Callable<ElectionObserver> factory, MemberLog log) {
+    this.name = name;
+    this.factory = factory;
+    this.log = log;
+  }
+
+  /** The body of the subscriber's thread. */
+  void run() {
+    try (ElectionObserver observer = factory.call()) {
+      while (!ended) {
+        deliverNext(observer);
+      }
+    } catch (Throwable failure) {
+      ended = true;
+      log.warning(
+          "the member is not observed by %s: %s".formatted(name, failure.getMessage()), failure);
+    }
+  }
+
+  private void deliverNext(ElectionObserver observer) {
+    try {
+      if (queue.isEmpty()) {
+        enqueueDropNotice();
+      }
+      queue.take().accept(observer);
+    } catch (InterruptedException ignored) {
+      // The application's code has left the flag set. That must not end the subscription.
+    } catch (Throwable noMemory) {
+      log.survived("%s was not told something".formatted(name), noMemory);
+    }
+  }
+
+  /** Queues an observation without blocking. Returns false if it is dropped. */
+  boolean offer(Instant at, Observation observation, Runnable before) {
+    if (queue.size() >= MAX_QUEUED && mayBeDropped(observation)) {
+      droppedTerm = observation.term();
+      droppedAt = at;
+      dropped.incrementAndGet();
+      return false;
+    }
+    enqueueDropNotice();
+    enqueue(at, observation, before);
+    return true;
+  }
+
+  private static boolean mayBeDropped(Observation observation) {
+    return !(observation instanceof Observation.Happened happened)
+        || !(happened.event() instanceof ElectionEvent.LeadershipGained
+            || happened.event() instanceof ElectionEvent.LeadershipLost
+            || happened.event() instanceof ElectionEvent.Stopped);
+  }
+
+  private void enqueueDropNotice() {
+    long count = dropped.getAndSet(0);
+    if (count > 0) {
+      enqueue(droppedAt, new Observation.LeftOut(droppedTerm, count), () -> {});
+    }
+  }
+
+  private void enqueue(Instant at, Observation observation, Runnable before) {
+    if (!ended) {
+      queue.add(observer -> deliver(observer, at, observation, before));
+    }
+  }
+
+  private void deliver(
+      ElectionObserver observer, Instant at, Observation observation, Runnable before) {
+    try {
+      before.run();
+      observer.observe(at, observation);
+    } catch (Throwable failure) {
+      log.warning("%s failed with event %s".formatted(name, observation), failure);
+    }
+  }
+
+  int queued() {
+    return queue.size();
+  }
+
+  /** Ends the loop after the observations that are queued. */
+  void finish() {
+    enqueueDropNotice();
+    queue.add(observer -> ended = true);
+  }
+
+  /** Ends the loop after the present observation. */
+  void cancel() {
+    ended = true;
+    finish();
+  }
+}

@@ -1,0 +1,532 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.LeadershipTask;
+import io.github.election4j.Registration;
+import io.github.election4j.Role;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.machine.RepetitionRules;
+import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.VoteRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Runs the machine of one election: it turns what happens into inputs, steps the machine, and
+ * executes the effects in their order. It decides no rule, and it never blocks: not for the disk,
+ * the log, a listener, a task or a peer. Methods that take time return futures.
+ *
+ * <h2>Threads</h2>
+ *
+ * The driver has no thread. Every input is a task of its {@link SerialExecutor}, and runs on the
+ * thread that brought it: the transport's for a message, the timer's for a timeout, the disk's for
+ * the end of a write. If another thread holds the executor, that one runs it. Threads of the
+ * application only queue their tasks, for the scheduler's thread. The public methods are for any
+ * thread.
+ *
+ * <h2>Ownership</h2>
+ *
+ * The machine and the parts of this package are confined to the executor. A part gets its
+ * collaborators and a {@link DriverContext}, never the driver. These values cross threads:
+ *
+ * <ul>
+ *   <li>the {@link PublishedView}, which readers compare with the clock;
+ *   <li>the times of beats in {@link HeartbeatRepeater} and {@link ReplyRepeater}, which the
+ *       transport writes without a step;
+ *   <li>whether a task still runs, and how late the timer is. They decide only how long a close
+ *       waits, and whether a stalled election is woken.
+ * </ul>
+ *
+ * <h2>Order</h2>
+ *
+ * <ol>
+ *   <li>Before each input the machine learns of the beats since its last step, and a follower first
+ *       ends its repeated reply: {@link #stepAfterBeats}. Otherwise it could vote without knowing
+ *       its latest promise.
+ *   <li>All effects of a step are executed before the next step. An effect that causes an input
+ *       queues it.
+ *   <li>The machine orders the effects. It holds back those that depend on a write, and puts the
+ *       view without a lease before any reply. So the driver must not reorder them.
+ * </ol>
+ *
+ * <p>A thread may stop anywhere for any time. That cannot extend a lease, because readers compare
+ * it with the clock (design, section 4 rule 10, Validity).
+ */
+public final class GroupDriver {
+
+  private final ElectionMachine machine;
+  private final Platform platform;
+  private final DriverContext context;
+  private final SerialExecutor executor;
+  private final Outputs outputs;
+  private final PublishedView view;
+  private final long leaseNanos;
+  private final long intervalNanos;
+
+  private final SuspensionDetector suspensions;
+  private final ElectionTimer timer;
+  private final PeerDirectory peers;
+  private final PreVoteQueue preVotes;
+  private final HeartbeatRepeater heartbeats;
+  private final PeerClient client;
+  private final ReplyRepeater replies;
+  private final PendingRequests requests;
+  private final PendingCommands commands = new PendingCommands();
+  private final TaskTracker tasks;
+  private final LeadershipLifecycle lifecycle;
+
+  private final CompletableFuture<Void> started = new CompletableFuture<>();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
+  private final CompletableFuture<Void> inactive = new CompletableFuture<>();
+
+  /** Set when a step has thrown: some of its effects may be missing, so the member must fail. */
+  private volatile boolean broken;
+
+  /** Volatile: the timer's thread reads it in {@link #tick}. */
+  private volatile boolean released;
+
+  /** The time of the latest {@link Effect.ArmTimer}, and whether beats postpone it. */
+  private long armedNanos;
+
+  private boolean timerSlides;
+
+  /** Whether the timer has fired, and the machine is not told while its pre-votes are pending. */
+  private boolean timerPostponed;
+
+  /** The member takes no part before {@link #start}. {@code view} has the machine's first view. */
+  public GroupDriver(
+      Environment environment,
+      ElectionMachine machine,
+      ElectionSettings settings,
+      PublishedView view,
+      Outputs outputs,
+      MemberLog log) {
+    this.machine = machine;
+    this.platform = environment.platform();
+    this.outputs = outputs;
+    this.view = view;
+    MachineSettings times = MachineSettings.of(settings);
+    leaseNanos = times.leaseNanos();
+    intervalNanos = times.timing().heartbeatNanos();
+    Scheduler scheduler = environment.scheduler();
+    GroupListener listener = outputs.listener();
+    RepetitionRules rules = machine.repetition();
+    executor = new SerialExecutor(scheduler, log);
+    context =
+        new DriverContext(platform, scheduler, executor, settings, log, listener, this::process);
+    // A shorter suspension ends within the lease.
+    suspensions = new SuspensionDetector(platform, leaseNanos / 2);
+    timer = new ElectionTimer(platform, scheduler, executor, intervalNanos, new TimerEvents());
+    peers = new PeerDirectory(machine.self().id(), outputs.transport(), listener, log);
+    preVotes =
+        new PreVoteQueue(
+            context, environment.campaigns(), machine.self(), peers, this::awaitPreVoteReplies);
+    heartbeats = new HeartbeatRepeater(view, platform, machine.leaseRenewal(), times);
+    client = new PeerClient(context, outputs.transport(), rules, peers, preVotes, heartbeats);
+    replies = new ReplyRepeater(platform, rules);
+    requests = new PendingRequests(rules, replies, peers, listener);
+    tasks = new TaskTracker(context, outputs.launcher(), this::announce, this::checkInactive);
+    lifecycle = new LeadershipLifecycle(view, tasks, outputs.events(), listener, platform);
+  }
+
+  /**
+   * The settings for the machine of a driver. Its heartbeats are due a little early, which leaves
+   * the timer room to send them together with those of other elections.
+   */
+  public static MachineSettings machineSettings(ElectionSettings settings, Duration yieldAfter) {
+    ElectionSettings.Timing timing = settings.timing();
+    Duration interval = timing.heartbeatInterval();
+    ElectionSettings.Timing early =
+        new ElectionSettings.Timing(
+            interval.minusNanos(interval.toNanos() / ElectionTimer.EARLY_DIVISOR),
+            timing.minElectionTimeout(),
+            timing.maxElectionTimeout(),
+            timing.rpcTimeout());
+    return MachineSettings.of(settings.withTiming(early), yieldAfter);
+  }
+
+  // ---- commands
+
+  /**
+   * Takes the first step. The result completes when the first record is durable, when that has
+   * taken an election timeout, or when the member has failed.
+   */
+  public CompletableFuture<?> start() {
+    context.scheduler().everySecond(this::tick);
+    executor.executeAsync(
+        () -> {
+          peers.update(view.current().cluster().configuration());
+          process(new Input.Started());
+          long timeoutNanos = context.settings().timing().minElectionTimeout().toNanos();
+          context.scheduler().schedule(timeoutNanos, () -> started.complete(null));
+        });
+    return CompletableFuture.anyOf(started, ended);
+  }
+
+  /** Steps the machine, on the calling thread if possible. Not for threads of the application. */
+  public void submit(Input input) {
+    context.submit(input);
+  }
+
+  /** Steps the machine on a thread of the library. Completes after the step, or at the end. */
+  public CompletableFuture<?> submitAsync(Input input) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    executor.executeAsync(
+        () -> {
+          process(input);
+          done.complete(null);
+        });
+    return CompletableFuture.anyOf(done, ended);
+  }
+
+  /**
+   * Gives the machine a command whose outcome is an effect of this type. {@code command} runs
+   * within the step, so it can check the view; if it throws, the result fails and the machine gets
+   * nothing. The result does not complete if the member ends first: see {@link #ended}.
+   */
+  public <T extends Effect> CompletableFuture<T> ask(
+      Class<T> outcomeType, Supplier<Input> command) {
+    CompletableFuture<T> outcome = new CompletableFuture<>();
+    executor.executeAsync(
+        () -> {
+          try {
+            Input input = command.get();
+            commands.add(outcomeType, outcome);
+            process(input);
+          } catch (RuntimeException refused) {
+            outcome.completeExceptionally(refused);
+          }
+        });
+    return outcome;
+  }
+
+  /** Runs a task whenever this member leads, or in its next leadership only. */
+  public Registration addTask(LeadershipTask task, boolean onlyOnce) {
+    return tasks.add(task, onlyOnce);
+  }
+
+  public boolean isCurrentThreadTask() {
+    return tasks.isCurrentThreadTask();
+  }
+
+  /** Announces a warning, in order with the other events. */
+  public void warn(String message) {
+    executor.executeAsync(
+        () -> announce(new ElectionEvent.Warning(view.current().term(), message)));
+  }
+
+  /** Ends the member without its machine, because a step does not end. */
+  public void abandon() {
+    end(Role.CLOSED, Optional.empty());
+  }
+
+  /** Completes when the member has ended and processes no more inputs. */
+  public CompletableFuture<Void> ended() {
+    return ended;
+  }
+
+  /**
+   * Completes when the member has ended and none of its tasks runs. Until then, or for a lease at
+   * most, the caller must keep the member's port open: peers may take a refused connect as proof
+   * that nothing acts as the leader here (design, section 6 rule 7, Proof of death).
+   */
+  public CompletableFuture<Void> inactive() {
+    return inactive;
+  }
+
+  // ---- from the transport
+
+  void receive(PeerRequest request, Input.Caller caller, RequestHandler.Answer answer) {
+    long receivedNanos = platform.nanoTime();
+    executor.execute(
+        () -> {
+          if (hasEnded()) {
+            answer.refuse(PendingRequests.ENDED);
+          } else {
+            process(requests.add(request, caller, answer, receivedNanos));
+          }
+        });
+  }
+
+  /** Notes whether the transport has evidence that a peer's process is gone. */
+  void setGone(String peer, boolean gone) {
+    executor.execute(() -> peers.find(peer).ifPresent(found -> found.setGone(gone)));
+  }
+
+  // ---- steps
+
+  private void process(Input input) {
+    executor.checkInTask();
+    try {
+      if (broken) {
+        failForMemory();
+      }
+      if (hasEnded() || machine.ignores(input)) {
+        return;
+      }
+      OptionalLong jump = suspensions.jump();
+      if (jump.isPresent()) {
+        stepAfterBeats(new Input.ClockJumped(jump.getAsLong()));
+      }
+      stepAfterBeats(input);
+      if (timerPostponed && !preVotes.arePending()) {
+        timerPostponed = false;
+        stepAfterBeats(new Input.TimerFired());
+      }
+    } catch (Throwable failure) {
+      // Whatever it was, the member fails and not the process (design, section 3 rule 9,
+      // Invariants).
+      broken = true;
+      fail("fault in the runtime at input %s: %s".formatted(input, failure), failure);
+    } finally {
+      if (hasEnded()) {
+        release();
+      }
+    }
+  }
+
+  /**
+   * Gives the machine what beats have brought, then the input. Every input of a running member must
+   * come this way (design, section 4 rule 16, Repetition).
+   */
+  private void stepAfterBeats(Input input) {
+    Optional<Input> beats =
+        replies.isRepeating() ? replies.drainBefore(input) : heartbeats.drainAcks();
+    beats.ifPresent(this::step);
+    // That step has armed the timer again, mostly for later, so a timer that has fired is outdated.
+    if (beats.isEmpty() || !(input instanceof Input.TimerFired)) {
+      step(input);
+    }
+  }
+
+  private void step(Input input) {
+    long now = platform.nanoTime();
+    Lease before = view.current().lease();
+    heartbeats.markRunning(now);
+    List<Effect> effects = machine.step(input, now);
+    timerSlides = machine.repetition().timerSlides(now);
+    for (Effect effect : effects) {
+      context.listener().onEffect(effect);
+      switch (effect) {
+        case Effect.Persist persist -> persist(persist.record());
+        case Effect.Respond respond -> requests.respond(input, respond);
+        case Effect.Call call -> client.call(call);
+        case Effect.ArmTimer arm -> armTimer(arm.atNanos());
+        case Effect.Publish publish -> publish(publish.view());
+        case Effect.StopRepeating ignored -> heartbeats.endAll();
+        case Effect.Announce announce -> lifecycle.announce(announce, before, now);
+        case Effect.EndTasks end -> tasks.reportEndOf(end.term());
+        case Effect.ReplyRefused ignored -> {}
+        case Effect.HandOverEnded ignored -> {}
+        case Effect.MembersProgress ignored -> {}
+      }
+    }
+    // After all effects, so that a caller finds the view that belongs to its outcome.
+    commands.completeBy(effects);
+  }
+
+  private void publish(NodeView next) {
+    peers.update(next.cluster().configuration());
+    // A member that has ended will hear of no later leader, so it names none.
+    lifecycle.publish(next.isEnded() ? endedView(next.role(), next.term(), next.cluster()) : next);
+    preVotes.onPublished(next);
+    context.listener().onPublished(next);
+  }
+
+  private static NodeView endedView(Role role, long term, NodeView.Cluster cluster) {
+    return new NodeView(role, term, Optional.empty(), Lease.NONE, cluster);
+  }
+
+  private void announce(ElectionEvent event) {
+    lifecycle.announce(event);
+  }
+
+  private void persist(VoteRecord record) {
+    peers.update(record.configuration());
+    long sinceNanos = platform.nanoTime();
+    var unused =
+        outputs
+            .store()
+            .apply(record)
+            .whenComplete(
+                (tookNanos, failure) -> {
+                  if (failure == null) {
+                    context.listener().onWriteEnded(true, tookNanos);
+                    executor.execute(this::onDurable);
+                  } else {
+                    context.listener().onWriteEnded(false, platform.nanoTime() - sinceNanos);
+                    onWriteFailed(failure);
+                  }
+                });
+  }
+
+  private void onDurable() {
+    process(new Input.RecordDurable());
+    started.complete(null);
+  }
+
+  /** After any failure of the store the record may not be durable, so the member fails. */
+  private void onWriteFailed(Throwable failure) {
+    String reason =
+        "the vote could not be made durable (%s): this member takes no part until the storage is repaired and the member is started again"
+            .formatted(failure.getMessage());
+    context.log().warning(reason, failure);
+    submit(new Input.Failed(reason));
+  }
+
+  // ---- time
+
+  private void armTimer(long atNanos) {
+    armedNanos = atNanos;
+    timer.set(alignIfLeading(atNanos));
+  }
+
+  private long alignIfLeading(long atNanos) {
+    return view.current().lease().held()
+        ? ElectionTimer.alignToBeat(atNanos, intervalNanos)
+        : atNanos;
+  }
+
+  private final class TimerEvents implements ElectionTimer.Listener {
+
+    /** Beats since the last step mostly just postpone the timer, which then needs no step. */
+    @Override
+    public void beforeCheck() {
+      heartbeats.markRunning(platform.nanoTime());
+      boolean follows = replies.isRepeating();
+      if (follows ? replies.unreportedNanos() == 0 : !heartbeats.hasNewAcks()) {
+        return;
+      }
+      OptionalLong jump = suspensions.jump();
+      if (jump.isPresent()) {
+        process(new Input.ClockJumped(jump.getAsLong()));
+      } else if (timerSlides && follows) {
+        timer.set(armedNanos + replies.unreportedNanos());
+      } else if (timerSlides && client.needsNoHeartbeat()) {
+        timer.set(alignIfLeading(view.current().lease().untilNanos()));
+      } else {
+        process(new Input.TimerFired());
+      }
+    }
+
+    /** A machine that saw its timer while pre-votes are pending would only ask for more of them. */
+    @Override
+    public void onDeadline() {
+      timerPostponed = preVotes.arePending();
+      if (!timerPostponed) {
+        process(new Input.TimerFired());
+      } else if (!preVotes.areWaiting()) {
+        awaitPreVoteReplies();
+      }
+    }
+
+    @Override
+    public void onLate(long lateNanos) {
+      context.listener().onTimerLate(lateNanos);
+    }
+  }
+
+  /** Bounds the wait of a postponed timer. It needs no deadline before the pre-votes are sent. */
+  private void awaitPreVoteReplies() {
+    if (timerPostponed && !released) {
+      timer.set(platform.nanoTime() + context.settings().timing().minElectionTimeout().toNanos());
+    }
+  }
+
+  /**
+   * Runs once a second on the timer's thread, outside of the executor, until it returns false. With
+   * a full heap no step may come, and the member must still fail and release what it holds.
+   */
+  private boolean tick() {
+    if (hasEnded()) {
+      executor.execute(this::release);
+      return !released;
+    }
+    if (timer.lateNanos() > HeartbeatRepeater.STALL_LEASES * leaseNanos) {
+      broken |= platform.isHeapFull();
+      executor.execute(timer::checkDeadline);
+    }
+    if (broken) {
+      failForMemory();
+    } else {
+      context.listener().onTick();
+    }
+    return true;
+  }
+
+  // ---- failure and end
+
+  private boolean hasEnded() {
+    return view.current().isEnded();
+  }
+
+  private void fail(String reason, Throwable cause) {
+    context.log().warning(reason, cause);
+    try {
+      step(new Input.Failed(reason));
+    } catch (Throwable again) {
+      context.log().warning("the machine failed, too", again);
+    }
+    end(Role.FAILED, Optional.of(reason));
+  }
+
+  private void failForMemory() {
+    end(
+        Role.FAILED,
+        Optional.of(
+            "the heap is full, and a step broke off or did not come; let the process have more"
+                + " memory (-Xmx), and start it again"));
+  }
+
+  /** Ends the member without a step, from any thread. Readers see it at once; the rest follows. */
+  private void end(Role role, Optional<String> failure) {
+    NodeView last = view.current();
+    view.publish(
+        endedView(
+            role, last.term(), new NodeView.Cluster(last.cluster().configuration(), failure)));
+    executor.executeAsync(this::release);
+    checkInactive();
+  }
+
+  private void checkInactive() {
+    if (hasEnded() && !tasks.isAnyRunning()) {
+      inactive.complete(null);
+    }
+  }
+
+  /** Announces the end, and ends everything that waits or runs. */
+  private void release() {
+    if (released) {
+      return;
+    }
+    NodeView last = view.current();
+    announce(new ElectionEvent.Stopped(last.term(), last.cluster().failure()));
+    timer.cancel();
+    ended.complete(null);
+    requests.refuseAll();
+    replies.end();
+    client.close();
+    checkInactive();
+    outputs.onEnd().run();
+    // Last, so that the next tick tries again if a lack of memory has ended this method early.
+    released = true;
+  }
+}

@@ -1,0 +1,55 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.core.machine.Cause;
+import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.spi.Evidence;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Verdict;
+import java.util.Collection;
+
+/**
+ * Observes one driver, for counters, health and the log. Nothing that it does or returns steers the
+ * election. No method may block. They are called within steps, except where it says otherwise.
+ */
+public interface GroupListener {
+
+  /** The driver is about to execute an effect. */
+  void onEffect(Effect effect);
+
+  /** The machine has published a view, and readers see it. */
+  void onPublished(NodeView view);
+
+  /** An event is about to be dispatched to the application. */
+  void onEvent(ElectionEvent event, Cause cause);
+
+  /** The write of the latest {@link Effect.Persist} has ended. On any thread. */
+  void onWriteEnded(boolean durable, long tookNanos);
+
+  void onTimerLate(long lateNanos);
+
+  /** Once a second while the member runs. On the timer's thread, outside of steps. */
+  void onTick();
+
+  /** The driver keeps the addresses of these peers from now on. */
+  void onPeersChanged(Collection<String> peers);
+
+  /** The listener for one of the peers of the latest {@link #onPeersChanged}. */
+  PeerListener peer(String id);
+
+  /**
+   * A request that arrived at {@code receivedNanos} was answered, also one of an unknown sender.
+   */
+  void onRequestAnswered(PeerRequest request, String origin, Verdict verdict, long receivedNanos);
+
+  /** A request was refused because it names another sender than its connection. On any thread. */
+  void onSpeakerRefused(PeerRequest request, String origin);
+
+  /** The transport has evidence that a peer is gone. On any thread. */
+  void onEvidence(Evidence evidence);
+}

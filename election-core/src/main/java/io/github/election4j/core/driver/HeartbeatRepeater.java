@@ -1,0 +1,188 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.core.machine.Confirmations;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Input.HeartbeatsAcked;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.LeaseRenewal;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The leader's side of repeated heartbeats (design, section 4 rule 16, Repetition): which
+ * heartbeats the transport repeats, and the latest beat that each peer has confirmed.
+ *
+ * <p>A confirmation renews the published lease on the transport's thread, by the machine's {@link
+ * LeaseRenewal}. The machine learns of it before its next input. So a beat costs no step, where one
+ * step for each of 1,000 elections would take 17 ms.
+ *
+ * <p>Confined to the executor, except for {@link #onConfirmed}, {@link #isStalled} and {@link
+ * #confirmedSentNanos}.
+ */
+final class HeartbeatRepeater implements Confirmations {
+
+  /** An election is stalled when it has not run for this many leases. */
+  static final int STALL_LEASES = 5;
+
+  /** Stands for the send time of a beat while none was confirmed: older than any lease. */
+  private static final long NEVER_AGE_NANOS = TimeUnit.DAYS.toNanos(36_500);
+
+  private final PublishedView view;
+  private final Clock clock;
+  private final LeaseRenewal renewal;
+  private final long intervalNanos;
+  private final long leaseNanos;
+
+  /** Immutable and replaced as a whole, because the transport's thread reads it. */
+  private volatile List<Repetition> repetitions = List.of();
+
+  private volatile long ranNanos;
+
+  /** The repeated heartbeat to one peer. */
+  static final class Repetition {
+
+    private final String peer;
+    private final long round;
+    private final Runnable end;
+    private final long neverNanos;
+
+    /** When the latest beat was sent that the peer has confirmed. */
+    private volatile long confirmedNanos;
+
+    /** The value of {@link #confirmedNanos} that the machine knows. */
+    private long reportedNanos;
+
+    private Repetition(String peer, long round, Runnable end, long neverNanos) {
+      this.peer = peer;
+      this.round = round;
+      this.end = end;
+      this.neverNanos = neverNanos;
+      confirmedNanos = neverNanos;
+      reportedNanos = neverNanos;
+    }
+  }
+
+  HeartbeatRepeater(
+      PublishedView view, Clock clock, LeaseRenewal renewal, MachineSettings settings) {
+    this.view = view;
+    this.clock = clock;
+    this.renewal = renewal;
+    intervalNanos = settings.timing().heartbeatNanos();
+    leaseNanos = settings.leaseNanos();
+    ranNanos = clock.nanoTime();
+  }
+
+  /** Counts the confirmations of a heartbeat from now on. {@code end} stops the transport. */
+  Repetition begin(String peer, long round, Runnable end) {
+    endTo(peer);
+    Repetition begun = new Repetition(peer, round, end, clock.nanoTime() - NEVER_AGE_NANOS);
+    repetitions = Stream.concat(repetitions.stream(), Stream.of(begun)).toList();
+    return begun;
+  }
+
+  int size() {
+    return repetitions.size();
+  }
+
+  boolean isRepeatedTo(String peer) {
+    return repetitions.stream().anyMatch(each -> each.peer.equals(peer));
+  }
+
+  void endTo(String peer) {
+    for (Repetition each : repetitions) {
+      if (each.peer.equals(peer)) {
+        each.end.run();
+        remove(each);
+      }
+    }
+  }
+
+  void endAll() {
+    repetitions.forEach(each -> each.end.run());
+    repetitions = List.of();
+  }
+
+  /** Forgets a repetition. Returns false if it had been ended or replaced before. */
+  boolean remove(Repetition ended) {
+    List<Repetition> before = repetitions;
+    repetitions = before.stream().filter(each -> !each.equals(ended)).toList();
+    return repetitions.size() < before.size();
+  }
+
+  /** Resets the stall detector: the election's executor runs. */
+  void markRunning(long nowNanos) {
+    ranNanos = nowNanos;
+  }
+
+  /**
+   * Whether the election has stalled. Its repetitions must end then, or the followers would go on
+   * hearing a leader that does nothing.
+   */
+  boolean isStalled(long nowNanos) {
+    return nowNanos - ranNanos > STALL_LEASES * leaseNanos;
+  }
+
+  /** A peer has confirmed a beat, which may renew the published lease. */
+  void onConfirmed(Repetition repetition, long sentNanos, long nowNanos) {
+    repetition.confirmedNanos = sentNanos;
+    // Safety: read before the repetitions, which a change of members ends before it publishes.
+    NodeView current = view.current();
+    // One renewal for each beat is enough, so peers that confirm after the quorum cost no work.
+    if (Lease.untilNanos(sentNanos, leaseNanos) - current.lease().untilNanos()
+        >= intervalNanos / 2) {
+      view.renew(current, renewal.renew(current, this, nowNanos), nowNanos);
+    }
+  }
+
+  @Override
+  public long confirmedSentNanos(String peer, long neverNanos) {
+    List<Repetition> all = repetitions;
+    // By index: each beat of each election comes here, and an iterator would be garbage.
+    for (int i = 0; i < all.size(); i++) {
+      if (all.get(i).peer.equals(peer)) {
+        return all.get(i).confirmedNanos;
+      }
+    }
+    return neverNanos;
+  }
+
+  /** Whether a peer has confirmed a beat that the machine does not know of. */
+  boolean hasNewAcks() {
+    for (Repetition each : repetitions) {
+      if (each.confirmedNanos != each.reportedNanos) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The input that tells the machine of all confirmations, if there are new ones. Empty also when
+   * the published lease has expired: the machine would resume it by confirmations that came too
+   * late.
+   */
+  Optional<Input> drainAcks() {
+    if (!hasNewAcks()) {
+      return Optional.empty();
+    }
+    Map<String, HeartbeatsAcked.Beat> acks = new HashMap<>();
+    for (Repetition each : repetitions) {
+      each.reportedNanos = each.confirmedNanos;
+      if (each.reportedNanos != each.neverNanos) {
+        acks.put(each.peer, new HeartbeatsAcked.Beat(each.round, each.reportedNanos));
+      }
+    }
+    return view.isActive() ? Optional.of(new HeartbeatsAcked(acks)) : Optional.empty();
+  }
+}

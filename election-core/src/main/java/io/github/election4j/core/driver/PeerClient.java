@@ -1,0 +1,234 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.RepetitionRules;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Sends the machine's requests, and turns their results into inputs. It leaves out requests that
+ * would repeat one in flight, or a heartbeat that the transport repeats. A request that is not sent
+ * can cost a leadership, but never safety.
+ *
+ * <p>Confined to the executor. The transport calls {@link Rpc} on its own threads.
+ */
+final class PeerClient {
+
+  /**
+   * A peer that is gone gets a heartbeat once in this many longest election timeouts. That is three
+   * before the monitor warns of its silence, which needs failed calls to go by.
+   */
+  private static final double GONE_RETRY_TIMEOUTS = 10.0 / 3;
+
+  private final DriverContext context;
+  private final Clock clock;
+  private final NonBlockingTransport transport;
+  private final RepetitionRules rules;
+  private final PeerDirectory peers;
+  private final PreVoteQueue preVotes;
+  private final HeartbeatRepeater repeater;
+  private final long goneRetryNanos;
+  private boolean closed;
+
+  PeerClient(
+      DriverContext context,
+      NonBlockingTransport transport,
+      RepetitionRules rules,
+      PeerDirectory peers,
+      PreVoteQueue preVotes,
+      HeartbeatRepeater repeater) {
+    this.context = context;
+    this.clock = context.clock();
+    this.transport = transport;
+    this.rules = rules;
+    this.peers = peers;
+    this.preVotes = preVotes;
+    this.repeater = repeater;
+    long maxElectionNanos = context.settings().timing().maxElectionTimeout().toNanos();
+    goneRetryNanos = (long) (GONE_RETRY_TIMEOUTS * maxElectionNanos);
+  }
+
+  /** Executes {@link Effect.Call}. */
+  void call(Effect.Call call) {
+    PeerRequest request = call.request();
+    Optional<Peer> found = peers.find(call.peer());
+    if (found.isEmpty()) {
+      context.log().debug(() -> "the address of '%s' is not known".formatted(call.peer()));
+      context.submit(new Input.CallFailed(call.peer(), request));
+      return;
+    }
+    Peer peer = found.get();
+    boolean repeatable = rules.mayRepeat(peer.id(), request);
+    // A round is sent again only after it has failed: a slow peer would get slower with each copy.
+    if (closed
+        || peer.isInFlight(request.header().round())
+        || (repeatable && repeater.isRepeatedTo(peer.id()))) {
+      return;
+    }
+    repeater.endTo(peer.id());
+    preVotes.discard(peer);
+    Duration timeout =
+        call.timeoutNanos() > 0
+            ? Duration.ofNanos(call.timeoutNanos())
+            : context.settings().timing().rpcTimeout();
+    Rpc rpc = new Rpc(peer, request, timeout, repeatable);
+    if (request instanceof PeerRequest.PreVoteRequest) {
+      preVotes.sendWithPermit(peer, rpc::send);
+    } else {
+      rpc.send();
+    }
+  }
+
+  /** Whether the heartbeat to each member is repeated, or has lately failed because it is gone. */
+  boolean needsNoHeartbeat() {
+    List<Peer> members = peers.current();
+    if (repeater.size() == members.size()) {
+      return true;
+    }
+    long lately = clock.nanoTime() - goneRetryNanos;
+    return members.stream()
+        .allMatch(peer -> repeater.isRepeatedTo(peer.id()) || peer.wasGoneAfter(lately));
+  }
+
+  /** Sends nothing more. */
+  void close() {
+    closed = true;
+    repeater.endAll();
+    preVotes.close();
+  }
+
+  /** One request to a peer, and its repetition. */
+  private final class Rpc implements ReplyReceiver {
+
+    private final Peer peer;
+    private final String peerId;
+    private final PeerListener listener;
+    private final PeerRequest request;
+    private final Duration timeout;
+    private final boolean repeatable;
+
+    /** Written before the transport gets this object. */
+    private long sentNanos;
+
+    /** Stops the transport, if it repeats the request. */
+    private volatile Runnable endRepetition = () -> {};
+
+    /** Present once the machine has accepted the reply. Confirmations before that do not count. */
+    private volatile Optional<HeartbeatRepeater.Repetition> repetition = Optional.empty();
+
+    /** Another thread of the transport may report the end before the repetition has begun here. */
+    private boolean repetitionEnded;
+
+    Rpc(Peer peer, PeerRequest request, Duration timeout, boolean repeatable) {
+      this.peer = peer;
+      this.peerId = peer.id();
+      this.listener = peer.listener();
+      this.request = request;
+      this.timeout = timeout;
+      this.repeatable = repeatable;
+    }
+
+    void send() {
+      peer.onRequestSent(request.header().round());
+      listener.onRequestSent(request);
+      sentNanos = clock.nanoTime();
+      transport.send(peer.member(), request, timeout, this);
+    }
+
+    @Override
+    public void replied(Reply reply) {
+      if (reply instanceof PeerReply peerReply) {
+        listener.onReply(request, peerReply, sentNanos, clock.nanoTime());
+        complete(new Input.ReplyReceived(peerId, request, peerReply), OptionalLong.empty());
+      } else {
+        failed(new IOException("a reply of another kind came: " + reply));
+      }
+    }
+
+    @Override
+    public void failed(IOException reason) {
+      long now = clock.nanoTime();
+      context.log().debug(() -> "no reply from '%s': %s".formatted(peerId, reason));
+      listener.onCallFailed(request, reason, now);
+      complete(new Input.CallFailed(peerId, request), OptionalLong.of(now));
+    }
+
+    private void complete(Input result, OptionalLong failedNanos) {
+      context
+          .executor()
+          .execute(
+              () -> {
+                peer.onResult(request.header().round(), failedNanos);
+                preVotes.onResult(request, result);
+                context.inputs().accept(result);
+              });
+    }
+
+    @Override
+    public Duration repeatEvery() {
+      return repeatable ? context.settings().timing().heartbeatInterval() : Duration.ZERO;
+    }
+
+    @Override
+    public void replied(Reply reply, Runnable end) {
+      endRepetition = end;
+      replied(reply);
+      context.executor().execute(this::beginRepetition);
+    }
+
+    /** Runs after the step of the reply, so the machine can say whether it has accepted it. */
+    private void beginRepetition() {
+      if (!closed && !repetitionEnded && rules.countsConfirmations(peerId, request)) {
+        repetition = Optional.of(repeater.begin(peerId, request.header().round(), endRepetition));
+      } else {
+        endRepetition.run();
+      }
+    }
+
+    @Override
+    public void repliedAgain(long beatSentNanos) {
+      long now = clock.nanoTime();
+      if (repeater.isStalled(now)) {
+        endRepetition.run();
+        // The transport does not report an end by this side. A sole voter keeps its lease through
+        // the stall, and would otherwise never send this peer another heartbeat.
+        repliesNoMore();
+      } else if (repetition.isPresent()) {
+        repeater.onConfirmed(repetition.get(), beatSentNanos, now);
+      }
+      listener.onBeatConfirmed(beatSentNanos, now);
+    }
+
+    @Override
+    public void repliesNoMore() {
+      context.executor().execute(this::onRepetitionEnded);
+    }
+
+    private void onRepetitionEnded() {
+      repetitionEnded = true;
+      if (repetition.isEmpty()) {
+        return;
+      }
+      // Before the repetition is removed: the machine's lease may rest on its last confirmation.
+      repeater.drainAcks().ifPresent(context.inputs());
+      // No heartbeat is needed while one is in flight: its reply may begin the next repetition.
+      if (repeater.remove(repetition.get()) && !peer.hasCallInFlight()) {
+        context.inputs().accept(new Input.RepetitionEnded());
+      }
+    }
+  }
+}

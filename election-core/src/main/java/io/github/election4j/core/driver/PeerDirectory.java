@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.WireLimits;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The other members and their addresses, by the newest configuration that the driver has seen. That
+ * may be one that is still being written, so that connections to new members are ready in time. It
+ * must never decide who votes. Confined to the executor.
+ */
+final class PeerDirectory {
+
+  /** Removed members still get heartbeats. This is enough for the replacement of all members. */
+  private static final int MAX_REMOVED = WireLimits.MAX_MEMBERS;
+
+  private final String self;
+  private final Transport transport;
+  private final GroupListener listener;
+  private final MemberLog log;
+
+  private Configuration configuration = Configuration.NONE;
+  private Map<String, Peer> peers = Map.of();
+
+  /** The peers of {@link #configuration}, without the removed ones. */
+  private List<Peer> current = List.of();
+
+  /** The members that the transport was told of; empty before the first time. */
+  private Optional<List<Member>> announced = Optional.empty();
+
+  PeerDirectory(String self, Transport transport, GroupListener listener, MemberLog log) {
+    this.self = self;
+    this.transport = transport;
+    this.listener = listener;
+    this.log = log;
+  }
+
+  /** Takes the members of a configuration. Peers that stay keep their state. */
+  void update(Configuration newer) {
+    if (configuration.equals(newer)) {
+      return;
+    }
+    configuration = newer;
+    List<Member> members =
+        Configurations.of(newer).stream().filter(member -> !member.id().equals(self)).toList();
+    Map<String, Member> kept = new LinkedHashMap<>();
+    members.forEach(member -> kept.put(member.id(), member));
+    peers.values().stream()
+        .filter(peer -> !newer.names(peer.id()))
+        .limit(MAX_REMOVED)
+        .forEach(peer -> kept.put(peer.id(), peer.member()));
+    listener.onPeersChanged(kept.keySet());
+    Map<String, Peer> next = new LinkedHashMap<>();
+    for (Member member : kept.values()) {
+      Peer peer = find(member.id()).orElseGet(() -> new Peer(member, listener.peer(member.id())));
+      peer.setMember(member);
+      next.put(member.id(), peer);
+    }
+    peers = next;
+    current = members.stream().map(member -> requireNonNull(next.get(member.id()))).toList();
+    announce(members);
+  }
+
+  private void announce(List<Member> members) {
+    if (announced.equals(Optional.of(members))) {
+      return;
+    }
+    try {
+      transport.peersChanged(members);
+      announced = Optional.of(members);
+    } catch (RuntimeException failure) {
+      log.warning("the transport failed to learn who the members are", failure);
+    }
+  }
+
+  Optional<Peer> find(String id) {
+    return Optional.ofNullable(peers.get(id));
+  }
+
+  /** The other members, without the removed ones. */
+  List<Peer> current() {
+    return current;
+  }
+
+  boolean hasCallInFlight() {
+    return peers.values().stream().anyMatch(Peer::hasCallInFlight);
+  }
+}

@@ -1,0 +1,112 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.spi.Evidence;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Speaker;
+import io.github.election4j.wire.PeerRequest;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** Takes what a transport reports about peers, for one driver. For the transport's threads. */
+public final class PeerHandler {
+
+  private final GroupDriver driver;
+  private final boolean refusedMeansDead;
+  private final GroupListener listener;
+  private final MemberLog log;
+  private final AtomicBoolean warned = new AtomicBoolean();
+
+  public PeerHandler(
+      GroupDriver driver, ElectionSettings settings, GroupListener listener, MemberLog log) {
+    this.driver = driver;
+    this.refusedMeansDead = settings.lease().refusedMeansDead();
+    this.listener = listener;
+    this.log = log;
+  }
+
+  /** As {@link RequestHandler#receive}. */
+  public void receive(
+      PeerRequest request, RequestHandler.Origin origin, RequestHandler.Answer answer) {
+    if (maySpeakFor(origin.speaker(), request.header().sender().id())) {
+      boolean proved = origin.speaker() instanceof Speaker.Proved;
+      driver.receive(request, new Input.Caller(origin.address(), proved), answer);
+    } else {
+      answer.refuse(reportWrongSpeaker(request, origin));
+    }
+  }
+
+  /**
+   * Safety: the machine believes the sender of a request. A member that could speak for others
+   * could forge a quorum (design, section 12 rule 4, A transport reports its caller).
+   */
+  private static boolean maySpeakFor(Speaker speaker, String sender) {
+    return speaker instanceof Speaker.Untold
+        || (speaker instanceof Speaker.Greeted greeted && greeted.memberId().equals(sender))
+        || (speaker instanceof Speaker.Proved proved && proved.memberIds().contains(sender));
+  }
+
+  /** Counts and logs the refusal, and returns its reason. */
+  private String reportWrongSpeaker(PeerRequest request, RequestHandler.Origin origin) {
+    String reason =
+        "a request of member '%s' came from %s at %s; expected each member to speak for itself"
+            .formatted(
+                request.header().sender().id(), describe(origin.speaker()), origin.address());
+    listener.onSpeakerRefused(request, origin.address());
+    if (warned.compareAndSet(false, true)) {
+      log.warning("a request is refused, as others like it will be, which are counted: " + reason);
+    } else {
+      log.debug(() -> reason);
+    }
+    return reason;
+  }
+
+  private static String describe(Speaker speaker) {
+    return switch (speaker) {
+      case Speaker.Untold ignored -> "an unknown caller";
+      case Speaker.Anonymous ignored -> "a caller without a name";
+      case Speaker.Greeted greeted -> "member '%s'".formatted(greeted.memberId());
+      case Speaker.Proved proved ->
+          proved.memberIds().isEmpty()
+              ? "a caller that has proved to be no member"
+              : "a caller that has proved to be " + String.join(", ", proved.memberIds());
+    };
+  }
+
+  /** As {@link RequestHandler#suspect}. */
+  public void suspect(String peer, Evidence evidence) {
+    log.debug(() -> "'%s': %s".formatted(peer, evidence));
+    listener.onEvidence(evidence);
+    driver.setGone(peer, evidence != Evidence.NEW_INCARNATION);
+    driver.submit(new Input.PeerSuspected(peer));
+  }
+
+  /** As {@link RequestHandler#acquit}. */
+  public void acquit(String peer) {
+    driver.setGone(peer, false);
+  }
+
+  /**
+   * As {@link RequestHandler#refused}. Safety: this voids a promise, so it counts only if the user
+   * has stated that no proxy answers for a member (design, section 6 rule 7, Proof of death).
+   */
+  public void refused(String peer, long incarnation) {
+    if (refusedMeansDead) {
+      log.debug(() -> "start %d of '%s' is dead: its host refuses".formatted(incarnation, peer));
+      driver.submit(new Input.ProcessDead(peer, incarnation));
+    }
+  }
+
+  /** Fails the member. The caller keeps the port open until {@link GroupDriver#inactive}. */
+  public void onTransportFailed(String reason) {
+    driver.submit(
+        new Input.Failed(
+            "the transport has failed (%s): this member takes no part until it is started again"
+                .formatted(reason)));
+  }
+}

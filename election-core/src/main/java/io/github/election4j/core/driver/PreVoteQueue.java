@@ -1,0 +1,123 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.wire.PeerRequest;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The pre-votes of one election that wait for a permit of the {@link CampaignLimiter}. Confined to
+ * the executor.
+ */
+final class PreVoteQueue {
+
+  private final Member self;
+  private final PeerDirectory peers;
+  private final CampaignLimiter.Permit permit;
+  private final Runnable onGranted;
+
+  /** What sends the latest pre-vote to each peer, by its id. */
+  private final Map<String, Runnable> waiting = new LinkedHashMap<>();
+
+  /** The leader that was known last; empty if there was none. */
+  private String lastLeader = "";
+
+  /** {@code onGranted} runs just before the waiting pre-votes are sent. */
+  PreVoteQueue(
+      DriverContext context,
+      CampaignLimiter limiter,
+      Member self,
+      PeerDirectory peers,
+      Runnable onGranted) {
+    this.self = self;
+    this.peers = peers;
+    this.onGranted = onGranted;
+    permit = limiter.newPermit(context.executor(), context.settings().timing(), this::sendWaiting);
+  }
+
+  /** Sends a pre-vote now if this election has its permit, and otherwise when it gets it. */
+  void sendWithPermit(Peer peer, Runnable send) {
+    if (permit.isHeld()) {
+      send.run();
+      return;
+    }
+    waiting.put(peer.id(), send);
+    boolean leaderIsGone = peers.find(lastLeader).filter(Peer::isGone).isPresent();
+    permit.request(preferredMember().equals(self.id()), leaderIsGone);
+  }
+
+  /** Drops the waiting pre-vote for a peer, because a newer request takes its place. */
+  void discard(Peer peer) {
+    waiting.remove(peer.id());
+  }
+
+  private boolean sendWaiting() {
+    onGranted.run();
+    List<Runnable> sends = List.copyOf(waiting.values());
+    waiting.clear();
+    sends.forEach(Runnable::run);
+    return !sends.isEmpty();
+  }
+
+  /** The voter of the highest priority that may be elected next; this member if none is higher. */
+  private String preferredMember() {
+    Member preferred = self;
+    for (Peer peer : peers.current()) {
+      Member member = peer.member();
+      boolean competes = member.voter() && !peer.isGone() && !member.id().equals(lastLeader);
+      if (competes && member.priority() > preferred.priority()) {
+        preferred = member;
+      }
+    }
+    return preferred.id();
+  }
+
+  boolean areWaiting() {
+    return !waiting.isEmpty();
+  }
+
+  /** Whether pre-votes wait for the permit, or have been sent and have no result yet. */
+  boolean arePending() {
+    return areWaiting() || (permit.awaitsReplies() && peers.hasCallInFlight());
+  }
+
+  /** Takes the result of any call, before the machine does. */
+  void onResult(PeerRequest request, Input result) {
+    if (request instanceof PeerRequest.PreVoteRequest) {
+      permit.onPreVoteResult(result, areWaiting() || peers.hasCallInFlight());
+    } else if (request instanceof PeerRequest.Heartbeat && result instanceof Input.ReplyReceived) {
+      permit.onHeartbeatReply();
+    }
+  }
+
+  /** A known leader makes the waiting pre-votes needless. */
+  void onPublished(NodeView view) {
+    if (view.leader().isEmpty()) {
+      return;
+    }
+    String leader = view.leader().get().id();
+    if (areWaiting() && leader.equals(preferredMember())) {
+      permit.onPreferredElected();
+    }
+    lastLeader = leader;
+    waiting.clear();
+    if (view.role() == Role.LEADER) {
+      permit.onElected();
+    } else {
+      permit.release();
+    }
+  }
+
+  void close() {
+    waiting.clear();
+    permit.release();
+  }
+}

@@ -1,0 +1,39 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.core.platform.Clock;
+import java.time.Instant;
+import java.util.OptionalLong;
+
+/**
+ * Notices that the wall clock has advanced much further than the monotonic clock. The machine was
+ * probably suspended, and a lease that looks valid has expired (design, section 4 rule 12, Not
+ * covered). An operator who sets the wall clock forwards ends a leadership too, which is safe.
+ */
+final class SuspensionDetector {
+
+  private final Clock clock;
+  private final long toleranceNanos;
+  private OptionalLong lastOffsetNanos = OptionalLong.empty();
+
+  SuspensionDetector(Clock clock, long toleranceNanos) {
+    this.clock = clock;
+    this.toleranceNanos = toleranceNanos;
+  }
+
+  /** How far the wall clock has jumped since the last call; empty within the tolerance. */
+  OptionalLong jump() {
+    long before = clock.nanoTime();
+    Instant wall = clock.wallTime();
+    if (clock.nanoTime() - before > Clock.MAX_READING_NANOS) {
+      return OptionalLong.empty();
+    }
+    long offset = wall.getEpochSecond() * 1_000_000_000 + wall.getNano() - before;
+    long ahead = lastOffsetNanos.isPresent() ? offset - lastOffsetNanos.getAsLong() : 0;
+    lastOffsetNanos = OptionalLong.of(offset);
+    return ahead > toleranceNanos ? OptionalLong.of(ahead) : OptionalLong.empty();
+  }
+}

@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.core.machine.RoleState.Leader;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.PeerRequest.PreVoteRequest;
+
+/**
+ * Decides what a transport may repeat between two steps (design, section 4 rule 16, Repetition).
+ * The driver asks within a step of the same machine, and no method changes anything.
+ *
+ * <p>The other parts of that rule are {@link Effect.StopRepeating}, by which a leader ends its
+ * repetitions, and {@link LeaseRenewal}, which counts their confirmations.
+ */
+public final class RepetitionRules {
+
+  private final RaftState state;
+  private final LeaderDuties duties;
+  private final Reconfiguration reconfiguration;
+  private final HandOver handOver;
+  private final BootstrapRules bootstrap;
+
+  RepetitionRules(
+      RaftState state,
+      LeaderDuties duties,
+      Reconfiguration reconfiguration,
+      HandOver handOver,
+      BootstrapRules bootstrap) {
+    this.state = state;
+    this.duties = duties;
+    this.reconfiguration = reconfiguration;
+    this.handOver = handOver;
+    this.bootstrap = bootstrap;
+  }
+
+  /** Whether this leader's next request to a peer would say the same as this one. */
+  public boolean mayRepeat(String peer, PeerRequest request) {
+    return state.role() instanceof Leader leading
+        && request instanceof Heartbeat heartbeat
+        && heartbeat.configuration().isEmpty()
+        && heartbeat.configurationId().equals(state.configuration().id())
+        && duties.isRepeatable(leading, peer);
+  }
+
+  /**
+   * Whether confirmations of a repeated request may renew the lease. This leader must have accepted
+   * the reply: that of a peer with a wiped disk or an earlier incarnation promises nothing, however
+   * often it is repeated.
+   */
+  public boolean countsConfirmations(String peer, PeerRequest request) {
+    return mayRepeat(peer, request)
+        && state.role() instanceof Leader leading
+        && leading.progress().hasAnswered(request.header().round(), peer);
+  }
+
+  /**
+   * Whether a reply of the latest step may be repeated. It must be a promise that answers the input
+   * of that step: a reply that has waited for the disk may be outdated by later inputs. No write
+   * may be under way either, whose end could change the configuration that the reply confirms.
+   */
+  public boolean mayRepeatReply(Input input, Effect.Respond respond) {
+    return input instanceof Input.RequestReceived received
+        && received.number() == respond.number()
+        && respond.reply() instanceof PeerReply.HeartbeatReply reply
+        && reply.granted()
+        && !state.durable.isWriting();
+  }
+
+  /**
+   * Whether a follower must end its repeated reply before this input. Only another member's
+   * pre-vote is known to leave the reply as it is. So a process that returns and asks in a thousand
+   * elections costs their leaders no heartbeats.
+   */
+  public boolean endsRepeatedReply(Input input) {
+    boolean keepsReply =
+        input instanceof Input.RequestReceived received
+            && received.request() instanceof PreVoteRequest preVote
+            && !state.isLeader(preVote.header().sender().id())
+            && !bootstrap.isOpen()
+            && !BootstrapState.isOutdated(state.configuration(), preVote.configuration());
+    return !keepsReply;
+  }
+
+  /**
+   * Whether the timer that is armed now serves only heartbeats, so that beats postpone it without a
+   * step. A wrong answer delays an action of the timer, and extends no lease.
+   */
+  public boolean timerSlides(long nowNanos) {
+    return state.role() instanceof Leader leading
+        ? duties.onlyBeats(leading, nowNanos)
+            && reconfiguration.isSettled(leading)
+            && handOver.leadsOn(leading)
+        : !state.holds().backingOff() && !state.holds().isQuiet(nowNanos);
+  }
+}

@@ -1,0 +1,190 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.monitor;
+
+import io.github.election4j.ElectionHealth;
+import io.github.election4j.ElectionHealth.Condition;
+import io.github.election4j.Leader;
+import io.github.election4j.Member;
+import io.github.election4j.PeerStatus;
+import io.github.election4j.Role;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Explains the state of this member: which peers it reaches, which reach it, and why there is no
+ * leader. Everything is computed when it is read. For any thread.
+ */
+final class HealthCheck {
+
+  private final Member self;
+  private final long identity;
+  private final int minimumQuorum;
+  private final Clock clock;
+  private final PeerTable peers;
+  private final LeaderSilence leaderSilence;
+  private volatile Optional<Supplier<String>> founderSearch = Optional.empty();
+
+  HealthCheck(
+      Member self,
+      long identity,
+      int minimumQuorum,
+      Clock clock,
+      PeerTable peers,
+      LeaderSilence leaderSilence) {
+    this.self = self;
+    this.identity = identity;
+    this.minimumQuorum = minimumQuorum;
+    this.clock = clock;
+    this.peers = peers;
+    this.leaderSilence = leaderSilence;
+  }
+
+  void setFounderSearch(Supplier<String> progress) {
+    founderSearch = Optional.of(progress);
+  }
+
+  List<PeerStatus> peers(NodeView view) {
+    long now = clock.nanoTime();
+    return view.cluster().configuration().members().stream()
+        .filter(member -> !member.id().equals(self.id()))
+        .map(member -> peer(member, now))
+        .toList();
+  }
+
+  PeerStatus peer(ConfigurationMember member, long nowNanos) {
+    PeerStats stats = peers.find(member.id()).orElseGet(() -> new PeerStats(member.id()));
+    return new PeerStatus(
+        Configurations.member(member),
+        stats.sinceContact(nowNanos),
+        stats.roundTrip(nowNanos),
+        PeerTroubles.of(member, stats));
+  }
+
+  /** How many more voters must answer before there can be a leader; 0 while one is known. */
+  int missingVoters(NodeView view, List<PeerStatus> others) {
+    Configuration configuration = view.cluster().configuration();
+    return view.leader().isPresent() || configuration.members().isEmpty()
+        ? 0
+        : Math.max(0, needed(configuration) - answering(configuration, others));
+  }
+
+  private int needed(Configuration configuration) {
+    return Math.max(minimumQuorum, configuration.quorum());
+  }
+
+  private int answering(Configuration configuration, List<PeerStatus> others) {
+    long useful = others.stream().filter(peer -> peer.member().voter() && peer.isOfUse()).count();
+    boolean hasVote =
+        configuration.member(self.id()).filter(own -> own.voter() && !isOtherDisk(own)).isPresent();
+    return (int) useful + (hasVote ? 1 : 0);
+  }
+
+  private boolean isOtherDisk(ConfigurationMember own) {
+    return own.isIdentified() && own.identity() != identity;
+  }
+
+  ElectionHealth health(NodeView view) {
+    long now = clock.nanoTime();
+    Condition condition = condition(view, leaderSilence.isLongSilent(now), now);
+    return new ElectionHealth(
+        condition,
+        switch (condition) {
+          case WELL ->
+              view.leader()
+                  .map(leader -> "'%s' leads term %d".formatted(leader.id(), leader.term()))
+                  .orElse("it leads");
+          case FAILED -> view.cluster().failure().orElse("it has failed");
+          case CLOSED -> "it was closed";
+          case LEADER_NOT_ACTIVE ->
+              trouble(view)
+                  .orElse(
+                      "it was elected in term %d, and is not active, since another leader could be"
+                          .formatted(view.term()));
+          case NOT_STARTED, JOINING, NO_LEADER, LEADER_UNHEARD -> describe(view);
+        });
+  }
+
+  /** {@code silent} says whether this member has heard no leader for long. */
+  static Condition condition(NodeView view, boolean silent, long nowNanos) {
+    return switch (view.role()) {
+      case LEADER -> view.isActive(nowNanos) ? Condition.WELL : Condition.LEADER_NOT_ACTIVE;
+      case FOLLOWER, PRE_CANDIDATE, CANDIDATE, OBSERVER -> conditionOfNonLeader(view, silent);
+      case CLOSED -> Condition.CLOSED;
+      case FAILED -> Condition.FAILED;
+    };
+  }
+
+  private static Condition conditionOfNonLeader(NodeView view, boolean silent) {
+    if (view.cluster().configuration().members().isEmpty()) {
+      return Condition.JOINING;
+    }
+    if (view.leader().isEmpty()) {
+      return Condition.NO_LEADER;
+    }
+    if (Configurations.areGathering(view.cluster().configuration())) {
+      return Condition.LEADER_NOT_ACTIVE;
+    }
+    return silent ? Condition.LEADER_UNHEARD : Condition.WELL;
+  }
+
+  /** Why this member has no active leader that reaches it; empty if it has one, or has ended. */
+  Optional<String> trouble(NodeView view) {
+    boolean troubled =
+        view.leader().isEmpty()
+            || Configurations.areGathering(view.cluster().configuration())
+            || (view.role() != Role.LEADER && leaderSilence.isLongSilent(clock.nanoTime()));
+    return troubled && !view.isEnded() ? Optional.of(describe(view)) : Optional.empty();
+  }
+
+  /** Why no leader is known, or why the leader that is known does not reach this member. */
+  String describe(NodeView view) {
+    Configuration configuration = view.cluster().configuration();
+    if (configuration.members().isEmpty()) {
+      return founderSearch.map(Supplier::get).orElseGet(() -> OperatorMessages.joiner(self));
+    }
+    List<PeerStatus> others = peers(view);
+    return view.leader()
+            .map(leader -> withLeader(leader, configuration))
+            .orElseGet(() -> noLeader(view, others))
+        + OperatorMessages.otherFounders(view)
+        + others.stream()
+            .map(OperatorMessages::describe)
+            .collect(Collectors.joining("; ", others.isEmpty() ? "" : ". ", ""))
+        + configuration
+            .member(self.id())
+            .filter(this::isOtherDisk)
+            .map(own -> OperatorMessages.OWN_DISK)
+            .orElse("");
+  }
+
+  private String withLeader(Leader leader, Configuration configuration) {
+    return Configurations.areGathering(configuration)
+        ? "'%s' leads term %d, and is not active before all %d founders hold the list of them"
+            .formatted(leader.id(), leader.term(), configuration.members().size())
+        : OperatorMessages.unreached(self, leader, configuration);
+  }
+
+  private String noLeader(NodeView view, List<PeerStatus> others) {
+    Configuration configuration = view.cluster().configuration();
+    int missing = missingVoters(view, others);
+    return "no leader is known to '%s' (%s, term %d): %d of %d voters are needed, %d answer%s"
+        .formatted(
+            self.id(),
+            view.role(),
+            view.term(),
+            needed(configuration),
+            configuration.voterCount(),
+            answering(configuration, others),
+            missing > 0 ? ", so %d more must".formatted(missing) : "");
+  }
+}

@@ -1,0 +1,60 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.monitor;
+
+import io.github.election4j.Role;
+
+/**
+ * When this member last heard a leader, or led itself. Every beat writes here, so there is no lock:
+ * of two heartbeats at the same moment, one may be measured against the wrong predecessor.
+ */
+final class LeaderSilence {
+
+  /** A heartbeat is late if this many intervals have passed since the one before. */
+  private static final int LATE_INTERVALS = 2;
+
+  private static final long NO_TERM = -1;
+
+  private final long intervalNanos;
+  private final long longSilenceNanos;
+  private volatile long heardTerm = NO_TERM;
+  private volatile long heardNanos;
+  private volatile long ledUntilNanos;
+  private volatile boolean leads;
+
+  LeaderSilence(long intervalNanos, long longSilenceNanos, long startNanos) {
+    this.intervalNanos = intervalNanos;
+    this.longSilenceNanos = longSilenceNanos;
+    heardNanos = startNanos;
+    ledUntilNanos = startNanos;
+  }
+
+  /** Returns by how much the heartbeat is late; 0 if it is in time, or the first of its term. */
+  long onHeard(long term, long nowNanos) {
+    long gapNanos = nowNanos - heardNanos;
+    heardNanos = nowNanos;
+    if (term != heardTerm) {
+      heardTerm = term;
+      return 0;
+    }
+    return gapNanos > LATE_INTERVALS * intervalNanos ? gapNanos - intervalNanos : 0;
+  }
+
+  void onRole(Role role, long nowNanos) {
+    if (leads && role != Role.LEADER) {
+      ledUntilNanos = nowNanos;
+    }
+    leads = role == Role.LEADER;
+  }
+
+  /** Whether no leader was heard for so long that an operator should know. */
+  boolean isLongSilent(long nowNanos) {
+    return !leads && silenceNanos(nowNanos) >= longSilenceNanos;
+  }
+
+  long silenceNanos(long nowNanos) {
+    return Math.min(nowNanos - ledUntilNanos, nowNanos - heardNanos);
+  }
+}

@@ -1,0 +1,358 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.monitor;
+
+import io.github.election4j.ElectionCounters.Events;
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionHealth;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.ElectionStatus;
+import io.github.election4j.Member;
+import io.github.election4j.PeerStatus;
+import io.github.election4j.Role;
+import io.github.election4j.core.driver.GroupListener;
+import io.github.election4j.core.driver.PeerListener;
+import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Cause;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.spi.Evidence;
+import io.github.election4j.spi.Observation;
+import io.github.election4j.spi.Observation.Activity;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Listens to one driver, and turns what it hears into counters, observations, log lines and
+ * warnings. The methods for readers are for any thread and take no lock.
+ */
+public final class Monitor implements GroupListener {
+
+  /**
+   * A peer or leader causes a warning when it is silent for this many longest election timeouts.
+   * Several elections, or the restart of a process, fit into that time.
+   */
+  private static final int LONG_SILENCE_TIMEOUTS = 10;
+
+  /**
+   * The parts beside the driver that the monitor reads or reports to.
+   *
+   * @param identity the identity of this member's state directory
+   * @param observations must not block
+   */
+  public record Sources(
+      PublishedView view,
+      LeaseMargin margin,
+      long identity,
+      Supplier<Map<String, Long>> transportCounters,
+      Supplier<Events> events,
+      Consumer<Observation> observations) {}
+
+  private final Member self;
+  private final String group;
+  private final Clock clock;
+  private final MemberLog log;
+  private final Sources sources;
+  private final long longSilenceNanos;
+
+  private final PeerTable peers = new PeerTable();
+  private final LeaderSilence leaderSilence;
+  private final Metrics metrics;
+  private final LatencyWarnings latency;
+  private final HealthCheck health;
+  private final SilenceWarnings silenceWarnings;
+  private volatile Consumer<String> warnings = message -> {};
+
+  /** When the write in flight began. */
+  private volatile OptionalLong writingSince = OptionalLong.empty();
+
+  // Used within steps only.
+  private OptionalLong campaignSince = OptionalLong.empty();
+  private OptionalLong handOverSince = OptionalLong.empty();
+
+  public Monitor(
+      Member self, ElectionSettings settings, Clock clock, MemberLog log, Sources sources) {
+    this.self = self;
+    this.group = settings.group();
+    this.clock = clock;
+    this.log = log;
+    this.sources = sources;
+    longSilenceNanos = LONG_SILENCE_TIMEOUTS * settings.timing().maxElectionTimeout().toNanos();
+    leaderSilence =
+        new LeaderSilence(
+            settings.timing().heartbeatInterval().toNanos(), longSilenceNanos, clock.nanoTime());
+    metrics = new Metrics(clock);
+    latency = new LatencyWarnings(settings, clock::nanoTime, this::warn);
+    health =
+        new HealthCheck(
+            self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
+    silenceWarnings =
+        new SilenceWarnings(self, longSilenceNanos, peers, leaderSilence, health, this::warn);
+  }
+
+  /** Called once, before the driver starts. The driver orders warnings with its other events. */
+  public void sendWarningsTo(Consumer<String> sink) {
+    warnings = sink;
+  }
+
+  private void warn(String message) {
+    warnings.accept(message);
+  }
+
+  /**
+   * Explains by {@code progress} why there is no leader, while this member belongs to no cluster.
+   */
+  public void setFounderSearch(Supplier<String> progress) {
+    health.setFounderSearch(progress);
+  }
+
+  // ---- for readers
+
+  public ElectionStatus status() {
+    NodeView view = sources.view().current();
+    long now = clock.nanoTime();
+    List<PeerStatus> others = health.peers(view);
+    return new ElectionStatus(
+        self.id(),
+        group,
+        view.role(),
+        view.term(),
+        view.leader(),
+        view.isActive(now),
+        Duration.ofNanos(view.remainingNanos(now)),
+        sources.margin().smallest(),
+        view.cluster().configuration().id(),
+        Configurations.of(view.cluster().configuration()),
+        others,
+        health.missingVoters(view, others),
+        health.trouble(view),
+        metrics.counters(transportCounters(), latency.writes(), sources.events().get()),
+        view.cluster().failure());
+  }
+
+  public ElectionHealth health() {
+    return health.health(sources.view().current());
+  }
+
+  /** Why no leader is known, or why the known leader does not reach this member. */
+  public String describe() {
+    return health.describe(sources.view().current());
+  }
+
+  /** Empty if the transport throws, because a status must never fail. */
+  private Map<String, Long> transportCounters() {
+    try {
+      return sources.transportCounters().get();
+    } catch (RuntimeException failure) {
+      log.debug("the transport does not say what it has counted", failure);
+      return Map.of();
+    }
+  }
+
+  // ---- from the driver
+
+  @Override
+  public void onEffect(Effect effect) {
+    switch (effect) {
+      case Effect.Persist ignored -> {
+        observe(new Observation.Begun(term(), Activity.WRITE));
+        writingSince = OptionalLong.of(clock.nanoTime());
+      }
+      case Effect.EndTasks end -> {
+        handOverSince = OptionalLong.of(clock.nanoTime());
+        observe(new Observation.Begun(end.term(), Activity.HAND_OVER));
+      }
+      case Effect.HandOverEnded ended -> {
+        boolean released = ended.outcome() == Effect.HandOverOutcome.RELEASED;
+        observe(
+            new Observation.HandOverEnded(term(), released, ended.detail(), since(handOverSince)));
+        handOverSince = OptionalLong.empty();
+      }
+      case Effect.ReplyRefused refused -> metrics.onReplyRefused(refused.refusal());
+      default -> {}
+    }
+  }
+
+  @Override
+  public void onPublished(NodeView view) {
+    leaderSilence.onRole(view.role(), clock.nanoTime());
+  }
+
+  @Override
+  public void onEvent(ElectionEvent event, Cause cause) {
+    metrics.onEvent(event, cause);
+    if (event instanceof ElectionEvent.RoleChanged changed) {
+      observeCampaign(changed);
+    }
+    OperatorMessages.write(log.in(event.term()), event);
+  }
+
+  /** A campaign lasts from the first pre-vote to victory or defeat, through all terms between. */
+  private void observeCampaign(ElectionEvent.RoleChanged changed) {
+    boolean campaigns = changed.to() == Role.CANDIDATE || changed.to() == Role.PRE_CANDIDATE;
+    if (campaigns && campaignSince.isEmpty()) {
+      campaignSince = OptionalLong.of(clock.nanoTime());
+      observe(new Observation.Begun(changed.term(), Activity.CAMPAIGN));
+    } else if (!campaigns && campaignSince.isPresent()) {
+      boolean won = changed.to() == Role.LEADER;
+      observe(
+          new Observation.CampaignEnded(
+              changed.term(), won, changed.reason(), since(campaignSince)));
+      campaignSince = OptionalLong.empty();
+    }
+  }
+
+  @Override
+  public void onWriteEnded(boolean durable, long tookNanos) {
+    writingSince = OptionalLong.empty();
+    observe(new Observation.WriteEnded(term(), durable, Duration.ofNanos(tookNanos)));
+    if (durable) {
+      latency.onWriteEnded(tookNanos);
+    }
+  }
+
+  @Override
+  public void onTimerLate(long lateNanos) {
+    latency.onTimerLate(lateNanos);
+  }
+
+  @Override
+  public void onTick() {
+    long now = clock.nanoTime();
+    silenceWarnings.check(sources.view().current(), now);
+    OptionalLong since = writingSince;
+    if (since.isPresent()) {
+      latency.onWritePending(now - since.getAsLong());
+    }
+  }
+
+  @Override
+  public void onPeersChanged(Collection<String> ids) {
+    peers.retain(ids);
+  }
+
+  @Override
+  public PeerListener peer(String id) {
+    return new PeerEvents(peers.find(id).orElseThrow());
+  }
+
+  @Override
+  public void onRequestAnswered(
+      PeerRequest request, String origin, Verdict verdict, long receivedNanos) {
+    Sender sender = request.header().sender();
+    peers
+        .find(sender.id())
+        .ifPresent(stats -> stats.onRequest(sender, origin, verdict, clock.nanoTime()));
+    metrics.onRequestAnswered(request, verdict);
+    if (verdict != Verdict.GRANTED) {
+      observe(new Observation.RequestRefused(term(), sender.id(), origin, Optional.of(verdict)));
+    } else if (request instanceof PeerRequest.Heartbeat heartbeat) {
+      onLeaderHeard(heartbeat, receivedNanos);
+    }
+  }
+
+  private void onLeaderHeard(PeerRequest.Heartbeat heartbeat, long nowNanos) {
+    long term = heartbeat.header().term();
+    long lateNanos = leaderSilence.onHeard(term, nowNanos);
+    if (lateNanos > 0) {
+      observe(
+          new Observation.HeartbeatLate(
+              term, heartbeat.header().sender().id(), Duration.ofNanos(lateNanos)));
+    }
+  }
+
+  @Override
+  public void onSpeakerRefused(PeerRequest request, String origin) {
+    metrics.onSpeakerRefused();
+    observe(
+        new Observation.RequestRefused(
+            term(), request.header().sender().id(), origin, Optional.empty()));
+  }
+
+  @Override
+  public void onEvidence(Evidence evidence) {
+    metrics.onEvidence(evidence);
+  }
+
+  private void observe(Observation observation) {
+    sources.observations().accept(observation);
+  }
+
+  private long term() {
+    return sources.view().current().term();
+  }
+
+  private Duration since(OptionalLong nanos) {
+    return nanos.isEmpty() ? Duration.ZERO : Duration.ofNanos(clock.nanoTime() - nanos.getAsLong());
+  }
+
+  private final class PeerEvents implements PeerListener {
+
+    private final PeerStats stats;
+
+    PeerEvents(PeerStats stats) {
+      this.stats = stats;
+    }
+
+    @Override
+    public void onRequestSent(PeerRequest request) {
+      if (request instanceof PeerRequest.Heartbeat) {
+        metrics.onHeartbeatSent();
+      }
+    }
+
+    @Override
+    public void onReply(PeerRequest request, PeerReply reply, long sentNanos, long nowNanos) {
+      stats.onReply(reply, sentNanos, nowNanos);
+      if (request instanceof PeerRequest.Heartbeat) {
+        metrics.onHeartbeatAnswered();
+        checkRoundTrip(nowNanos - sentNanos);
+      }
+    }
+
+    @Override
+    public void onCallFailed(PeerRequest request, IOException reason, long nowNanos) {
+      stats.onCallFailed(reason, nowNanos, longSilenceNanos);
+      if (request instanceof PeerRequest.Heartbeat) {
+        metrics.onHeartbeatFailed();
+      }
+    }
+
+    @Override
+    public void onBeatConfirmed(long sentNanos, long nowNanos) {
+      stats.onRoundTrip(nowNanos - sentNanos, nowNanos);
+      metrics.onBeatConfirmed();
+      checkRoundTrip(nowNanos - sentNanos);
+    }
+
+    @Override
+    public void onBeatHeard(PeerRequest.Heartbeat heartbeat, long nowNanos) {
+      stats.onContact(nowNanos);
+      onLeaderHeard(heartbeat, nowNanos);
+    }
+
+    private void checkRoundTrip(long tookNanos) {
+      if (!latency.isTolerated(tookNanos)) {
+        latency.onReplyLate(stats.id(), tookNanos);
+        metrics.onHeartbeatLate();
+        observe(new Observation.AnswerLate(term(), stats.id(), Duration.ofNanos(tookNanos)));
+      }
+    }
+  }
+}

@@ -1,0 +1,40 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.platform;
+
+import java.util.function.BooleanSupplier;
+
+/**
+ * The threads that all elections of a process share. No method blocks. Any thread may call, except
+ * where it says otherwise. Tasks must be short and must not block, because leases depend on them.
+ */
+public interface Scheduler {
+
+  /** Runs a task soon, in the order of the calls, on a platform thread that nobody interrupts. */
+  void execute(Runnable task);
+
+  /** Runs a task on the timer's thread after a delay. */
+  void schedule(long delayNanos, Runnable task);
+
+  /**
+   * Runs a task on the timer's thread, not before a time of {@link Clock#nanoTime}. Tasks with the
+   * same time share one wake-up, and the messages that they send leave together.
+   */
+  void scheduleAt(long atNanos, Runnable task);
+
+  /**
+   * Runs a task on the timer's thread once a second until it returns false, also without memory.
+   */
+  void everySecond(BooleanSupplier task);
+
+  /**
+   * Runs a task that may block on a worker, which takes this name and class loader meanwhile. Not
+   * for virtual threads, because it takes a lock. Throws if no thread can be started.
+   */
+  void executeBlocking(String name, ClassLoader loader, Runnable task);
+
+  /** Drops the delayed tasks, and ends the threads when the other tasks have run. */
+  void shutdown();
+}

@@ -1,0 +1,108 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.platform;
+
+import io.github.election4j.spi.Turn;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.random.RandomGenerator;
+
+/** The platform of a real process. */
+public final class SystemPlatform implements Platform {
+
+  public static final SystemPlatform INSTANCE = new SystemPlatform();
+
+  /**
+   * The heap counts as full with less than this fraction free. The serial and the parallel
+   * collector keep a survivor space of a thirtieth or more empty.
+   */
+  private static final int FULL_HEAP_DIVISOR = 16;
+
+  /** Loaded by the first start of a member only: later ones have their identity on record. */
+  private static final class Secrets {
+    static final SecureRandom GENERATOR = new SecureRandom();
+
+    private Secrets() {}
+  }
+
+  private SystemPlatform() {}
+
+  @Override
+  public long nanoTime() {
+    return System.nanoTime();
+  }
+
+  @Override
+  public Instant wallTime() {
+    return Instant.now();
+  }
+
+  @Override
+  public Scheduler newScheduler() {
+    return SystemScheduler.start(this);
+  }
+
+  @Override
+  public DiskExecutor newDiskExecutor(ClassLoader loader) {
+    ExecutorService thread =
+        Executors.newFixedThreadPool(
+            1,
+            body -> {
+              Thread made = newPlatformThread("election-store", body);
+              made.setContextClassLoader(loader);
+              return made;
+            });
+    return new DiskExecutor() {
+      @Override
+      public void execute(Runnable task) {
+        // One fsync releases the replies of many elections. In a turn they leave together.
+        thread.execute(() -> Turn.take(task));
+      }
+
+      @Override
+      public void shutdown() {
+        thread.shutdown();
+      }
+    };
+  }
+
+  @Override
+  public Thread newPlatformThread(String name, Runnable body) {
+    Thread thread = Thread.ofPlatform().daemon().name(name).unstarted(body);
+    thread.setContextClassLoader(SystemPlatform.class.getClassLoader());
+    return thread;
+  }
+
+  @Override
+  public Thread newVirtualThread(String name, Runnable body) {
+    return Thread.ofVirtual().name(name).unstarted(body);
+  }
+
+  /** Not {@code RandomGenerator.getDefault}: before JDK 23 small images lack its module. */
+  @Override
+  public RandomGenerator newRandom() {
+    return new SplittableRandom();
+  }
+
+  @Override
+  public long nextSecret() {
+    return Secrets.GENERATOR.nextLong();
+  }
+
+  @Override
+  public int availableProcessors() {
+    return Runtime.getRuntime().availableProcessors();
+  }
+
+  @Override
+  public boolean isHeapFull() {
+    Runtime runtime = Runtime.getRuntime();
+    long max = runtime.maxMemory();
+    return max - runtime.totalMemory() + runtime.freeMemory() < max / FULL_HEAP_DIVISOR;
+  }
+}

@@ -1,0 +1,11 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+/**
+ * The only way from the core to clocks, timers, threads and randomness. {@link
+ * io.github.election4j.core.platform.SystemPlatform} uses the JDK; a simulation replaces it to run
+ * the same driver on one thread in virtual time.
+ */
+package io.github.election4j.core.platform;

@@ -1,0 +1,219 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.github.election4j.ElectionException;
+import io.github.election4j.ElectionStatus;
+import io.github.election4j.Leader;
+import io.github.election4j.NotLeaderException;
+import io.github.election4j.PeerStatus;
+import io.github.election4j.PeerStatus.Kind;
+import io.github.election4j.PeerStatus.RoundTrip;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.monitor.CounterNames;
+import io.github.election4j.core.monitor.OperatorMessages;
+import io.github.election4j.spi.RequestHandler.Answer;
+import io.github.election4j.spi.RequestHandler.Origin;
+import io.github.election4j.spi.RequestRefusedException;
+import io.github.election4j.spi.Speaker;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.ControlReply;
+import io.github.election4j.wire.ControlReply.OrderReply;
+import io.github.election4j.wire.ControlReply.Outcome;
+import io.github.election4j.wire.ControlReply.PeersReply;
+import io.github.election4j.wire.ControlReply.StatusReply;
+import io.github.election4j.wire.ControlRequest;
+import io.github.election4j.wire.MemberRole;
+import io.github.election4j.wire.PeerReport;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.WireLimits;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeoutException;
+
+/** Answers the queries of operators, and executes their commands if their origin is allowed. */
+final class AdminHandler {
+
+  private final DefaultElection election;
+  private final Components parts;
+  private final String self;
+
+  AdminHandler(DefaultElection election) {
+    this.election = election;
+    parts = election.parts();
+    self = parts.self();
+  }
+
+  void receive(ControlRequest request, Origin origin, Answer answer) {
+    switch (request) {
+      case ControlRequest.StatusRequest ignored -> answer.reply(status(origin));
+      case ControlRequest.PeersRequest ignored -> answer.reply(peers(origin));
+      // A command blocks, so the transport gives it a thread.
+      default -> answer.workOut(() -> authorizeAndExecute(request, origin));
+    }
+  }
+
+  private static boolean isOperator(Origin origin) {
+    return origin.speaker() instanceof Speaker.Proved proved && proved.operator();
+  }
+
+  // ---- queries
+
+  /**
+   * The status for everybody. Identities are not shown, because they tell a member from an
+   * impostor. Addresses are shown on the member's own machine, and to a proved operator.
+   */
+  private StatusReply status(Origin origin) {
+    NodeView view = parts.view().current();
+    long now = parts.platform().nanoTime();
+    boolean showAddresses = origin.loopback() || isOperator(origin);
+    return new StatusReply(
+        new Sender(self, 0, ConfigurationMember.UNKNOWN_IDENTITY),
+        MemberRole.valueOf(view.role().name()),
+        view.term(),
+        view.leader().map(Leader::id),
+        view.isActive(now),
+        Math.min(view.remainingNanos(now), WireLimits.MAX_PROMISE_NANOS),
+        view.cluster()
+            .configuration()
+            .mapMembers(
+                member ->
+                    new ConfigurationMember(
+                        member.id(),
+                        showAddresses ? member.address() : "",
+                        member.priority(),
+                        member.voter(),
+                        ConfigurationMember.UNKNOWN_IDENTITY)));
+  }
+
+  /** How this member sees the others; for operators only, because it shows their addresses. */
+  private ControlReply peers(Origin origin) {
+    if (!isAllowed(origin)) {
+      return reply(Outcome.NOT_ALLOWED, describeAllowed());
+    }
+    ElectionStatus status = election.status();
+    return new PeersReply(
+        self,
+        status.diagnosis().map(AdminHandler::clip),
+        status.peers().stream().map(AdminHandler::report).toList(),
+        CounterNames.byName(status.counters()));
+  }
+
+  private static PeerReport report(PeerStatus peer) {
+    return new PeerReport(
+        peer.member().id(),
+        peer.member().address(),
+        new PeerReport.Contact(
+            nanos(peer.sinceContact()), nanos(peer.roundTrip().map(RoundTrip::latest))),
+        peer.trouble()
+            .map(
+                trouble ->
+                    OperatorMessages.truncate(trouble.detail(), PeerReport.MAX_TROUBLE_BYTES)),
+        peer.trouble().filter(trouble -> trouble.kind() == Kind.OTHER_DISK).isPresent());
+  }
+
+  private static OptionalLong nanos(Optional<Duration> time) {
+    return time.map(known -> OptionalLong.of(Math.max(0, known.toNanos())))
+        .orElse(OptionalLong.empty());
+  }
+
+  // ---- commands
+
+  private boolean isAllowed(Origin origin) {
+    return switch (parts.settings().handOver().allowAdmin()) {
+      case LOOPBACK -> origin.loopback();
+      case TLS -> isOperator(origin);
+      case NONE -> false;
+    };
+  }
+
+  private String describeAllowed() {
+    return switch (parts.settings().handOver().allowAdmin()) {
+      case LOOPBACK -> "from its own machine only (allow-admin loopback)";
+      case TLS -> "from those only who prove to be operators by a certificate (allow-admin tls)";
+      case NONE -> "from nobody (allow-admin none)";
+    };
+  }
+
+  /** Blocks until the command has ended. */
+  private OrderReply authorizeAndExecute(ControlRequest order, Origin origin)
+      throws RequestRefusedException {
+    if (!isAllowed(origin)) {
+      String detail =
+          "member '%s' takes orders %s; this one came from %s"
+              .formatted(self, describeAllowed(), origin.address());
+      parts.log().warning("%s refused: %s".formatted(order.getClass().getSimpleName(), detail));
+      return reply(Outcome.NOT_ALLOWED, detail);
+    }
+    parts.log().info("operator's order " + order);
+    OrderReply reply = execute(order);
+    parts.log().info("operator's order: %s: %s".formatted(reply.outcome(), reply.detail()));
+    return reply;
+  }
+
+  private OrderReply execute(ControlRequest order) throws RequestRefusedException {
+    Duration timeout = parts.settings().handOver().closeTimeout();
+    try {
+      return switch (order) {
+        case ControlRequest.StatusRequest ignored -> reply(Outcome.INVALID, "a status is no order");
+        case ControlRequest.PeersRequest ignored -> reply(Outcome.INVALID, "this is no order");
+        case ControlRequest.ResignRequest ignored -> leads(election.resign(timeout));
+        case ControlRequest.TransferRequest transfer ->
+            leads(election.transferTo(transfer.successor(), timeout));
+        case ControlRequest.ResetRequest ignored -> {
+          election.reset();
+          yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(self));
+        }
+        case ControlRequest.UpdateMembersRequest update -> {
+          election
+              .membersCommand()
+              .run(
+                  update.members().stream().map(Configurations::member).toList(),
+                  update.basedOn(),
+                  parts.deadline(Duration.ofNanos(update.timeoutNanos())));
+          yield reply(Outcome.DONE, election.membersCommand().inForce());
+        }
+      };
+    } catch (NotLeaderException elsewhere) {
+      return reply(Outcome.NOT_LEADER, text(elsewhere), elsewhere.leader());
+    } catch (MembersCommand.OutdatedException meanwhile) {
+      return reply(Outcome.OUTDATED, text(meanwhile));
+    } catch (ElectionException impossible) {
+      return reply(Outcome.INVALID, text(impossible));
+    } catch (TimeoutException late) {
+      return reply(Outcome.NOT_FINISHED, text(late));
+    } catch (InterruptedException ending) {
+      Thread.currentThread().interrupt();
+      throw new RequestRefusedException("the transport ends");
+    } catch (IllegalStateException ended) {
+      throw new RequestRefusedException(text(ended));
+    }
+  }
+
+  private static OrderReply leads(Leader next) {
+    return reply(
+        Outcome.DONE, "'%s' leads term %d".formatted(next.id(), next.term()), Optional.of(next));
+  }
+
+  private OrderReply reply(Outcome outcome, String detail) {
+    return reply(outcome, detail, parts.view().current().leader());
+  }
+
+  private static OrderReply reply(Outcome outcome, String detail, Optional<Leader> leader) {
+    return new OrderReply(outcome, clip(detail), leader.map(Leader::id));
+  }
+
+  private static String text(Exception fault) {
+    return requireNonNullElse(fault.getMessage(), fault.toString());
+  }
+
+  private static String clip(String text) {
+    return OperatorMessages.truncate(text, WireLimits.MAX_TEXT_BYTES);
+  }
+}

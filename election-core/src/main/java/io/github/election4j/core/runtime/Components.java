@@ -1,0 +1,105 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.app.ElectionThreads;
+import io.github.election4j.core.app.EventDispatcher;
+import io.github.election4j.core.app.ThreadTaskLauncher;
+import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.driver.Outputs;
+import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.monitor.LeaseMargin;
+import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.core.store.NonBlockingVoteStore;
+import io.github.election4j.spi.ElectionPlan;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.Transport;
+import java.time.Duration;
+
+/**
+ * The parts of one election, wired together. The classes of this package use them; they use none.
+ */
+record Components(
+    String self,
+    ElectionSettings settings,
+    Host host,
+    MemberLog log,
+    PublishedView view,
+    ElectionThreads threads,
+    EventDispatcher events,
+    NonBlockingTransport transport,
+    Monitor monitor,
+    GroupDriver driver,
+    BlockingDriver blocking) {
+
+  /**
+   * Wires an election that has not started. At its end it closes the store and releases the host.
+   */
+  static Components wire(
+      Host host,
+      ElectionMachine machine,
+      NonBlockingVoteStore store,
+      Transport anyTransport,
+      ElectionSettings settings,
+      ElectionPlan.UserCode users) {
+    Platform platform = host.environment().platform();
+    Scheduler scheduler = host.environment().scheduler();
+    String self = machine.self().id();
+    LeaseMargin margin = new LeaseMargin();
+    PublishedView view = new PublishedView(machine.view(), platform, margin);
+    MemberLog log = new MemberLog(settings.group(), self, () -> view.current().term());
+    ElectionThreads threads =
+        new ElectionThreads(platform, scheduler, log, users.threads(), host::release);
+    EventDispatcher events = new EventDispatcher(threads, platform, log);
+    NonBlockingTransport transport =
+        anyTransport instanceof NonBlockingTransport nonBlocking
+            ? nonBlocking
+            : new BlockingTransport(
+                anyTransport, threads, scheduler, log, settings.timing().heartbeatInterval());
+    long identity = machine.sender().identity();
+    Monitor monitor =
+        new Monitor(
+            machine.self(),
+            settings,
+            platform,
+            log,
+            new Monitor.Sources(
+                view, margin, identity, transport::counters, events::counters, events::observe));
+    Outputs outputs =
+        new Outputs(
+            transport,
+            store::saveLater,
+            new ThreadTaskLauncher(threads, log),
+            events,
+            monitor,
+            () -> {
+              threads.track("store", store.closeLater());
+              threads.shutdown();
+            });
+    GroupDriver driver = new GroupDriver(host.environment(), machine, settings, view, outputs, log);
+    monitor.sendWarningsTo(driver::warn);
+    users.listeners().forEach(events::addListener);
+    Duration lease = Duration.ofNanos(MachineSettings.of(settings).leaseNanos());
+    BlockingDriver blocking = new BlockingDriver(self, driver, view, platform, lease);
+    return new Components(
+        self, settings, host, log, view, threads, events, transport, monitor, driver, blocking);
+  }
+
+  Platform platform() {
+    return host.environment().platform();
+  }
+
+  /** The deadline after a timeout that begins now. */
+  Deadline deadline(Duration timeout) {
+    return Deadline.after(platform(), timeout);
+  }
+}

@@ -1,0 +1,94 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import io.github.election4j.ConfigurationException.Fault;
+import io.github.election4j.Member;
+import io.github.election4j.MembershipRules;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.monitor.OperatorMessages;
+import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.spi.ElectionPlan.ExpectedMembers;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Finds the founders of a cluster that was given only their number, until this member belongs to a
+ * cluster (design, section 5 rule 16).
+ */
+final class FounderSearch implements Discovery.Purpose {
+
+  /** The interval between polls is this many longest election timeouts, up to a maximum. */
+  private static final int INTERVAL_TIMEOUTS = 3;
+
+  private static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
+
+  private final Components parts;
+  private final Member self;
+  private final ExpectedMembers expected;
+  private Deadline nextWarning;
+
+  /** How far the search has come, for operators. */
+  private volatile String progress;
+
+  private FounderSearch(Components parts, Member self, ExpectedMembers expected) {
+    this.parts = parts;
+    this.self = self;
+    this.expected = expected;
+    nextWarning = parts.deadline(WARNING_INTERVAL);
+    progress = OperatorMessages.founders(self, expected.count());
+  }
+
+  static void start(Components parts, Member self, ExpectedMembers expected) {
+    FounderSearch search = new FounderSearch(parts, self, expected);
+    parts.monitor().setFounderSearch(() -> search.progress);
+    Duration interval =
+        parts.settings().timing().maxElectionTimeout().multipliedBy(INTERVAL_TIMEOUTS);
+    Discovery.start(parts, interval.compareTo(MAX_INTERVAL) < 0 ? interval : MAX_INTERVAL, search);
+  }
+
+  @Override
+  public boolean isDone(NodeView view) {
+    return !Configurations.mayGather(view.cluster().configuration());
+  }
+
+  @Override
+  public List<Member> poll() {
+    try {
+      List<Member> found = Discovery.sorted(expected.supplier());
+      List<Fault> faults = MembershipRules.faults(found, 1);
+      report(
+          faults.isEmpty()
+              ? OperatorMessages.founders(self, expected.count(), found)
+              : "the supplier names no members of one cluster: " + faults);
+      return faults.isEmpty() && found.size() >= expected.count() ? found : List.of();
+    } catch (RuntimeException | Error failure) {
+      report("the founders cannot be looked for: " + failure.getMessage());
+      return List.of();
+    }
+  }
+
+  /**
+   * Takes the first members by id, so that all founders choose the same even if more have appeared.
+   */
+  @Override
+  public void onStable(List<Member> members) {
+    parts.blocking().submit(new Input.FoundersGathered(members.subList(0, expected.count())));
+  }
+
+  private void report(String latest) {
+    if (!latest.equals(progress)) {
+      progress = latest;
+      parts.log().info(latest);
+    }
+    if (nextWarning.hasPassed()) {
+      nextWarning = parts.deadline(WARNING_INTERVAL);
+      parts.driver().warn(progress);
+    }
+  }
+}

@@ -1,0 +1,226 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.store;
+
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.platform.Platform;
+import io.github.election4j.wire.VoteRecord;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+
+/**
+ * One state directory that the elections of a process share: its lock, its vote file, and the one
+ * thread that waits for its disk. A directory has its own thread so that a disk that hangs stops no
+ * votes in another one.
+ *
+ * <p>{@link #call}, {@link #load}, {@link #save} and {@link #leave} are for any thread, the rest
+ * for that of the directory.
+ */
+final class SharedDirectory {
+
+  private final Path directory;
+  private final Path file;
+  private final VoteFile.Opener opener;
+  private final StoreThread thread;
+  private final GroupCommit commit;
+  private final Consumer<SharedDirectory> onClosed;
+
+  /** The groups whose elections run. */
+  private final Set<String> groups = new HashSet<>();
+
+  private Optional<StateDirectory> held = Optional.empty();
+  private boolean closed;
+
+  /** An action on the directory's thread. */
+  interface Action<T> {
+
+    T apply(SharedDirectory directory) throws IOException;
+  }
+
+  SharedDirectory(
+      Platform platform,
+      Path directory,
+      VoteFile.Opener opener,
+      Consumer<SharedDirectory> onClosed) {
+    this.directory = directory;
+    this.opener = opener;
+    this.onClosed = onClosed;
+    file = directory.resolve(StateDirectory.VOTES);
+    // The library's loader: the application of the first election may end before the others.
+    thread = new StoreThread(platform, SharedDirectory.class.getClassLoader());
+    commit = new GroupCommit(file, thread, platform);
+  }
+
+  /**
+   * Runs an action and waits for it. The directory closes afterwards if no election uses it.
+   *
+   * @throws RejectedExecutionException if it has closed before
+   */
+  <T> T call(Action<T> action) throws IOException {
+    return thread.call(
+        () -> {
+          if (closed) {
+            throw new RejectedExecutionException();
+          }
+          try {
+            return action.apply(this);
+          } finally {
+            closeIfUnused();
+          }
+        });
+  }
+
+  Optional<VoteRecord> load(String group) throws IOException {
+    return thread.call(() -> open().record(group));
+  }
+
+  CompletableFuture<Long> save(String group, VoteRecord record) {
+    return commit.save(group, record);
+  }
+
+  /** Deregisters an election. When the result completes, another one can take its place. */
+  CompletableFuture<Void> leave(String group) {
+    return thread.submit(
+        () -> {
+          groups.remove(group);
+          closeIfUnused();
+          return null;
+        });
+  }
+
+  /** Registers an election, and creates the vote file if there is none. */
+  void enter(String group, String memberId) throws IOException {
+    if (commit.hasFailed()) {
+      // Opening the file again finds out what the failed save has left.
+      commit.detach().ifPresent(this::close);
+    }
+    if (commit.slots().isEmpty() && Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+      if (hold().wasVoteFileMade()) {
+        throw VoteSlots.lost(
+            file, "has vanished: the file 'lock' beside it says that there was one");
+      }
+      make(group, memberId);
+    }
+    VoteSlots open = open();
+    if (!open.memberId().equals(memberId)) {
+      throw new IOException(
+          "state directory '%s' belongs to member '%s' of group '%s', and this is member '%s' of group '%s'; choose the directory of this one"
+              .formatted(
+                  directory, open.memberId(), open.groups().iterator().next(), memberId, group));
+    }
+    requireFree(group);
+    groups.add(group);
+  }
+
+  private void requireFree(String group) throws IOException {
+    if (groups.contains(group)) {
+      throw StateDirectory.inUse(
+          directory, "another member of group '%s' in this process".formatted(group));
+    }
+  }
+
+  /** Replaces records of elections that do not run: all of them, or none. */
+  Map<String, VoteRecord> change(RecordChange change) throws IOException {
+    VoteSlots open = open();
+    SortedMap<String, Optional<VoteRecord>> records = new TreeMap<>();
+    for (String group : open.groups()) {
+      records.put(group, open.record(group));
+    }
+    Map<String, VoteRecord> changed = change.apply(open.memberId(), records);
+    for (String group : changed.keySet()) {
+      requireFree(group);
+    }
+    if (!changed.isEmpty()) {
+      commit.write(changed);
+    }
+    return changed;
+  }
+
+  private void closeIfUnused() {
+    if (groups.isEmpty()) {
+      closed = true;
+      commit.detach().ifPresent(this::close);
+      held.ifPresent(this::close);
+      onClosed.accept(this);
+      thread.close();
+    }
+  }
+
+  private void close(Closeable resource) {
+    try {
+      resource.close();
+    } catch (IOException harmless) {
+      MemberLog.ofNobody().debug("closing '" + directory + "' failed", harmless);
+    }
+  }
+
+  private StateDirectory hold() throws IOException {
+    if (held.isEmpty()) {
+      held = Optional.of(StateDirectory.hold(directory));
+    }
+    return held.get();
+  }
+
+  /** Opens the vote file, which must exist, unless it is open. */
+  private VoteSlots open() throws IOException {
+    if (commit.slots().isPresent()) {
+      return commit.slots().get();
+    }
+    hold().rememberVoteFile();
+    VoteFile opened;
+    try {
+      opened = opener.open(file);
+    } catch (FileSystemException refused) {
+      throw new IOException(
+          "vote record '%s' cannot be opened (%s); expected a file that this process may read and write; see to it"
+              .formatted(file, refused),
+          refused);
+    }
+    try {
+      commit.open(new VoteSlots(file, opened));
+    } finally {
+      if (commit.slots().isEmpty()) {
+        close(opened);
+      }
+    }
+    return commit.slots().orElseThrow();
+  }
+
+  /**
+   * Writes the file under another name and renames it. A crash then leaves no file, or one that
+   * says that nothing was saved, and neither can be mistaken for damage.
+   */
+  private void make(String group, String memberId) throws IOException {
+    Path unfinished = file.resolveSibling(StateDirectory.UNFINISHED_VOTES);
+    try {
+      // An earlier attempt that was cut off may have left one.
+      Files.deleteIfExists(unfinished);
+      Files.createFile(unfinished, StateDirectory.ofNewFile(unfinished));
+      try (VoteFile made = opener.open(unfinished)) {
+        VoteSlots.initialize(made, group, memberId);
+      }
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException notMade) {
+      throw new IOException(
+          "vote record '%s' cannot be made (%s); see to the disk, or choose another state directory"
+              .formatted(file, notMade),
+          notMade);
+    }
+  }
+}

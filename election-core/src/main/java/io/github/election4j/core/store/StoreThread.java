@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.store;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.core.platform.DiskExecutor;
+import io.github.election4j.core.platform.Platform;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/** The one thread that waits for the disk of a store, with calls that return its results. */
+final class StoreThread implements Executor, AutoCloseable {
+
+  private final DiskExecutor executor;
+
+  /** The code that the thread runs has this context class loader. */
+  StoreThread(Platform platform, ClassLoader loader) {
+    executor = platform.newDiskExecutor(loader);
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    executor.execute(task);
+  }
+
+  /** Runs an action after all earlier ones. The result fails if the thread was closed. */
+  <T> CompletableFuture<T> submit(Callable<T> action) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    try {
+      executor.execute(
+          () -> {
+            try {
+              result.complete(action.call());
+            } catch (Throwable failure) {
+              result.completeExceptionally(failure);
+            }
+          });
+    } catch (RejectedExecutionException closed) {
+      result.completeExceptionally(closed);
+    }
+    return result;
+  }
+
+  /** Runs an action, and returns or throws its result, also if the caller is interrupted. */
+  <T> T call(Callable<T> action) throws IOException {
+    return await(submit(action));
+  }
+
+  static <T> T await(CompletableFuture<T> result) throws IOException {
+    try {
+      return result.join();
+    } catch (CompletionException failed) {
+      switch (requireNonNull(failed.getCause())) {
+        case IOException refused -> throw refused;
+        case RuntimeException fault -> throw fault;
+        case Error fault -> throw fault;
+        default -> throw failed;
+      }
+    }
+  }
+
+  /** Ends the thread when all submitted actions have run. */
+  @Override
+  public void close() {
+    executor.shutdown();
+  }
+}

@@ -1,0 +1,156 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionEvent.LeadershipGained;
+import io.github.election4j.ElectionEvent.LeadershipLost;
+import io.github.election4j.ElectionEvent.Stopped;
+import io.github.election4j.ElectionException;
+import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.core.runtime.Observed;
+import io.github.election4j.spi.ElectionObserver;
+import io.github.election4j.spi.ElectionObserverProvider;
+import io.github.election4j.spi.Observation;
+import io.github.election4j.spi.Observation.Happened;
+import io.github.election4j.spi.Observation.LeftOut;
+import io.github.election4j.spi.Observation.WriteEnded;
+import io.github.election4j.testkit.Await;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("An observer")
+class ObserversTest {
+
+  private static final Election ELECTION =
+      (Election)
+          Proxy.newProxyInstance(
+              ObserversTest.class.getClassLoader(),
+              new Class<?>[] {Election.class},
+              (proxy, method, arguments) -> {
+                throw new UnsupportedOperationException(method.getName());
+              });
+
+  private static final ElectionEvent END = new Stopped(10_000, Optional.empty());
+
+  private final TestThreads fixture = TestThreads.on(SystemPlatform.INSTANCE);
+  private final ElectionThreads threads = fixture.threads();
+  private final EventDispatcher observers =
+      new EventDispatcher(threads, SystemPlatform.INSTANCE, fixture.log());
+  private final Observed observed = new Observed();
+
+  @AfterEach
+  void nothingIsLeft() {
+    tell(END);
+    observers.close();
+    observers.close();
+    fixture.shutdown();
+  }
+
+  private void begin(ElectionObserverProvider... providers) {
+    observers.startObservers(List.of(providers), ELECTION);
+  }
+
+  private void tell(ElectionEvent event) {
+    observers.dispatch(Instant.now(), event, () -> {});
+  }
+
+  private static Observation write(long term) {
+    return new WriteEnded(term, true, Duration.ofNanos(term));
+  }
+
+  private void awaitLast(Observation last) {
+    Await.until("it is told the last", () -> observed.observations().contains(last));
+  }
+
+  @Test
+  @DisplayName("is made for its member, told everything in order, and closed when it knows the end")
+  void inOrder() {
+    begin(observed);
+    List<Observation> all = LongStream.range(0, 100).mapToObj(ObserversTest::write).toList();
+    all.forEach(observers::observe);
+    awaitLast(all.getLast());
+    assertEquals(all, observed.observations());
+    assertSame(ELECTION, observed.election().orElseThrow());
+    observers.close();
+    assertFalse(observed.isClosed());
+    tell(END);
+    Await.until("it is closed", observed::isClosed);
+    assertEquals(new Happened(END), observed.observations().getLast());
+  }
+
+  @Test
+  @DisplayName("is told the same, whatever the others do: be broken, hang, or throw")
+  void amongOthers() {
+    CountDownLatch release = new CountDownLatch(1);
+    ElectionObserver throwing =
+        (at, observation) -> {
+          throw new AssertionError("on purpose");
+        };
+    begin(
+        election -> {
+          throw new ElectionException("broken on purpose");
+        },
+        election -> null,
+        election -> {
+          release.await();
+          return throwing;
+        },
+        election -> throwing,
+        observed);
+    observers.observe(write(1));
+    observers.observe(write(2));
+    awaitLast(write(2));
+    assertEquals(List.of(write(1), write(2)), observed.observations());
+    release.countDown();
+  }
+
+  @Test
+  @DisplayName("that does not keep up is told how much was left out, and who led all the same")
+  void leftOut() {
+    CountDownLatch release = new CountDownLatch(1);
+    begin(
+        election -> {
+          release.await();
+          return observed;
+        });
+    int extra = 10;
+    for (int term = 0; term < Subscriber.MAX_QUEUED + extra; term++) {
+      observers.observe(write(term));
+    }
+    ElectionEvent lost = new LeadershipLost(9_999, "on purpose");
+    tell(new LeadershipGained(9_999));
+    tell(lost);
+    release.countDown();
+    awaitLast(new Happened(lost));
+    assertEquals(
+        List.of(new LeftOut(Subscriber.MAX_QUEUED + extra - 1, extra)),
+        observed.observations(LeftOut.class));
+    assertEquals(2, observed.observations(Happened.class).size());
+    assertEquals(Subscriber.MAX_QUEUED, observed.observations(WriteEnded.class).size());
+  }
+
+  @Test
+  @DisplayName("that is not there has no thread, and costs nothing")
+  void none() {
+    begin();
+    observers.observe(write(1));
+    assertTrue(threads.running().isEmpty(), () -> threads.running().toString());
+  }
+}

@@ -1,0 +1,30 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.app;
+
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.spi.ElectionPlan.UserThreads;
+import io.github.election4j.testkit.Await;
+
+/** The threads of one election, on a scheduler of their own. */
+public record TestThreads(Scheduler scheduler, MemberLog log, ElectionThreads threads) {
+
+  public static TestThreads on(Platform platform) {
+    Scheduler scheduler = platform.newScheduler();
+    MemberLog log = MemberLog.beforeStart("g", "a");
+    return new TestThreads(
+        scheduler,
+        log,
+        new ElectionThreads(platform, scheduler, log, UserThreads.VIRTUAL, scheduler::shutdown));
+  }
+
+  /** Fails unless all threads end. */
+  public void shutdown() {
+    threads.shutdown();
+    Await.until("all threads have ended", () -> threads.running().isEmpty(), threads::running);
+  }
+}

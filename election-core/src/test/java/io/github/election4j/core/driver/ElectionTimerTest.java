@@ -1,0 +1,145 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.platform.Scheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The timer of an election")
+class ElectionTimerTest {
+
+  private static final long MILLI = 1_000_000;
+
+  private final ManualPlatform platform = new ManualPlatform();
+  private final Scheduler scheduler = platform.newScheduler();
+  private final SerialExecutor executor = new SerialExecutor(scheduler, MemberLog.ofNobody());
+  private final List<Long> fired = new ArrayList<>();
+  private final List<Long> late = new ArrayList<>();
+  private Runnable onDeadline = () -> {};
+
+  private final ElectionTimer timer =
+      new ElectionTimer(
+          platform,
+          scheduler,
+          executor,
+          MILLI,
+          new ElectionTimer.Listener() {
+            @Override
+            public void beforeCheck() {}
+
+            @Override
+            public void onDeadline() {
+              fired.add(platform.nanoTime());
+              onDeadline.run();
+            }
+
+            @Override
+            public void onLate(long lateNanos) {
+              late.add(lateNanos);
+            }
+          });
+
+  @AfterEach
+  void end() {
+    scheduler.shutdown();
+  }
+
+  @Test
+  @DisplayName("fires once, at the deadline that was set last, whether that is earlier or later")
+  void newestDeadline() {
+    timer.set(TimeUnit.HOURS.toNanos(1));
+    timer.set(2 * MILLI);
+    timer.set(30 * MILLI);
+    platform.elapse(Duration.ofHours(2));
+    assertEquals(List.of(30 * MILLI), fired);
+    assertEquals(0, timer.lateNanos());
+  }
+
+  @Test
+  @DisplayName("yields once to other work when it is late, and reports by how much")
+  void late() {
+    timer.set(0);
+    platform.pause(Duration.ofSeconds(1));
+    platform.elapse(Duration.ZERO);
+    assertEquals(List.of(), fired);
+
+    platform.pause(Duration.ofSeconds(1));
+    platform.elapse(Duration.ZERO);
+    assertEquals(List.of(2_000 * MILLI), fired);
+    assertEquals(List.of(1_000 * MILLI), late);
+  }
+
+  @Test
+  @DisplayName("is not late when it was set to a deadline that had passed")
+  void passed() {
+    timer.set(-1_000 * MILLI);
+    platform.elapse(Duration.ZERO);
+    assertEquals(List.of(0L), fired);
+    assertEquals(List.of(), late);
+  }
+
+  @Test
+  @DisplayName("does not fire when it is cancelled")
+  void cancelled() {
+    timer.set(0);
+    timer.cancel();
+    platform.elapse(Duration.ofHours(1));
+    assertEquals(List.of(), fired);
+  }
+
+  @Test
+  @DisplayName("fires again, whatever its listener has thrown")
+  void survives() {
+    onDeadline =
+        () -> {
+          throw new StackOverflowError("on purpose");
+        };
+    timer.set(0);
+    platform.elapse(Duration.ofMillis(1));
+    timer.set(MILLI);
+    platform.elapse(Duration.ZERO);
+    assertEquals(List.of(0L, MILLI), fired);
+  }
+
+  @Test
+  @DisplayName("brings all leaders of a process to one beat, from whatever moment they begin")
+  void oneBeat() {
+    long interval = 50 * MILLI;
+    long early = interval - interval / ElectionTimer.EARLY_DIVISOR;
+    for (long begin = -interval; begin < interval; begin += 7_777) {
+      long beat = begin;
+      for (int count = 0; count < 2 * ElectionTimer.EARLY_DIVISOR; count++) {
+        long next = ElectionTimer.alignToBeat(beat + early, interval);
+        assertTrue(
+            next - beat >= early && next - beat <= interval, "an interval is " + (next - beat));
+        beat = next;
+      }
+      assertEquals(0, Math.floorMod(beat, interval), "begun at " + begin);
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "brings all that wait for a leader to the answers before their moments, and then to them")
+  void checkTime() {
+    long interval = 50 * MILLI;
+    assertEquals(160 * MILLI, ElectionTimer.checkTime(199 * MILLI, 0, interval));
+    assertEquals(199 * MILLI, ElectionTimer.checkTime(199 * MILLI, 160 * MILLI, interval));
+    assertEquals(-140 * MILLI, ElectionTimer.checkTime(-99 * MILLI, -200 * MILLI, interval));
+    assertEquals(
+        150 * MILLI, ElectionTimer.checkTime(150 * MILLI, 100 * MILLI, interval), "the next beat");
+  }
+}

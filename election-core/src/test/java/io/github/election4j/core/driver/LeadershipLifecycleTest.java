@@ -1,0 +1,130 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionEvent.LeadershipGained;
+import io.github.election4j.ElectionEvent.LeadershipLost;
+import io.github.election4j.ElectionEvent.Stopped;
+import io.github.election4j.Leadership;
+import io.github.election4j.Role;
+import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.app.ThreadTaskLauncher;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.wire.Configuration;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("What a node announces")
+class LeadershipLifecycleTest {
+
+  private static final long FAR = Duration.ofHours(1).toNanos();
+
+  private final TestThreads fixture = TestThreads.on(SystemPlatform.INSTANCE);
+  private final Clock clock = SystemPlatform.INSTANCE;
+  private final SerialExecutor executor = new SerialExecutor(fixture.scheduler(), fixture.log());
+  private final PublishedView views =
+      new PublishedView(view(Role.FOLLOWER, 0, Lease.NONE), clock, (before, after, now) -> {});
+  private final List<ElectionEvent> events = new ArrayList<>();
+  private final LeadershipLifecycle lifecycle =
+      new LeadershipLifecycle(
+          views,
+          new TaskTracker(
+              DriverParts.context(clock, fixture, executor, Duration.ZERO, input -> {}),
+              new ThreadTaskLauncher(fixture.threads(), fixture.log()),
+              event -> {},
+              () -> {}),
+          (at, event, beforeListener) -> events.add(event),
+          DriverParts.ignoringListener(),
+          clock);
+
+  private void announce(ElectionEvent event) {
+    executor.execute(() -> lifecycle.announce(event));
+  }
+
+  private void publish(NodeView view) {
+    executor.execute(() -> lifecycle.publish(view));
+  }
+
+  private static NodeView view(Role role, long term, Lease lease) {
+    return new NodeView(
+        role,
+        term,
+        Optional.empty(),
+        lease,
+        new NodeView.Cluster(Configuration.NONE, Optional.empty()));
+  }
+
+  private static NodeView leading(long term) {
+    long now = System.nanoTime();
+    return view(Role.LEADER, term, new Lease(true, now, now + FAR));
+  }
+
+  @AfterEach
+  void nothingIsLeft() {
+    announce(new Stopped(9, Optional.empty()));
+    fixture.shutdown();
+  }
+
+  private void assertEvents(ElectionEvent... expected) {
+    assertEquals(List.of(expected), events);
+  }
+
+  @Test
+  @DisplayName("is one loss for each gain, also when the machine could not say so any more")
+  void lossIsNeverDropped() {
+    publish(leading(1));
+    announce(new LeadershipGained(1));
+    announce(new Stopped(2, Optional.of("the disk is full")));
+    assertEvents(
+        new LeadershipGained(1),
+        new LeadershipLost(1, "the disk is full"),
+        new Stopped(2, Optional.of("the disk is full")));
+  }
+
+  @Test
+  @DisplayName("is no loss without a gain, and none twice")
+  void noLossWithoutGain() {
+    announce(new LeadershipLost(1, "never gained"));
+    announce(new LeadershipGained(2));
+    announce(new LeadershipLost(2, "on purpose"));
+    announce(new LeadershipLost(2, "again"));
+    announce(new LeadershipGained(3));
+    announce(new LeadershipLost(3, "on purpose"));
+    assertEvents(
+        new LeadershipGained(2),
+        new LeadershipLost(2, "on purpose"),
+        new LeadershipGained(3),
+        new LeadershipLost(3, "on purpose"));
+  }
+
+  @Test
+  @DisplayName("says of a leadership that it is valid only in its own term and lease")
+  void leadershipIsOfOneTerm() {
+    Leadership first = views.leadership(1);
+    assertFalse(first.isValid());
+    publish(leading(1));
+    assertEquals(true, first.isValid());
+    assertEquals(1, Duration.ofNanos(FAR).compareTo(first.remaining()));
+    publish(leading(2));
+    assertFalse(first.isValid());
+    assertEquals(Duration.ZERO, first.remaining());
+    long now = System.nanoTime();
+    publish(view(Role.LEADER, 1, new Lease(true, now - FAR, now - 1)));
+    assertFalse(first.isValid());
+    assertEquals(Duration.ZERO, first.remaining());
+  }
+}

@@ -1,0 +1,167 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.monitor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.ElectionCounters;
+import io.github.election4j.ElectionCounters.Events;
+import io.github.election4j.ElectionCounters.Heartbeats;
+import io.github.election4j.ElectionCounters.Refusal;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Leader;
+import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.core.driver.PeerListener;
+import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.spi.Evidence;
+import io.github.election4j.spi.Observation;
+import io.github.election4j.spi.Observation.AnswerLate;
+import io.github.election4j.testkit.Allocation;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerReply.HeartbeatReply;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.RequestHeader;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A heartbeat that is observed")
+class MonitorTest {
+
+  private static final Duration TOLERATED =
+      LatencyWarnings.toleratedLateness(ElectionSettings.DEFAULTS);
+  private static final long TOLERATED_NANOS = TOLERATED.toNanos();
+  private static final Sender SENDER = new Sender("b", 1, 77);
+  private static final Heartbeat HEARTBEAT =
+      new Heartbeat(new RequestHeader(SENDER, 1, 1), 1, ConfigurationId.FIRST, Optional.empty());
+  private static final PeerReply REPLY =
+      new HeartbeatReply(
+          new ReplyHeader(SENDER, 1, 1, Verdict.GRANTED, Hints.NONE), ConfigurationId.FIRST);
+  private static final Configuration MEMBERS =
+      Configurations.founding(List.of(Member.of("a", "place-1"), Member.of("b", "place-2")))
+          .mapMembers(member -> member.withIdentity(77));
+  private static final NodeView LED =
+      new NodeView(
+          Role.FOLLOWER,
+          1,
+          Optional.of(new Leader("b", "place-2", 1)),
+          Lease.NONE,
+          new NodeView.Cluster(MEMBERS, Optional.empty()));
+
+  /** The monotonic clock may be anywhere, also about to turn over. */
+  private static final long START = Math.subtractExact(Long.MAX_VALUE, 100);
+
+  private final Clock clock = new ManualPlatform();
+  private final List<Observation> observations = new ArrayList<>();
+  private final LeaseMargin margin = new LeaseMargin();
+  private final Monitor monitor =
+      new Monitor(
+          Member.of("a", "place-1"),
+          ElectionSettings.DEFAULTS,
+          clock,
+          MemberLog.ofNobody(),
+          new Monitor.Sources(
+              new PublishedView(LED, clock, margin),
+              margin,
+              77,
+              Map::of,
+              () -> new Events(0, 0),
+              observations::add));
+
+  private PeerListener peer() {
+    monitor.onPeersChanged(List.of("b"));
+    return monitor.peer("b");
+  }
+
+  private ElectionCounters counted() {
+    return monitor.status().counters();
+  }
+
+  @Test
+  @DisplayName("takes not a byte of memory, unless it is late")
+  void allocatesNothing() {
+    PeerListener peer = peer();
+    assertEquals(
+        0,
+        Allocation.of(
+            () -> {
+              peer.onRequestSent(HEARTBEAT);
+              peer.onReply(HEARTBEAT, REPLY, 1, 2);
+              peer.onBeatConfirmed(2, 3);
+              peer.onBeatHeard(HEARTBEAT, 3);
+            }));
+  }
+
+  @Test
+  @DisplayName("is counted and reported if its reply is later than the lease tolerates")
+  void answeredLate() {
+    PeerListener peer = peer();
+    peer.onRequestSent(HEARTBEAT);
+    peer.onRequestSent(HEARTBEAT);
+    peer.onReply(HEARTBEAT, REPLY, 0, TOLERATED_NANOS);
+    peer.onReply(HEARTBEAT, REPLY, 0, TOLERATED_NANOS + 1);
+    assertEquals(new Heartbeats(2, 2, 1, 0), counted().heartbeats());
+    assertEquals(List.of(new AnswerLate(1, "b", TOLERATED.plusNanos(1))), observations);
+  }
+
+  @Test
+  @DisplayName("is late by what is more than an interval, if it comes more than two after another")
+  void late() {
+    LeaderSilence hearing = new LeaderSilence(50, 10_000, START);
+    assertEquals(0, hearing.onHeard(7, START));
+    assertEquals(0, hearing.onHeard(7, START + 100));
+    assertEquals(51, hearing.onHeard(7, START + 201));
+    assertEquals(0, hearing.onHeard(7, START + 251));
+  }
+
+  @Test
+  @DisplayName("is not late if it is the first of its leader")
+  void firstOfItsLeader() {
+    LeaderSilence hearing = new LeaderSilence(50, 10_000, START);
+    assertEquals(0, hearing.onHeard(0, START));
+    assertEquals(0, hearing.onHeard(1, START + 1_000));
+    assertEquals(950, hearing.onHeard(1, START + 2_000));
+  }
+
+  @Test
+  @DisplayName("is counted as refused, unless members refuse each other so every day")
+  void refusals() {
+    for (Verdict verdict : Verdict.values()) {
+      monitor.onRequestAnswered(HEARTBEAT, "place-2", verdict, 1);
+    }
+    monitor.onSpeakerRefused(HEARTBEAT, "place-2");
+    Map<Refusal, Long> refused = counted().messages().refusedRequests();
+    assertEquals(Refusal.values().length, refused.size());
+    refused.forEach((reason, count) -> assertEquals(1, count, reason::toString));
+  }
+
+  @Test
+  @DisplayName("may be missed for evidence of several kinds, each counted by itself")
+  void evidence() {
+    monitor.onEvidence(Evidence.CONNECT_REFUSED);
+    monitor.onEvidence(Evidence.CONNECT_REFUSED);
+    monitor.onEvidence(Evidence.CONNECTION_ENDED);
+    assertEquals(
+        Map.of(Evidence.CONNECT_REFUSED, 2L, Evidence.CONNECTION_ENDED, 1L),
+        counted().messages().evidence());
+  }
+}

@@ -1,0 +1,170 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.monitor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.PeerStatus.Kind;
+import io.github.election4j.PeerStatus.RoundTrip;
+import io.github.election4j.PeerStatus.Trouble;
+import io.github.election4j.spi.ForeignPeerException;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Of a peer,")
+class PeerStatsTest {
+
+  private static final long DISK = 77;
+  private static final ConfigurationMember MEMBER =
+      new ConfigurationMember("b", "host:1", 1, true, DISK);
+
+  private static final long MAX_GAP = 100;
+
+  private final PeerStats stats = new PeerStats("b");
+
+  @Test
+  @DisplayName("its trouble is told from the type of what failed, however deep it lies")
+  void failures() {
+    assertEquals(Kind.REFUSED, failed(new ConnectException("Connection refused")));
+    assertEquals(Kind.TIMED_OUT, failed(new ConnectException("Connection timed out")));
+    assertEquals(Kind.TIMED_OUT, failed(new SocketTimeoutException("no reply came in time")));
+    assertEquals(Kind.NO_ROUTE, failed(new NoRouteToHostException("No route to host")));
+    assertEquals(Kind.UNKNOWN_NAME, failed(new UnknownHostException("nowhere")));
+    assertEquals(Kind.OTHER_GROUP, failed(new ForeignPeerException("group is 'x'", true)));
+    assertEquals(Kind.OTHER_MEMBER, failed(new ForeignPeerException("member 'x'", false)));
+    assertEquals(Kind.OTHER, failed(new IOException("it refuses")));
+  }
+
+  private Kind failed(IOException reason) {
+    stats.onCallFailed(new IOException(reason.getMessage(), reason), 0, MAX_GAP);
+    return kind().orElseThrow();
+  }
+
+  @Test
+  @DisplayName("its trouble is over with the next answer")
+  void answered() {
+    stats.onCallFailed(new ConnectException("Connection refused"), 5, MAX_GAP);
+    assertEquals(Optional.of(Kind.REFUSED), kind());
+    stats.onReply(reply(Verdict.GRANTED, DISK), 10, 20);
+    assertEquals(Optional.empty(), kind());
+  }
+
+  @Test
+  @DisplayName("its trouble is told from what it answers, and from what it was answered")
+  void verdicts() {
+    stats.onReply(reply(Verdict.LEADER_ALIVE, DISK), 10, 20);
+    assertEquals(Optional.empty(), kind());
+    stats.onReply(reply(Verdict.FOUNDERS_DIFFER, DISK), 10, 20);
+    assertEquals(Optional.of(Kind.FOUNDERS_DIFFER), kind());
+    stats.onReply(reply(Verdict.NOT_A_MEMBER, DISK), 10, 20);
+    assertEquals(Optional.of(Kind.NOT_A_MEMBER), kind());
+    stats.onReply(reply(Verdict.GRANTED, DISK + 1), 10, 20);
+    assertEquals(Optional.of(Kind.OTHER_DISK), kind());
+    stats.onReply(reply(Verdict.GRANTED, DISK), 10, 20);
+    stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.STALE_INCARNATION, 30);
+    assertEquals(Optional.of(Kind.STALE_INCARNATION), kind());
+    stats.onReply(reply(Verdict.GRANTED, DISK), 40, 50);
+    assertEquals(Optional.empty(), kind());
+  }
+
+  private Optional<Kind> kind() {
+    return PeerTroubles.of(MEMBER, stats).map(Trouble::kind);
+  }
+
+  private static PeerReply reply(Verdict verdict, long disk) {
+    return new PeerReply.PreVoteReply(
+        new ReplyHeader(new Sender("b", 1, disk), 1, 1, verdict, Hints.NONE));
+  }
+
+  private void callInVain(long nowNanos) {
+    stats.onCallFailed(new ConnectException("Connection refused"), nowNanos, MAX_GAP);
+  }
+
+  @Test
+  @DisplayName("its silence lasts since the first of the calls that were made one after another")
+  void silent() {
+    callInVain(5);
+    callInVain(70);
+    callInVain(140);
+    assertEquals(135, stats.failingForNanos());
+  }
+
+  @Test
+  @DisplayName("it was not silent while nobody asked it anything")
+  void notAsked() {
+    callInVain(5);
+    callInVain(5 + MAX_GAP);
+    assertEquals(0, stats.failingForNanos());
+    callInVain(5 + 2 * MAX_GAP - 1);
+    // A follower that has campaigned in vain asks no more, however late this is looked at.
+    assertEquals(MAX_GAP - 1, stats.failingForNanos());
+  }
+
+  @Test
+  @DisplayName("it is alive if it still calls while it is silent, and not if it called before")
+  void calls() {
+    callInVain(5);
+    stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 30);
+    callInVain(100);
+    assertEquals(Optional.empty(), stats.originWhileFailing());
+    stats.onRequest(new Sender("b", 1, DISK), "host:2", Verdict.GRANTED, 90);
+    assertEquals(Optional.of("host:2"), stats.originWhileFailing());
+  }
+
+  private static final long SECOND = Duration.ofSeconds(1).toNanos();
+
+  private final RoundTrips trips = new RoundTrips();
+
+  private static Optional<RoundTrip> nanos(long latest, long smoothed, long worst) {
+    return Optional.of(
+        new RoundTrip(
+            Duration.ofNanos(latest), Duration.ofNanos(smoothed), Duration.ofNanos(worst)));
+  }
+
+  @Test
+  @DisplayName("its round trips are unknown before the first answer")
+  void none() {
+    assertEquals(Optional.empty(), trips.snapshot(0));
+  }
+
+  @Test
+  @DisplayName("its round trips are smoothed: each counts an eighth")
+  void smoothed() {
+    trips.record(800, SECOND);
+    assertEquals(nanos(800, 800, 800), trips.snapshot(SECOND));
+    trips.record(1_600, 2 * SECOND);
+    assertEquals(nanos(1_600, 900, 1_600), trips.snapshot(2 * SECOND));
+    trips.record(100, 3 * SECOND);
+    assertEquals(nanos(100, 800, 1_600), trips.snapshot(3 * SECOND));
+  }
+
+  @Test
+  @DisplayName("its round trips are remembered at their worst for a minute")
+  void worst() {
+    for (long start : new long[] {-200 * SECOND, -30 * SECOND, 0, 5 * SECOND}) {
+      RoundTrips fresh = new RoundTrips();
+      fresh.record(900, start);
+      fresh.record(300, start + 30 * SECOND);
+      assertEquals(nanos(300, 825, 900), fresh.snapshot(start + 60 * SECOND));
+      assertEquals(nanos(300, 825, 300), fresh.snapshot(start + 71 * SECOND));
+      fresh.record(100, start + 80 * SECOND);
+      assertEquals(300, fresh.snapshot(start + 80 * SECOND).orElseThrow().worst().toNanos());
+      assertEquals(Duration.ZERO, fresh.snapshot(start + 200 * SECOND).orElseThrow().worst());
+    }
+  }
+}

@@ -1,0 +1,166 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.platform;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * A platform whose clocks and timers move only when a test says so. Its threads are real, so that
+ * listeners, tasks and a blocking store run as in production.
+ */
+public final class ManualPlatform implements Platform {
+
+  private static final Platform SYSTEM = SystemPlatform.INSTANCE;
+
+  private record Timer(long atNanos, long sequence, Runnable task) {}
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final AtomicLong wallAheadNanos = new AtomicLong();
+  private final AtomicLong sequence = new AtomicLong();
+  private final Queue<Timer> timers =
+      new PriorityBlockingQueue<>(
+          1, Comparator.comparingLong(Timer::atNanos).thenComparingLong(Timer::sequence));
+  private final Queue<BooleanSupplier> periodic = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean failNextReading = new AtomicBoolean();
+  private volatile boolean heapFull;
+
+  /** Advances the clock, and runs each timer on the calling thread when its time has come. */
+  public void elapse(Duration time) {
+    long end = nanos.get() + time.toNanos();
+    while (!timers.isEmpty() && timers.element().atNanos() <= end) {
+      Timer next = timers.remove();
+      nanos.accumulateAndGet(next.atNanos(), Math::max);
+      next.task().run();
+    }
+    nanos.accumulateAndGet(end, Math::max);
+  }
+
+  /** Advances the clock without running timers, as when the process is paused. */
+  public void pause(Duration time) {
+    nanos.addAndGet(time.toNanos());
+  }
+
+  /** Advances only the wall clock, as when the machine is suspended. */
+  public void suspend(Duration time) {
+    wallAheadNanos.addAndGet(time.toNanos());
+  }
+
+  /** Runs the tasks of {@link Scheduler#everySecond} once. */
+  public void tick() {
+    periodic.removeIf(task -> !task.getAsBoolean());
+  }
+
+  /** The next reading of the monotonic clock throws an error. */
+  public void failNextReading() {
+    failNextReading.set(true);
+  }
+
+  public void fillHeap() {
+    heapFull = true;
+  }
+
+  @Override
+  public long nanoTime() {
+    if (failNextReading.getAndSet(false)) {
+      throw new AssertionError("a fault on purpose");
+    }
+    return nanos.get();
+  }
+
+  @Override
+  public Instant wallTime() {
+    // As with real clocks, no two readings give exactly the same offset.
+    return Instant.EPOCH.plusNanos(nanos.get() + wallAheadNanos.addAndGet(-1_000));
+  }
+
+  @Override
+  public Scheduler newScheduler() {
+    return new ManualScheduler(SYSTEM.newScheduler());
+  }
+
+  @Override
+  public DiskExecutor newDiskExecutor(ClassLoader loader) {
+    return SYSTEM.newDiskExecutor(loader);
+  }
+
+  @Override
+  public Thread newPlatformThread(String name, Runnable body) {
+    return SYSTEM.newPlatformThread(name, body);
+  }
+
+  @Override
+  public Thread newVirtualThread(String name, Runnable body) {
+    return SYSTEM.newVirtualThread(name, body);
+  }
+
+  @Override
+  public RandomGenerator newRandom() {
+    return new SplittableRandom(1);
+  }
+
+  @Override
+  public long nextSecret() {
+    return sequence.incrementAndGet();
+  }
+
+  @Override
+  public int availableProcessors() {
+    return 2;
+  }
+
+  @Override
+  public boolean isHeapFull() {
+    return heapFull;
+  }
+
+  private final class ManualScheduler implements Scheduler {
+
+    private final Scheduler threads;
+
+    ManualScheduler(Scheduler threads) {
+      this.threads = threads;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      threads.execute(task);
+    }
+
+    @Override
+    public void schedule(long delayNanos, Runnable task) {
+      scheduleAt(nanos.get() + delayNanos, task);
+    }
+
+    @Override
+    public void scheduleAt(long atNanos, Runnable task) {
+      timers.add(new Timer(atNanos, sequence.incrementAndGet(), task));
+    }
+
+    @Override
+    public void everySecond(BooleanSupplier task) {
+      periodic.add(task);
+    }
+
+    @Override
+    public void executeBlocking(String name, ClassLoader loader, Runnable task) {
+      threads.executeBlocking(name, loader, task);
+    }
+
+    @Override
+    public void shutdown() {
+      threads.shutdown();
+    }
+  }
+}

@@ -1,0 +1,146 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.platform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.spi.Turn;
+import io.github.election4j.testkit.Await;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The scheduler of a process")
+class SystemSchedulerTest {
+
+  private final SystemScheduler scheduler = SystemScheduler.start(SystemPlatform.INSTANCE);
+  private final List<String> order = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void end() {
+    scheduler.shutdown();
+  }
+
+  @Test
+  @DisplayName("runs timers on a platform thread, not before their time, whatever one has thrown")
+  void timers() {
+    long atNanos = System.nanoTime() + Duration.ofMillis(5).toNanos();
+    scheduler.scheduleAt(
+        atNanos,
+        () -> {
+          throw new StackOverflowError("on purpose");
+        });
+    scheduler.scheduleAt(
+        atNanos,
+        () ->
+            order.add(
+                "virtual: %s, early: %s"
+                    .formatted(
+                        Thread.currentThread().isVirtual(), System.nanoTime() - atNanos < 0)));
+    Await.until("the second timer has run", () -> !order.isEmpty());
+    assertEquals(List.of("virtual: false, early: false"), order);
+  }
+
+  @Test
+  @DisplayName("runs all that is due in one turn, so its messages leave together")
+  void oneTurn() {
+    // On a cold or busy machine a turn may last so long that it has an end in between.
+    for (int attempt = 0; attempt < 1_000 && order.size() != 4; attempt++) {
+      order.clear();
+      takeTurn();
+    }
+    assertEquals(List.of("a", "b", "c", "write"), order);
+  }
+
+  private void takeTurn() {
+    Runnable write = () -> order.add("write");
+    Queue<Runnable> due = new ArrayDeque<>();
+    for (String election : List.of("a", "b", "c")) {
+      due.add(
+          () -> {
+            order.add(election);
+            Turn.atEnd(write);
+          });
+    }
+    new TaskBatch(due).run(due.remove());
+  }
+
+  @Test
+  @DisplayName("ends a turn in time although more is due, so no message waits for long")
+  void boundedTurns() {
+    Runnable write = () -> order.add("write");
+    Runnable slow =
+        () -> {
+          order.add("step");
+          Turn.atEnd(write);
+          long begun = System.nanoTime();
+          while (System.nanoTime() - begun <= TaskBatch.MAX_NANOS) {
+            Thread.onSpinWait();
+          }
+        };
+    for (int i = 0; i < 3; i++) {
+      scheduler.execute(slow);
+    }
+    Await.until("all have ended", () -> order.size() == 6, () -> order);
+    assertEquals(List.of("step", "write", "step", "write", "step", "write"), order);
+  }
+
+  @Test
+  @DisplayName("has one timer for all tasks of the same time")
+  void sameMoment() {
+    long atNanos = System.nanoTime() + Duration.ofHours(1).toNanos();
+    int others = scheduler.timerQueue().size();
+    for (int election = 0; election < 3; election++) {
+      scheduler.scheduleAt(atNanos, () -> {});
+    }
+    assertEquals(1, scheduler.timerQueue().size() - others);
+  }
+
+  @Test
+  @DisplayName("lets a virtual thread set a timer without the timer's lock")
+  void withoutTheLockOfTheTimer() throws InterruptedException {
+    CountDownLatch held = new CountDownLatch(1);
+    CountDownLatch brought = new CountDownLatch(1);
+    Object compared =
+        new Object() {
+          @Override
+          public boolean equals(Object task) {
+            held.countDown();
+            awaitQuietly(brought);
+            return true;
+          }
+
+          @Override
+          public int hashCode() {
+            return 0;
+          }
+        };
+    // The queue of the timer compares while it holds its lock.
+    Thread holder =
+        Thread.ofPlatform().start(() -> assertTrue(scheduler.timerQueue().contains(compared)));
+    awaitQuietly(held);
+    Thread bringer =
+        Thread.ofVirtual().start(() -> scheduler.schedule(0, () -> order.add("fired")));
+    assertTrue(bringer.join(Await.TIMEOUT));
+    brought.countDown();
+    holder.join();
+    Await.until("the timer fires", () -> !order.isEmpty());
+  }
+
+  private static void awaitQuietly(CountDownLatch latch) {
+    try {
+      latch.await();
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
