@@ -46,12 +46,12 @@ record Address(String host, int port) {
    * The rule that a text breaks, or nothing if it is an address that others can connect to. Asks no
    * name service.
    */
-  static Optional<String> fault(String text) {
-    Optional<String> fault = faultOfForm(text);
-    return fault.isPresent() ? fault : parse(text).faultForOthers();
+  static Optional<String> validate(String text) {
+    Optional<String> fault = validateSyntax(text);
+    return fault.isPresent() ? fault : parse(text).validateReachable();
   }
 
-  private Optional<String> faultForOthers() {
+  private Optional<String> validateReachable() {
     if (port == 0) {
       return Optional.of("expected a port of 1 to " + MAX_PORT);
     }
@@ -68,7 +68,7 @@ record Address(String host, int port) {
         : Optional.empty();
   }
 
-  private static Optional<String> faultOfForm(String text) {
+  private static Optional<String> validateSyntax(String text) {
     Matcher matcher = FORM.matcher(text);
     if (!matcher.matches()) {
       return Optional.of("expected HOST:PORT or [IPV6]:PORT, for example 10.0.0.1:7400");
@@ -99,11 +99,11 @@ record Address(String host, int port) {
   }
 
   /**
-   * Reads an address to connect to or to listen at: also one that {@link #fault} refuses since
+   * Reads an address to connect to or to listen at: also one that {@link #validate} refuses since
    * others do not reach it.
    */
   static Address parse(String text) {
-    Optional<String> fault = faultOfForm(text);
+    Optional<String> fault = validateSyntax(text);
     if (fault.isPresent()) {
       throw new IllegalArgumentException("address '%s' %s".formatted(text, fault.get()));
     }
@@ -189,7 +189,9 @@ record Address(String host, int port) {
   private static Set<String> destinations(Address address, Deadline deadline) {
     try {
       return address.resolve(deadline).stream()
-          .map(place -> place.getAddress().getHostAddress() + " port " + place.getPort())
+          .map(
+              socketAddress ->
+                  socketAddress.getAddress().getHostAddress() + " port " + socketAddress.getPort())
           .collect(Collectors.toSet());
     } catch (IOException | InterruptedException unknown) {
       return Set.of();
@@ -197,8 +199,9 @@ record Address(String host, int port) {
   }
 
   /** The address of a place, as a person writes it. */
-  static String text(InetSocketAddress place) {
-    return new Address(place.getAddress().getHostAddress(), place.getPort()).toString();
+  static String text(InetSocketAddress socketAddress) {
+    return new Address(socketAddress.getAddress().getHostAddress(), socketAddress.getPort())
+        .toString();
   }
 
   @Override

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.transport.socket;
 
-import io.github.election4j.transport.socket.Link.Side;
+import io.github.election4j.transport.socket.Connection.PeerKind;
 import io.github.election4j.transport.socket.Options.Limit;
 import io.github.election4j.wire.PlainText;
 import java.io.IOException;
@@ -36,51 +36,54 @@ final class Admission {
   private final Options options;
 
   /** In the order of their arrival. */
-  private final Set<Incoming> guests = new LinkedHashSet<>();
+  private final Set<InboundConnection> connections = new LinkedHashSet<>();
 
   Admission(Options options) {
     this.options = options;
   }
 
-  private List<Incoming> guests(Predicate<Incoming> chosen) {
-    return guests.stream().filter(chosen).toList();
+  private List<InboundConnection> connections(Predicate<InboundConnection> chosen) {
+    return connections.stream().filter(chosen).toList();
   }
 
   /** Lets a connection begin its handshake; another one may have to go for it. */
-  void enter(Incoming guest) {
-    List<Incoming> greeting = guests(each -> each.greeter.isEmpty());
+  void enter(InboundConnection connection) {
+    List<InboundConnection> greeting = connections(each -> each.firstHello.isEmpty());
     if (greeting.size() >= options.of(Limit.HANDSHAKES)) {
       evict(
           leastUsed(greeting),
           Limit.HANDSHAKES,
           "too many connections do not finish their handshake");
     }
-    guests.add(guest);
+    connections.add(connection);
   }
 
   /** Lets a connection go on after its handshake; another one may have to go for it. */
-  void join(Incoming guest, Hello hello, Side side) throws IOException {
-    if (!guests.contains(guest)) {
+  void join(InboundConnection connection, Hello hello, PeerKind kind) throws IOException {
+    if (!connections.contains(connection)) {
       throw new IOException("others need the place");
     }
-    if (side == Side.MEMBER) {
-      makePlace(guest.hostGroup, hello);
+    if (kind == PeerKind.MEMBER) {
+      makeRoom(connection.hostGroup, hello);
     } else {
-      List<Incoming> strangers = guests(each -> each.greeter.isPresent() && !each.isMember());
-      requireFewer(Limit.CONNECTIONS_OF_HOST, count(strangers, guest.hostGroup), "from this host ");
+      List<InboundConnection> strangers =
+          connections(each -> each.firstHello.isPresent() && !each.isMember());
+      requireFewer(
+          Limit.CONNECTIONS_OF_HOST, count(strangers, connection.hostGroup), "from this host ");
       requireFewer(Limit.CONNECTIONS_OF_STRANGERS, strangers.size(), "");
     }
-    guest.greeter = Optional.of(hello);
-    guest.greeted(side);
+    connection.firstHello = Optional.of(hello);
+    connection.completeHandshake(kind);
   }
 
-  private void makePlace(String host, Hello hello) throws ProtocolException {
-    List<Incoming> members = guests(Incoming::isMember);
-    List<Incoming> same = guests(each -> each.isMember() && name(each).equals(name(hello)));
+  private void makeRoom(String host, Hello hello) throws ProtocolException {
+    List<InboundConnection> members = connections(InboundConnection::isMember);
+    List<InboundConnection> same =
+        connections(each -> each.isMember() && name(each).equals(name(hello)));
     long places = options.of(Limit.CONNECTIONS) - options.of(Limit.CONNECTIONS_OF_STRANGERS);
     if (same.size() >= options.of(Limit.CONNECTIONS_OF_MEMBER)) {
-      Incoming least = leastUsed(same);
-      boolean used = System.nanoTime() - least.readAtNanos < USED_NANOS;
+      InboundConnection least = leastUsed(same);
+      boolean used = System.nanoTime() - least.lastReadNanos < USED_NANOS;
       if (used && count(same, least.hostGroup) < count(same, host) + 2) {
         throw new ProtocolException(
             Limit.CONNECTIONS_OF_MEMBER,
@@ -88,7 +91,7 @@ final class Admission {
       }
       evictOfMember(least);
     } else if (members.size() >= Math.max(1, places)) {
-      List<Incoming> most = mostFrequent(members, Admission::name);
+      List<InboundConnection> most = mostFrequent(members, Admission::name);
       if (most.size() == 1) {
         throw new ProtocolException(
             Limit.CONNECTIONS,
@@ -107,41 +110,41 @@ final class Admission {
     }
   }
 
-  private void evictOfMember(Incoming least) {
+  private void evictOfMember(InboundConnection least) {
     evict(
         least,
         Limit.CONNECTIONS_OF_MEMBER,
         "too many connections say that they are of member '%s'"
-            .formatted(PlainText.line(least.greeter.orElseThrow().memberId())));
+            .formatted(PlainText.line(least.firstHello.orElseThrow().memberId())));
   }
 
-  private void evict(Incoming guest, Limit limit, String reason) {
-    guests.remove(guest);
-    guest.close(new ProtocolException(limit, reason));
+  private void evict(InboundConnection connection, Limit limit, String reason) {
+    connections.remove(connection);
+    connection.close(new ProtocolException(limit, reason));
   }
 
-  private static String name(Incoming guest) {
-    return name(guest.greeter.orElseThrow());
+  private static String name(InboundConnection connection) {
+    return name(connection.firstHello.orElseThrow());
   }
 
   private static String name(Hello hello) {
     return hello.group() + "/" + hello.memberId();
   }
 
-  private static long count(List<Incoming> some, String host) {
+  private static long count(List<InboundConnection> some, String host) {
     return some.stream().filter(each -> each.hostGroup.equals(host)).count();
   }
 
   /** Of the host that has the most connections, the one that was used longest ago. */
-  private static Incoming leastUsed(List<Incoming> some) {
+  private static InboundConnection leastUsed(List<InboundConnection> some) {
     long now = System.nanoTime();
-    return mostFrequent(some, guest -> guest.hostGroup).stream()
-        .max(Comparator.comparingLong(guest -> now - guest.readAtNanos))
+    return mostFrequent(some, connection -> connection.hostGroup).stream()
+        .max(Comparator.comparingLong(connection -> now - connection.lastReadNanos))
         .orElseThrow();
   }
 
-  private static List<Incoming> mostFrequent(
-      List<Incoming> some, Function<Incoming, String> property) {
+  private static List<InboundConnection> mostFrequent(
+      List<InboundConnection> some, Function<InboundConnection, String> property) {
     return some.stream().collect(Collectors.groupingBy(property)).values().stream()
         .max(Comparator.comparingInt(List::size))
         .orElseThrow();
@@ -152,27 +155,27 @@ final class Admission {
    * The order of arrival counts, not that of the greetings: a process that was stopped for a while
    * finds connections waiting that were given up long ago.
    */
-  void leave(Incoming gone) {
-    if (gone.greeter.isPresent() && !gone.greeter.get().isOperator()) {
+  void leave(InboundConnection gone) {
+    if (gone.firstHello.isPresent() && !gone.firstHello.get().isOperator()) {
       // Without a lambda: an election may wait for the first time that a connection ends.
-      for (Incoming guest : List.copyOf(guests)) {
-        if (guest == gone) {
+      for (InboundConnection connection : List.copyOf(connections)) {
+        if (connection == gone) {
           break;
         }
-        if (isReplaced(guest, gone)) {
-          guests.remove(guest);
-          guest.giveUp(new IOException("the member had connected anew"));
+        if (isReplaced(connection, gone)) {
+          connections.remove(connection);
+          connection.closeAsLost(new IOException("the member had connected anew"));
         }
       }
     }
-    guests.remove(gone);
+    connections.remove(gone);
   }
 
   /** Whether the member has made another connection later from there, and used only that. */
-  private static boolean isReplaced(Incoming guest, Incoming later) {
-    return guest.greeter.isPresent()
-        && guest.greeter.get().isOfSameStart(later.greeter.orElseThrow())
-        && guest.hostGroup.equals(later.hostGroup)
-        && later.greetedAtNanos - guest.readAtNanos > 0;
+  private static boolean isReplaced(InboundConnection connection, InboundConnection later) {
+    return connection.firstHello.isPresent()
+        && connection.firstHello.get().isSameIncarnation(later.firstHello.orElseThrow())
+        && connection.hostGroup.equals(later.hostGroup)
+        && later.handshakeNanos - connection.lastReadNanos > 0;
   }
 }

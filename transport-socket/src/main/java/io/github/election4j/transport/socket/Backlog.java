@@ -14,7 +14,7 @@ import java.util.Queue;
 final class Backlog {
 
   /** For all connections of a port: some frames for each of a thousand elections. */
-  static final long MOST_BYTES = 1 << 20;
+  static final long MAX_BYTES = 1 << 20;
 
   /** A frame takes so much beyond its bytes. */
   private static final int OBJECT_BYTES = 128;
@@ -31,7 +31,7 @@ final class Backlog {
   }
 
   boolean hasRoom() {
-    return port.backlogBytes < MOST_BYTES;
+    return port.backlogBytes < MAX_BYTES;
   }
 
   void add(Frame frame) {

@@ -16,10 +16,10 @@ import java.util.concurrent.TimeoutException;
 record Deadline(long atNanos) {
 
   /** Longer waits are cut to this, so that sums with {@code nanoTime} do not overflow. */
-  private static final Duration LONGEST = Duration.ofDays(3_650);
+  private static final Duration MAX_WAIT = Duration.ofDays(3_650);
 
   static Deadline after(Duration wait) {
-    Duration bounded = wait.compareTo(LONGEST) < 0 ? wait : LONGEST;
+    Duration bounded = wait.compareTo(MAX_WAIT) < 0 ? wait : MAX_WAIT;
     return new Deadline(System.nanoTime() + bounded.toNanos());
   }
 

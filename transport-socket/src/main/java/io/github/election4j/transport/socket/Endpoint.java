@@ -10,7 +10,7 @@ import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
-import io.github.election4j.transport.socket.Way.Call;
+import io.github.election4j.transport.socket.ClientStream.Call;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
@@ -39,12 +39,12 @@ final class Endpoint implements NonBlockingTransport {
   /** Handlers may finish their work; those that still run then are interrupted. */
   private static final Duration HANDLER_GRACE = Duration.ofMillis(600);
 
-  private static final Duration CLOSE_LIMIT = Duration.ofMillis(900);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(900);
 
   private final Member self;
   final Hello own;
   final WireCodec codec;
-  final Refusals refusals;
+  final Rejections rejections;
   final Port port;
   private final EventLoop loop;
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -55,28 +55,28 @@ final class Endpoint implements NonBlockingTransport {
   final Set<Thread> working = ConcurrentHashMap.newKeySet();
 
   /** Greetings that came before it serves. */
-  private final List<Runnable> early = new ArrayList<>();
+  private final List<Runnable> deferredHellos = new ArrayList<>();
 
   /** The conversations that others have begun. */
-  final List<Incoming.Talk> talks = new ArrayList<>();
+  final List<InboundConnection.ServerStream> serverStreams = new ArrayList<>();
 
   /**
    * All that are called: more than one with the same id only while a member moves. Those that
    * nobody has named are forgotten when their calls have ended.
    */
-  final List<Peer> peers = new CopyOnWriteArrayList<>();
+  final List<PeerConnector> peers = new CopyOnWriteArrayList<>();
 
   /** Whether it can be greeted. On the loop's thread, which has then heard of the peers too. */
   boolean serves;
 
   /** Whether the peers were named; until then none is forgotten. */
-  volatile boolean areNamed;
+  volatile boolean peersKnown;
 
-  Endpoint(TransportContext context, Refusals refusals, Port port) {
+  Endpoint(TransportContext context, Rejections rejections, Port port) {
     this.self = context.self();
     this.own = new Hello(context.group(), self.id(), context.incarnation());
     this.codec = new WireCodec(own.group());
-    this.refusals = refusals;
+    this.rejections = rejections;
     this.port = port;
     this.loop = port.loop;
   }
@@ -94,19 +94,19 @@ final class Endpoint implements NonBlockingTransport {
         () -> {
           serves = true;
           port.listen();
-          greetEarly();
+          runDeferredHellos();
         });
   }
 
-  private void greetEarly() {
-    List<Runnable> greetings = List.copyOf(early);
-    early.clear();
+  private void runDeferredHellos() {
+    List<Runnable> greetings = List.copyOf(deferredHellos);
+    deferredHellos.clear();
     greetings.forEach(Runnable::run);
   }
 
   /** Has something done when it serves, or is closed. On the loop's thread. */
   void whenServing(Runnable greeting) {
-    early.add(greeting);
+    deferredHellos.add(greeting);
   }
 
   @Override
@@ -115,7 +115,7 @@ final class Endpoint implements NonBlockingTransport {
       throw new IllegalArgumentException("timeout is %s; it must be positive".formatted(timeout));
     }
     Call call = new Call(member, request, Deadline.after(timeout), receiver, loop);
-    Optional<Peer> peer = find(member);
+    Optional<PeerConnector> peer = find(member);
     // One that may be forgotten at any time is left to the loop's thread.
     if (peer.isEmpty() || peer.get().isTemporary() || !peer.get().sendNow(call)) {
       loop.execute(() -> send(call));
@@ -129,36 +129,36 @@ final class Endpoint implements NonBlockingTransport {
   private void send(Call call) {
     if (closing) {
       call.fail(new IOException("the transport is closed"));
-    } else if (!call.isOver()) {
+    } else if (!call.isDone()) {
       peer(call.member).send(call);
     }
   }
 
-  private Peer peer(Member member) {
+  private PeerConnector peer(Member member) {
     return find(member)
         .orElseGet(
             () -> {
-              Peer peer = new Peer(this, member, contact(member.id()));
+              PeerConnector peer = new PeerConnector(this, member, contact(member.id()));
               peers.add(peer);
               return peer;
             });
   }
 
-  private Peer.Contact contact(String memberId) {
-    for (Peer peer : peers) {
+  private PeerConnector.FailureDetector contact(String memberId) {
+    for (PeerConnector peer : peers) {
       if (peer.hasId(memberId)) {
-        return peer.contact;
+        return peer.detector;
       }
     }
-    return new Peer.Contact(this, memberId);
+    return new PeerConnector.FailureDetector(this, memberId);
   }
 
-  Stream<Peer> peersAt(String address) {
+  Stream<PeerConnector> peersAt(String address) {
     return peers.stream().filter(peer -> peer.member.address().equals(address));
   }
 
-  private Optional<Peer> find(Member member) {
-    for (Peer peer : peers) {
+  private Optional<PeerConnector> find(Member member) {
+    for (PeerConnector peer : peers) {
       if (peer.hasId(member.id()) && peer.member.address().equals(member.address())) {
         return Optional.of(peer);
       }
@@ -169,18 +169,18 @@ final class Endpoint implements NonBlockingTransport {
   @Override
   public void peersChanged(Collection<Member> members) {
     List<Member> named = List.copyOf(members);
-    loop.execute(() -> name(named));
+    loop.execute(() -> setPeers(named));
   }
 
-  private void name(List<Member> members) {
+  private void setPeers(List<Member> members) {
     if (closing) {
       return;
     }
-    Set<Peer> kept = new HashSet<>();
+    Set<PeerConnector> kept = new HashSet<>();
     for (Member member : members) {
       kept.add(peer(member));
     }
-    areNamed = true;
+    peersKnown = true;
     peers.forEach(peer -> peer.keep(kept.contains(peer)));
   }
 
@@ -191,37 +191,37 @@ final class Endpoint implements NonBlockingTransport {
 
   /** The answer to a hello; without the incarnation for callers that do not need it. */
   Hello answerTo(Hello hello, boolean vouched) {
-    boolean needed = !hello.isOperator() && (vouched || !areNamed || knows(hello.memberId()));
+    boolean needed = !hello.isOperator() && (vouched || !peersKnown || knows(hello.memberId()));
     return needed ? own : own.withoutIncarnation();
   }
 
   /** A member has connected to this side, and has not asked anything yet. */
-  void met(Hello hello, boolean vouched) {
-    for (Peer peer : peers) {
+  void onInboundHello(Hello hello, boolean vouched) {
+    for (PeerConnector peer : peers) {
       if (peer.hasId(hello.memberId())) {
-        peer.hasConnected(hello, vouched);
+        peer.onInboundHello(hello, vouched);
       }
     }
   }
 
   /** A member's connection has ended, and not by this side. It is not counted any longer. */
-  void parted(Hello hello) {
-    for (Peer peer : peers) {
+  void onInboundLost(Hello hello) {
+    for (PeerConnector peer : peers) {
       if (peer.hasId(hello.memberId())) {
-        peer.contact.parted(peer.kept);
+        peer.detector.onConnectionLost(peer.kept);
       }
     }
   }
 
   /** Whether there is a connection with a member, in either direction. */
   boolean isConnected(String memberId) {
-    for (Peer peer : peers) {
-      if (peer.hasId(memberId) && peer.isUp()) {
+    for (PeerConnector peer : peers) {
+      if (peer.hasId(memberId) && peer.isConnected()) {
         return true;
       }
     }
-    for (Incoming.Talk talk : talks) {
-      if (talk.isWith(memberId)) {
+    for (InboundConnection.ServerStream stream : serverStreams) {
+      if (stream.isWith(memberId)) {
         return true;
       }
     }
@@ -229,11 +229,11 @@ final class Endpoint implements NonBlockingTransport {
   }
 
   void refused(String memberId, long incarnation) {
-    tell(memberId, Optional.empty(), incarnation);
+    report(memberId, Optional.empty(), incarnation);
   }
 
   void suspect(String memberId, Evidence evidence) {
-    tell(memberId, Optional.of(evidence), Hello.NOT_TOLD);
+    report(memberId, Optional.of(evidence), Hello.NO_INCARNATION);
   }
 
   void acquit(String memberId) {
@@ -244,7 +244,7 @@ final class Endpoint implements NonBlockingTransport {
     }
   }
 
-  private void tell(String memberId, Optional<Evidence> evidence, long refusedIncarnation) {
+  private void report(String memberId, Optional<Evidence> evidence, long refusedIncarnation) {
     if (handler.isEmpty() || closing) {
       return;
     }
@@ -264,14 +264,14 @@ final class Endpoint implements NonBlockingTransport {
    * machines do not reach it: its name leads to 127.0.1.1 on the machine itself, as Debian has it
    * for a machine's own name.
    */
-  void noted(List<InetSocketAddress> places) {
-    InetSocketAddress here = port.where;
+  void warnIfUnreachable(List<InetSocketAddress> places) {
+    InetSocketAddress here = port.socketAddress;
     if (port.options.bind().isPresent() || !here.getAddress().isLoopbackAddress()) {
       return;
     }
-    for (InetSocketAddress place : places) {
-      if (!Port.isOfThisMachine(place.getAddress())) {
-        refusals.warnOnce(
+    for (InetSocketAddress socketAddress : places) {
+      if (!Port.isLocal(socketAddress.getAddress())) {
+        rejections.warnOnce(
             "loopback " + self.id(),
             ("member '%s' listens at %s, where %s leads to on this machine, and other machines do"
                  + " not reach it there; yet another member is at %s. Let the name lead to an"
@@ -282,7 +282,7 @@ final class Endpoint implements NonBlockingTransport {
                     self.id(),
                     Address.text(here),
                     self.address(),
-                    Address.text(place),
+                    Address.text(socketAddress),
                     here.getPort()));
       }
     }
@@ -291,9 +291,9 @@ final class Endpoint implements NonBlockingTransport {
   /** Of all transports of the same provider, but for the certificate. */
   @Override
   public Map<String, Long> counters() {
-    Map<String, Long> counters = new LinkedHashMap<>(refusals.counters());
+    Map<String, Long> counters = new LinkedHashMap<>(rejections.counters());
     port.tls
-        .flatMap(PortTls::certificateEnd)
+        .flatMap(PortTls::certificateExpiry)
         .ifPresent(end -> counters.put("certificate-expires-epoch-seconds", end.getEpochSecond()));
     return counters;
   }
@@ -321,7 +321,7 @@ final class Endpoint implements NonBlockingTransport {
    * The member is told first, and stops being active before the port is closed: a refusal may be
    * taken for its death (design, section 6 rule 7). Before it is served it cannot be active.
    */
-  void loopHasDied(String reason) {
+  void onLoopFailed(String reason) {
     try {
       handler.ifPresent(told -> told.failed(reason));
     } catch (RuntimeException broken) {
@@ -332,9 +332,9 @@ final class Endpoint implements NonBlockingTransport {
   }
 
   private void end() {
-    greetEarly();
-    List.copyOf(talks).forEach(Incoming.Talk::leave);
-    peers.forEach(Peer::close);
+    runDeferredHellos();
+    List.copyOf(serverStreams).forEach(InboundConnection.ServerStream::close);
+    peers.forEach(PeerConnector::close);
     peers.clear();
     ended.countDown();
   }
@@ -344,18 +344,18 @@ final class Endpoint implements NonBlockingTransport {
     closing = true;
     // A handler that closes its own transport is not waited for.
     working.remove(Thread.currentThread());
-    if (loop.ownsCurrent()) {
+    if (loop.inEventLoop()) {
       end();
     } else {
       loop.execute(this::end);
     }
     port.leave(this);
     try {
-      if (loop.ownsCurrent()) {
+      if (loop.inEventLoop()) {
         // It waits for nobody: it serves other members, or ends when this returns.
         interruptWork();
       } else {
-        awaitEnd(Deadline.after(CLOSE_LIMIT));
+        awaitEnd(Deadline.after(CLOSE_TIMEOUT));
       }
     } catch (InterruptedException impatient) {
       interruptWork();

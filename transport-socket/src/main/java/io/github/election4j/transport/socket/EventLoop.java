@@ -52,7 +52,7 @@ final class EventLoop {
    * shortest times that there are, and a hundred strangers that ask all the time are served for
    * longer than that.
    */
-  private static final long STRANGERS_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  private static final long LOW_PRIORITY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /**
    * So long tasks are done before the sockets of members are looked at again. When a peer dies, a
@@ -61,40 +61,40 @@ final class EventLoop {
   private static final long TASKS_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
   /** Is told when its socket is ready, on the loop's thread. */
-  interface Ready {
+  interface Handler {
 
     /** The socket is ready for the operations that the key names. */
-    void ready(SelectionKey key) throws IOException;
+    void onReady(SelectionKey key) throws IOException;
 
-    void failed(Throwable fault);
+    void onError(Throwable error);
 
     /** Whether others go first, on whom a lease may depend. */
-    default boolean canWait() {
+    default boolean isLowPriority() {
       return false;
     }
   }
 
   interface Step {
-    void take() throws IOException;
+    void run() throws IOException;
   }
 
   final Selector selector;
   final Thread thread;
-  private final Alarms alarms = new Alarms();
+  private final TimerQueue timers = new TimerQueue();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-  private final Queue<Runnable> tasksOfStrangers = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> lowPriorityTasks = new ConcurrentLinkedQueue<>();
   private final ByteBuffer input = ByteBuffer.allocateDirect(INPUT_BYTES);
 
   /** The sockets of members that became ready, and what adds one. */
-  private final List<SelectionKey> members = new ArrayList<>();
+  private final List<SelectionKey> readyKeys = new ArrayList<>();
 
   private final Consumer<SelectionKey> sorting = this::sort;
 
   /** In the order in which they became ready. */
-  private final SequencedSet<SelectionKey> strangers = new LinkedHashSet<>();
+  private final SequencedSet<SelectionKey> lowPriorityKeys = new LinkedHashSet<>();
 
   final CountDownLatch ended = new CountDownLatch(1);
-  private final Consumer<String> whenDead;
+  private final Consumer<String> onFailure;
 
   /** How often the thread has gone round: once for each time that it was woken. */
   final AtomicLong turns = new AtomicLong();
@@ -105,11 +105,11 @@ final class EventLoop {
   private long turnNanos;
 
   /** Why the thread gives up; empty while it does not. Used by the thread alone. */
-  private String hopeless = "";
+  private String failureReason = "";
 
   /** Does nothing before {@link #start}. */
   EventLoop(String name, ThreadFactory threads, Consumer<String> whenDead) throws IOException {
-    this.whenDead = whenDead;
+    this.onFailure = whenDead;
     this.thread = threads.newThread(this::run);
     this.selector = Selector.open();
     thread.setName(name);
@@ -127,7 +127,7 @@ final class EventLoop {
     }
   }
 
-  boolean ownsCurrent() {
+  boolean inEventLoop() {
     return Thread.currentThread().equals(thread);
   }
 
@@ -138,36 +138,37 @@ final class EventLoop {
   }
 
   /** The same for a stranger: the members' tasks go first, however many strangers there are. */
-  void executeWhenCalm(Runnable task) {
-    tasksOfStrangers.add(task);
+  void executeLowPriority(Runnable task) {
+    lowPriorityTasks.add(task);
     wake();
   }
 
   private void wake() {
-    if (!ownsCurrent()) {
+    if (!inEventLoop()) {
       selector.wakeup();
     }
   }
 
   /** Has something done by the thread at some time, at most a millisecond or two later. */
-  Alarm at(Deadline time, Runnable action) {
-    Alarm alarm = alarms.add(time.atNanos(), action);
-    if (alarms.comesBeforeNextLook(alarm)) {
+  Timer schedule(Deadline time, Runnable action) {
+    Timer timer = timers.add(time.atNanos(), action);
+    if (timers.needsWakeUp(timer)) {
       wake();
     }
-    return alarm;
+    return timer;
   }
 
-  void cancel(Alarm alarm) {
-    alarms.cancel(alarm);
+  void cancel(Timer timer) {
+    timers.cancel(timer);
   }
 
   /** Waits for a socket, or for other operations than before. On the loop's thread. */
-  SelectionKey register(SelectableChannel channel, int operations, Ready ready) throws IOException {
-    return channel.register(selector, operations, ready);
+  SelectionKey register(SelectableChannel channel, int operations, Handler handler)
+      throws IOException {
+    return channel.register(selector, operations, handler);
   }
 
-  void await(SelectionKey key, int operations) {
+  void setInterest(SelectionKey key, int operations) {
     if (key.interestOps() != operations) {
       SelectionKey unused = key.interestOps(operations);
       wake();
@@ -175,7 +176,7 @@ final class EventLoop {
   }
 
   /** Where a step may read into. It is empty at first. */
-  ByteBuffer input() {
+  ByteBuffer readBuffer() {
     return input.clear();
   }
 
@@ -183,7 +184,7 @@ final class EventLoop {
     String reason = "the thread that serves its connections has ended";
     try {
       turnUntilClosed();
-      reason = hopeless.isEmpty() ? reason : hopeless;
+      reason = failureReason.isEmpty() ? reason : failureReason;
     } catch (Throwable fatal) {
       // With a full heap there may be no place for a text of its own.
       reason =
@@ -196,7 +197,7 @@ final class EventLoop {
     } finally {
       // First, so that a task that must stop before the sockets close can.
       if (!closing) {
-        tellOfDeath(reason);
+        reportFailure(reason);
       }
       // Among them may be calls, which nobody else would end.
       while (!tasks.isEmpty()) {
@@ -208,11 +209,11 @@ final class EventLoop {
   }
 
   /** Tries until it succeeds: a member that does not learn of it is deaf and does not know. */
-  private void tellOfDeath(String reason) {
+  private void reportFailure(String reason) {
     boolean told = false;
     while (!told) {
       try {
-        whenDead.accept(reason);
+        onFailure.accept(reason);
         told = true;
       } catch (OutOfMemoryError noMemory) {
         LockSupport.parkNanos(PAUSE_NANOS);
@@ -222,26 +223,26 @@ final class EventLoop {
 
   private void turnUntilClosed() {
     int failures = 0;
-    Runnable turn = this::serveMembers;
-    while (!closing && hopeless.isEmpty()) {
+    Runnable turn = this::runHighPriority;
+    while (!closing && failureReason.isEmpty()) {
       try {
         awaitReady();
         turns.incrementAndGet();
         // Handlers may have left an interrupt, with which no wait would wait.
         boolean unused = Thread.interrupted();
         Turn.take(turn);
-        serveStrangers();
+        runLowPriority();
         failures = 0;
       } catch (ClosedSelectorException closed) {
         return;
-      } catch (IOException | RuntimeException | Error fault) {
+      } catch (IOException | RuntimeException | Error error) {
         // As when the process has no memory or no file descriptor left: it may have some soon.
         failures++;
         if (failures >= MAX_FAILED_TURNS) {
-          throw new IllegalStateException("it cannot wait for its sockets", fault);
+          throw new IllegalStateException("it cannot wait for its sockets", error);
         }
         if (failures == 1) {
-          Log.SHARED.warning("Sockets cannot be waited for; trying on", fault);
+          Log.SHARED.warning("Sockets cannot be waited for; trying on", error);
         }
         LockSupport.parkNanos(PAUSE_NANOS);
       }
@@ -249,8 +250,8 @@ final class EventLoop {
   }
 
   private void awaitReady() throws IOException {
-    long nanos = alarms.untilNextLook(System.nanoTime());
-    if (nanos <= 0 || !tasks.isEmpty() || strangersWait()) {
+    long nanos = timers.nanosUntilWakeUp(System.nanoTime());
+    if (nanos <= 0 || !tasks.isEmpty() || hasLowPriorityWork()) {
       int unused = selector.selectNow(sorting);
     } else {
       // Rounded up: rather late than in vain.
@@ -259,10 +260,10 @@ final class EventLoop {
   }
 
   private void sort(SelectionKey key) {
-    if (key.attachment() instanceof Ready ready && ready.canWait()) {
-      strangers.add(key);
+    if (key.attachment() instanceof Handler handler && handler.isLowPriority()) {
+      lowPriorityKeys.add(key);
     } else {
-      members.add(key);
+      readyKeys.add(key);
     }
   }
 
@@ -271,84 +272,84 @@ final class EventLoop {
     return System.nanoTime() - turnNanos > TASKS_NANOS;
   }
 
-  private void serveMembers() {
+  private void runHighPriority() {
     turnNanos = System.nanoTime();
-    for (int next = 0; next < members.size() && !closing; next++) {
-      tell(members.get(next));
+    for (int next = 0; next < readyKeys.size() && !closing; next++) {
+      dispatch(readyKeys.get(next));
       // A beat that leaves late costs a lease.
-      alarms.ring(System.nanoTime(), EventLoop::runSafely);
+      timers.fireDue(System.nanoTime(), EventLoop::runSafely);
     }
-    members.clear();
+    readyKeys.clear();
     // Those that are left when the loop ends are done then.
     long start = System.nanoTime();
     while (!closing && !tasks.isEmpty() && System.nanoTime() - start < TASKS_NANOS) {
       runSafely(tasks.remove());
     }
-    alarms.ring(System.nanoTime(), EventLoop::runSafely);
+    timers.fireDue(System.nanoTime(), EventLoop::runSafely);
   }
 
-  private boolean strangersWait() {
-    return !strangers.isEmpty() || !tasksOfStrangers.isEmpty();
+  private boolean hasLowPriorityWork() {
+    return !lowPriorityKeys.isEmpty() || !lowPriorityTasks.isEmpty();
   }
 
   /** Tasks go first: most of them give back the memory of a connection. */
-  private void serveStrangers() {
+  private void runLowPriority() {
     long start = System.nanoTime();
-    while (strangersWait() && !closing && System.nanoTime() - start < STRANGERS_NANOS) {
-      Runnable task = tasksOfStrangers.poll();
+    while (hasLowPriorityWork() && !closing && System.nanoTime() - start < LOW_PRIORITY_NANOS) {
+      Runnable task = lowPriorityTasks.poll();
       if (task != null) {
         runSafely(task);
       } else {
-        tell(strangers.removeFirst());
+        dispatch(lowPriorityKeys.removeFirst());
       }
     }
   }
 
   /** Without {@link #step}: a heartbeat comes this way, and a new lambda is dear in cold code. */
-  private static void tell(SelectionKey key) {
-    if (key.attachment() instanceof Ready ready && key.isValid()) {
+  private static void dispatch(SelectionKey key) {
+    if (key.attachment() instanceof Handler handler && key.isValid()) {
       try {
-        ready.ready(key);
-      } catch (IOException | RuntimeException | Error fault) {
-        tell(ready, fault);
+        handler.onReady(key);
+      } catch (IOException | RuntimeException | Error error) {
+        notifyError(handler, error);
       }
     }
   }
 
   /** Takes a step for a socket, which alone is told of a fault. On the loop's thread. */
-  static void step(Ready ready, Step step) {
+  static void step(Handler handler, Step step) {
     try {
-      step.take();
-    } catch (IOException | RuntimeException | Error fault) {
-      tell(ready, fault);
+      step.run();
+    } catch (IOException | RuntimeException | Error error) {
+      notifyError(handler, error);
     }
   }
 
-  static void tell(Ready ready, Throwable fault) {
+  static void notifyError(Handler handler, Throwable error) {
     try {
-      ready.failed(fault);
+      handler.onError(error);
     } catch (RuntimeException | Error again) {
       Log.SHARED.warning("A fault of the transport, after another one", again);
     }
   }
 
   /** Lets the thread end as one that has failed. On the loop's thread. */
-  void giveUp(String reason) {
-    hopeless = reason;
+  void fail(String reason) {
+    failureReason = reason;
   }
 
   private static void runSafely(Runnable action) {
     try {
       action.run();
-    } catch (RuntimeException | Error fault) {
-      Log.SHARED.warning("A fault of the transport, or of the code that it has called", fault);
+    } catch (RuntimeException | Error error) {
+      Log.SHARED.warning("A fault of the transport, or of the code that it has called", error);
     }
   }
 
   /** Lets the thread end, without waiting for it. */
-  void beginClose() {
+  void shutdown() {
     closing = true;
-    if (ownsCurrent()) {
+    if (inEventLoop()) {
       release();
     } else {
       selector.wakeup();
@@ -356,11 +357,11 @@ final class EventLoop {
   }
 
   /**
-   * Waits until the thread has ended, after {@link #beginClose}; not if it is the calling one.
+   * Waits until the thread has ended, after {@link #shutdown}; not if it is the calling one.
    * Afterwards the ports are free.
    */
-  boolean awaitEnd(Deadline deadline) throws InterruptedException {
-    if (ownsCurrent()) {
+  boolean awaitTermination(Deadline deadline) throws InterruptedException {
+    if (inEventLoop()) {
       return true;
     }
     boolean inTime = ended.await(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
@@ -385,14 +386,14 @@ final class EventLoop {
     }
   }
 
-  record Alarm(long atNanos, long number, Runnable action) implements Comparable<Alarm> {
+  record Timer(long atNanos, long number, Runnable action) implements Comparable<Timer> {
 
     /** In place of an alarm that is not set. */
-    static final Alarm NONE = new Alarm(0, 0, () -> {});
+    static final Timer NONE = new Timer(0, 0, () -> {});
 
     /** The clock's origin is arbitrary: moments are compared by their difference. */
     @Override
-    public int compareTo(Alarm other) {
+    public int compareTo(Timer other) {
       int order = Long.signum(atNanos - other.atNanos);
       return order != 0 ? order : Long.compare(number, other.number);
     }
@@ -406,58 +407,58 @@ final class EventLoop {
    * which the thread will look again: the timeout of the next call is later than that, and the
    * thread need not be woken to learn of it.
    */
-  static final class Alarms {
+  static final class TimerQueue {
 
     /** When nothing is to be waited for: a century. */
-    static final long FOR_EVER = TimeUnit.DAYS.toNanos(36_500);
+    static final long FOREVER = TimeUnit.DAYS.toNanos(36_500);
 
-    private final ConcurrentSkipListSet<Alarm> alarms = new ConcurrentSkipListSet<>();
+    private final ConcurrentSkipListSet<Timer> alarms = new ConcurrentSkipListSet<>();
     private final AtomicLong lastNumber = new AtomicLong();
-    private volatile long nextLookNanos;
+    private volatile long wakeUpNanos;
     private volatile long cancelledNanos;
 
-    Alarm add(long atNanos, Runnable action) {
-      Alarm alarm = new Alarm(atNanos, lastNumber.incrementAndGet(), action);
-      alarms.add(alarm);
-      return alarm;
+    Timer add(long atNanos, Runnable action) {
+      Timer timer = new Timer(atNanos, lastNumber.incrementAndGet(), action);
+      alarms.add(timer);
+      return timer;
     }
 
     /**
      * Whether the thread would look too late if it were not woken. Asked after the alarm is added.
      */
-    boolean comesBeforeNextLook(Alarm alarm) {
-      return nextLookNanos - alarm.atNanos() > 0;
+    boolean needsWakeUp(Timer timer) {
+      return wakeUpNanos - timer.atNanos() > 0;
     }
 
     /** Cancels an alarm. One that has rung, or was cancelled before, stays as it is. */
-    void cancel(Alarm alarm) {
-      if (alarms.remove(alarm)) {
-        cancelledNanos = alarm.atNanos();
+    void cancel(Timer timer) {
+      if (alarms.remove(timer)) {
+        cancelledNanos = timer.atNanos();
       }
     }
 
     /** How long the thread may wait from now on; it says so by asking. */
-    long untilNextLook(long nowNanos) {
+    long nanosUntilWakeUp(long nowNanos) {
       long left = cancelledNanos - nowNanos;
-      long wait = left > 0 && left < FOR_EVER ? left : FOR_EVER;
+      long wait = left > 0 && left < FOREVER ? left : FOREVER;
       // Written before the alarms are read: a thread that adds one later sees it, and wakes this.
-      nextLookNanos = nowNanos + wait;
-      Iterator<Alarm> first = alarms.iterator();
+      wakeUpNanos = nowNanos + wait;
+      Iterator<Timer> first = alarms.iterator();
       if (first.hasNext()) {
         wait = Math.min(wait, first.next().atNanos() - nowNanos);
-        nextLookNanos = nowNanos + wait;
+        wakeUpNanos = nowNanos + wait;
       }
       return wait;
     }
 
     /** Hands over those that are due, each once. */
-    void ring(long nowNanos, Consumer<Runnable> ringing) {
-      for (Alarm alarm : alarms) {
-        if (alarm.atNanos() - nowNanos > 0) {
+    void fireDue(long nowNanos, Consumer<Runnable> ringing) {
+      for (Timer timer : alarms) {
+        if (timer.atNanos() - nowNanos > 0) {
           return;
         }
-        if (alarms.remove(alarm)) {
-          ringing.accept(alarm.action());
+        if (alarms.remove(timer)) {
+          ringing.accept(timer.action());
         }
       }
     }

@@ -191,48 +191,48 @@ final class Frame {
    */
   static final class Reader {
 
-    private static final int LEAST_BYTES = 256;
+    private static final int MIN_BUFFER_BYTES = 256;
     private static final byte[] NOTHING = {};
 
     private final Quota.Share held;
     private int maxBodyBytes = Hello.MAX_BYTES;
 
     /** The beginning of a frame, whose rest has not come. */
-    private byte[] begun = NOTHING;
+    private byte[] partial = NOTHING;
 
-    private int begunBytes;
+    private int partialBytes;
     private long sinceNanos;
 
     Reader(Quota.Share held) {
       this.held = held;
     }
 
-    void accept(int changedMaxBodyBytes) {
+    void setMaxBodyBytes(int changedMaxBodyBytes) {
       maxBodyBytes = changedMaxBodyBytes;
     }
 
     /** Whether a part of a frame has come, and its rest has not. */
-    boolean isHalf() {
-      return begunBytes > 0;
+    boolean hasPartialFrame() {
+      return partialBytes > 0;
     }
 
-    /** When the first part of the frame came that {@link #isHalf} speaks of. */
+    /** When the first part of the frame came that {@link #hasPartialFrame} speaks of. */
     long sinceNanos() {
       return sinceNanos;
     }
 
     void drop() {
-      held.giveBack(begun.length);
-      begun = NOTHING;
-      begunBytes = 0;
+      held.release(partial.length);
+      partial = NOTHING;
+      partialBytes = 0;
     }
 
     /** The next frame, if all of it has come. */
     Optional<Frame> next(ByteBuffer bytes) throws ProtocolException {
-      Optional<Frame> frame = isHalf() ? Optional.empty() : read(bytes, maxBodyBytes);
+      Optional<Frame> frame = hasPartialFrame() ? Optional.empty() : read(bytes, maxBodyBytes);
       while (frame.isEmpty() && bytes.hasRemaining()) {
         keep(bytes, Math.min(bytes.remaining(), missing()));
-        frame = read(ByteBuffer.wrap(begun, 0, begunBytes), maxBodyBytes);
+        frame = read(ByteBuffer.wrap(partial, 0, partialBytes), maxBodyBytes);
         if (frame.isPresent()) {
           drop();
         }
@@ -242,31 +242,31 @@ final class Frame {
 
     /** How many bytes are missing until the frame, or its length, is complete. */
     private int missing() {
-      return begunBytes < Integer.BYTES
-          ? Integer.BYTES - begunBytes
-          : Integer.BYTES + ByteBuffer.wrap(begun).getInt() - begunBytes;
+      return partialBytes < Integer.BYTES
+          ? Integer.BYTES - partialBytes
+          : Integer.BYTES + ByteBuffer.wrap(partial).getInt() - partialBytes;
     }
 
     private void keep(ByteBuffer bytes, int count) throws ProtocolException {
-      if (!isHalf()) {
+      if (!hasPartialFrame()) {
         sinceNanos = System.nanoTime();
       }
-      if (begunBytes + count > begun.length) {
-        grow(begunBytes + count);
+      if (partialBytes + count > partial.length) {
+        grow(partialBytes + count);
       }
-      bytes.get(begun, begunBytes, count);
-      begunBytes += count;
+      bytes.get(partial, partialBytes, count);
+      partialBytes += count;
     }
 
     private void grow(int leastLength) throws ProtocolException {
-      int doubled = Math.min(2 * leastLength, begunBytes + missing());
-      int length = Math.max(Math.max(LEAST_BYTES, leastLength), doubled);
-      Optional<Limit> exceeded = held.take(length - begun.length);
+      int doubled = Math.min(2 * leastLength, partialBytes + missing());
+      int length = Math.max(Math.max(MIN_BUFFER_BYTES, leastLength), doubled);
+      Optional<Limit> exceeded = held.tryAcquire(length - partial.length);
       if (exceeded.isPresent()) {
         throw new ProtocolException(
             exceeded.get(), "no memory is left for it: too many bytes wait for their frames' rest");
       }
-      begun = Arrays.copyOf(begun, length);
+      partial = Arrays.copyOf(partial, length);
     }
   }
 }

@@ -38,21 +38,21 @@ record Hello(String group, String memberId, long incarnation) {
   private static final String OTHER_MEMBER = " is at this address";
 
   /** In place of an incarnation, to those who do not need to know it. */
-  static final long NOT_TOLD = 0;
+  static final long NO_INCARNATION = 0;
 
   private static final int MAGIC = 0x45344A53;
 
   static Hello ofOperator(String group) {
-    return new Hello(group, "", NOT_TOLD);
+    return new Hello(group, "", NO_INCARNATION);
   }
 
   /** The same, but for the part that only members need to know. */
   Hello withoutIncarnation() {
-    return new Hello(group, memberId, NOT_TOLD);
+    return new Hello(group, memberId, NO_INCARNATION);
   }
 
   /** Whether both come from one start of one member. */
-  boolean isOfSameStart(Hello other) {
+  boolean isSameIncarnation(Hello other) {
     return memberId.equals(other.memberId) && incarnation == other.incarnation;
   }
 
@@ -120,7 +120,8 @@ record Hello(String group, String memberId, long incarnation) {
    * Judges the answer to the hello of this side, which has made the connection, spoken first, and
    * sent nothing else.
    */
-  static Hello answered(Frame answer, Hello own, Optional<String> expectedId, Optional<Proof> proof)
+  static Hello readAnswer(
+      Frame answer, Hello own, Optional<String> expectedId, Optional<Proof> proof)
       throws ProtocolException {
     if (answer.kind == Frame.Kind.REFUSED && answer.reason().endsWith(OTHER_MEMBER)) {
       throw otherMember(answer.reason(), expectedId);
@@ -129,7 +130,7 @@ record Hello(String group, String memberId, long incarnation) {
     if (hello.isOperator() || expectedId.filter(id -> !id.equals(hello.memberId)).isPresent()) {
       throw otherMember(hello.isAtThisAddress(), expectedId);
     }
-    hello.requireSpeaksWith(own, proof);
+    hello.requireAcceptable(own, proof);
     return hello;
   }
 
@@ -169,7 +170,7 @@ record Hello(String group, String memberId, long incarnation) {
   }
 
   /** Refuses a speaker that a member cannot go on with. */
-  void requireSpeaksWith(Hello own, Optional<Proof> proof) throws ProtocolException {
+  void requireAcceptable(Hello own, Optional<Proof> proof) throws ProtocolException {
     if (!group.equals(own.group)) {
       // A stranger would need the name of this group to go on; the log here names it.
       throw new ProtocolException(
@@ -208,7 +209,7 @@ record Hello(String group, String memberId, long incarnation) {
    */
   static void requireProof(Optional<Proof> proof, Hello own, Optional<String> expectedId)
       throws ProtocolException {
-    Hello expected = new Hello(own.group, expectedId.orElse(""), NOT_TOLD);
+    Hello expected = new Hello(own.group, expectedId.orElse(""), NO_INCARNATION);
     if (proof.isPresent() && !proof.get().isOf(expected)) {
       String wanted =
           expected.isOperator()

@@ -56,11 +56,11 @@ record OperatorCall(
   private static final long PAUSE_NANOS = 20_000_000;
 
   /** A look that gets no answer is given up for a new one, which may get one. */
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
   /** Finds out whether a new connection leads to the right member. */
-  private interface Greeting {
-    Socket greet(Socket socket) throws IOException;
+  private interface Handshake {
+    Socket perform(Socket socket) throws IOException;
   }
 
   /** Sends the request, and waits for the reply. */
@@ -96,7 +96,7 @@ record OperatorCall(
 
   private Reply ask(Request request, Consumer<Socket> opened)
       throws IOException, InterruptedException {
-    try (Socket socket = greet(opened)) {
+    try (Socket socket = handshake(opened)) {
       WireCodec codec = new WireCodec(own.group());
       socket
           .getOutputStream()
@@ -106,18 +106,18 @@ record OperatorCall(
         throw new IOException(
             "it gives no reply: " + frame.reason(), new RequestRefusedException(frame.reason()));
       }
-      return Way.read(codec, frame, request);
+      return ClientStream.read(codec, frame, request);
     }
   }
 
   /** A connection on which both sides have said who they are. */
-  private Socket greet(Consumer<Socket> opened) throws IOException, InterruptedException {
+  private Socket handshake(Consumer<Socket> opened) throws IOException, InterruptedException {
     Address where = Address.read(address);
     Optional<Keys> keys =
         tls.isPresent() ? Optional.of(tls.get().read(List.of(own))) : Optional.empty();
     for (int attempt = 1; true; attempt++) {
       try {
-        return connect(where, deadline, socket -> greet(socket, keys), opened);
+        return connect(where, deadline, socket -> handshake(socket, keys), opened);
       } catch (ProtocolException | ConnectException | SocketTimeoutException told) {
         throw told;
       } catch (IOException cutOff) {
@@ -130,7 +130,7 @@ record OperatorCall(
 
   /** Tries the places of the name in turn; any other failure says more than a refusal. */
   private static Socket connect(
-      Address address, Deadline deadline, Greeting greeting, Consumer<Socket> opened)
+      Address address, Deadline deadline, Handshake greeting, Consumer<Socket> opened)
       throws IOException, InterruptedException {
     List<InetSocketAddress> places = address.resolve(deadline);
     IOException failure = new IOException("no address stands behind " + address);
@@ -144,7 +144,7 @@ record OperatorCall(
       try {
         connect(socket, places.get(at), limit);
         socket.setSoTimeout(limit.remainingMillis());
-        return greeting.greet(socket);
+        return greeting.perform(socket);
       } catch (IOException failed) {
         socket.close();
         failure = at > 0 && !(failure instanceof ConnectException) ? failure : failed;
@@ -153,10 +153,10 @@ record OperatorCall(
     throw failure;
   }
 
-  private static void connect(Socket socket, InetSocketAddress place, Deadline limit)
+  private static void connect(Socket socket, InetSocketAddress socketAddress, Deadline limit)
       throws IOException {
     try {
-      socket.connect(place, limit.remainingMillis());
+      socket.connect(socketAddress, limit.remainingMillis());
     } catch (IOException failed) {
       throw Failures.ofConnect(failed);
     }
@@ -185,7 +185,7 @@ record OperatorCall(
     }
   }
 
-  private Socket greet(Socket plain, Optional<Keys> keys) throws IOException {
+  private Socket handshake(Socket plain, Optional<Keys> keys) throws IOException {
     Socket socket = plain;
     try {
       Optional<Proof> proof = Optional.empty();
@@ -204,16 +204,16 @@ record OperatorCall(
       }
       Hello.requireProof(proof, own, expectedId);
       socket.getOutputStream().write(own.toFrame(0).toBytes());
-      Hello unused = Hello.answered(read(socket, Hello.MAX_BYTES), own, expectedId, proof);
+      Hello unused = Hello.readAnswer(read(socket, Hello.MAX_BYTES), own, expectedId, proof);
       socket.setSoTimeout(0);
       return socket;
     } catch (SSLException broken) {
       boolean cutOff =
           broken.getCause() instanceof EOFException || broken.getCause() instanceof SocketException;
       throw cutOff ? broken : answered(keys.orElseThrow().explain(broken));
-    } catch (ProtocolException wrong) {
-      sayLast(socket, Failures.describe(wrong));
-      throw answered(wrong);
+    } catch (ProtocolException violation) {
+      sendRefusal(socket, Failures.describe(violation));
+      throw answered(violation);
     }
   }
 
@@ -226,7 +226,7 @@ record OperatorCall(
     return socket;
   }
 
-  private static void sayLast(Socket socket, String reason) {
+  private static void sendRefusal(Socket socket, String reason) {
     try {
       socket.getOutputStream().write(Frame.refused(0, reason).toBytes());
     } catch (IOException gone) {
@@ -236,11 +236,12 @@ record OperatorCall(
   }
 
   /** Lets the caller tell a refusal, which only a process can give, from silence. */
-  private static ProtocolException answered(ProtocolException wrong) {
-    if (wrong.getCause() == null && wrong.fault != ProtocolException.Fault.PROTOCOL) {
-      Throwable unused = wrong.initCause(new RequestRefusedException(Failures.describe(wrong)));
+  private static ProtocolException answered(ProtocolException violation) {
+    if (violation.getCause() == null && violation.fault != ProtocolException.Fault.PROTOCOL) {
+      Throwable unused =
+          violation.initCause(new RequestRefusedException(Failures.describe(violation)));
     }
-    return wrong;
+    return violation;
   }
 
   private static Frame read(Socket socket, int maxBodyBytes) throws IOException {
@@ -259,7 +260,7 @@ record OperatorCall(
       throws TimeoutException, InterruptedException {
     Throwable last = new SocketTimeoutException("no answer");
     while (deadline.remainingNanos() > 0) {
-      Deadline look = deadline.atMost(LOOK);
+      Deadline look = deadline.atMost(PROBE_TIMEOUT);
       try {
         look.await(
                 Thread.ofVirtual().name("election-socket-wait-" + address),

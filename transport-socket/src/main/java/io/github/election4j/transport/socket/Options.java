@@ -20,10 +20,10 @@ record Options(
     Optional<Address> bind,
     Optional<SocketTls> tls,
     Map<Limit, Long> limits,
-    Patience patience,
+    Timeouts timeouts,
     ThreadFactory threads) {
 
-  private static final long LEAST_BYTES = 2 << 20;
+  private static final long MIN_BYTES = 2 << 20;
 
   static final Options DEFAULTS = forHeap(Runtime.getRuntime().maxMemory());
 
@@ -32,8 +32,8 @@ record Options(
    * less than half of it, if it is of 32 MB or more.
    */
   static Options forHeap(long heapBytes) {
-    Patience usual =
-        new Patience(
+    Timeouts usual =
+        new Timeouts(
             Duration.ofSeconds(2),
             Duration.ofMillis(20),
             Duration.ofMillis(500),
@@ -44,18 +44,18 @@ record Options(
             Map.of(),
             usual,
             Thread.ofPlatform().daemon().factory())
-        .with(Limit.BYTES, Math.clamp(heapBytes / 4, LEAST_BYTES, Limit.BYTES.usual()));
+        .with(Limit.BYTES, Math.clamp(heapBytes / 4, MIN_BYTES, Limit.BYTES.defaultValue()));
   }
 
   Options withBind(Address address) {
-    return new Options(Optional.of(address), tls, limits, patience, threads);
+    return new Options(Optional.of(address), tls, limits, timeouts, threads);
   }
 
   Options withTls(SocketTls changed) {
-    return new Options(bind, Optional.of(changed), limits, patience, threads);
+    return new Options(bind, Optional.of(changed), limits, timeouts, threads);
   }
 
-  Options withPatience(Patience changed) {
+  Options withTimeouts(Timeouts changed) {
     return new Options(bind, tls, limits, changed, threads);
   }
 
@@ -63,11 +63,11 @@ record Options(
     Map<Limit, Long> changed = new EnumMap<>(Limit.class);
     changed.putAll(limits);
     changed.put(limit, number);
-    return new Options(bind, tls, changed, patience, threads);
+    return new Options(bind, tls, changed, timeouts, threads);
   }
 
   long of(Limit limit) {
-    return limits.getOrDefault(limit, limit.usual());
+    return limits.getOrDefault(limit, limit.defaultValue());
   }
 
   Duration time(Limit limit) {
@@ -81,8 +81,7 @@ record Options(
    * for {@code silence}, is given up: a new one gets through as soon as the network does, while the
    * old one may wait for its next retransmission for minutes.
    */
-  record Patience(
-      Duration connect, Duration shortestPause, Duration longestPause, Duration silence) {}
+  record Timeouts(Duration connect, Duration minBackoff, Duration maxBackoff, Duration silence) {}
 
   /**
    * What others can have too much of, and how much they may have unless it is set. The names are
@@ -120,10 +119,10 @@ record Options(
     /** Bytes held for all connections; strangers may have half of them. */
     BYTES(64 << 20);
 
-    private final long usual;
+    private final long defaultValue;
 
     Limit(long usual) {
-      this.usual = usual;
+      this.defaultValue = usual;
     }
 
     /** The name under which it is counted and documented. */
@@ -131,8 +130,8 @@ record Options(
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    long usual() {
-      return usual;
+    long defaultValue() {
+      return defaultValue;
     }
   }
 }

@@ -36,15 +36,15 @@ import java.util.concurrent.locks.ReentrantLock;
  * the memory that others may hold, for all members of this process that have the same address, each
  * of another group.
  */
-final class Port implements EventLoop.Ready {
+final class Port implements EventLoop.Handler {
 
   /** Connections that wait to be accepted: all members of a large cluster that start at once. */
   private static final int BACKLOG = 256;
 
-  private static final Duration NAME_LIMIT = Duration.ofSeconds(10);
+  private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(10);
 
   /** A process that this one starts has its sockets for a moment, also if they are closed. */
-  private static final Duration LET_GO = Duration.ofSeconds(1);
+  private static final Duration REBIND_TIMEOUT = Duration.ofSeconds(1);
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -52,7 +52,7 @@ final class Port implements EventLoop.Ready {
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   /** Not at once: a process that starts needs its time for the first handshakes. */
-  private static final Duration FIRST_LOOK = Duration.ofSeconds(30);
+  private static final Duration FIRST_CERTIFICATE_CHECK = Duration.ofSeconds(30);
 
   private static final Duration CERTIFICATE_INTERVAL = Duration.ofHours(1);
 
@@ -71,17 +71,17 @@ final class Port implements EventLoop.Ready {
    * Where the addresses of open ports have led, so that further members ask no name service. By
    * their text, because the first hash of a record slows the start.
    */
-  private static final Map<String, InetSocketAddress> PLACES = new ConcurrentHashMap<>();
+  private static final Map<String, InetSocketAddress> RESOLVED = new ConcurrentHashMap<>();
 
   /** By when a port that was closed here can be opened again. */
-  private static Deadline letGo = Deadline.after(Duration.ZERO);
+  private static Deadline rebindDeadline = Deadline.after(Duration.ZERO);
 
   /** Closed by nobody but this and a test. */
   final ServerSocketChannel server;
 
-  final InetSocketAddress where;
+  final InetSocketAddress socketAddress;
   final Options options;
-  final Refusals refusals;
+  final Rejections rejections;
   final Optional<PortTls> tls;
   final EventLoop loop;
 
@@ -95,13 +95,13 @@ final class Port implements EventLoop.Ready {
   private final Map<String, Endpoint> endpoints = new ConcurrentHashMap<>();
 
   /** The connections that this side has made, or makes. */
-  final Map<InetSocketAddress, Trunk> trunks = new HashMap<>();
+  final Map<InetSocketAddress, OutboundConnection> outbound = new HashMap<>();
 
   /** By the address that refuses: the peer whose member goes on trying it, for all members here. */
-  final Map<String, Peer> trying = new ConcurrentHashMap<>();
+  final Map<String, PeerConnector> probers = new ConcurrentHashMap<>();
 
   /** The peers that wait for the name service, by the address that it is asked about. */
-  final Map<String, List<Peer>> lookingUp = new HashMap<>();
+  final Map<String, List<PeerConnector>> lookups = new HashMap<>();
 
   /** The memory that the backlogs of all connections take. */
   long backlogBytes;
@@ -111,22 +111,22 @@ final class Port implements EventLoop.Ready {
   private boolean listening;
 
   /** A process that has now a descriptor left and now none would fill a log. */
-  private final Refusals.Minute warnings = new Refusals.Minute();
+  private final Rejections.RateLimit warnings = new Rejections.RateLimit();
 
   private long failedAccepts;
 
-  private Port(ServerSocketChannel server, Hello first, Options options, Refusals refusals)
+  private Port(ServerSocketChannel server, Hello first, Options options, Rejections rejections)
       throws IOException {
     this.server = server;
-    this.where = (InetSocketAddress) server.getLocalAddress();
+    this.socketAddress = (InetSocketAddress) server.getLocalAddress();
     this.options = options;
-    this.refusals = refusals;
+    this.rejections = rejections;
     this.tls =
         options.tls().isPresent()
             ? Optional.of(new PortTls(first, options.tls().get(), options.threads()))
             : Optional.empty();
     this.loop =
-        new EventLoop("election-socket-" + first.memberId(), options.threads(), this::loopHasDied);
+        new EventLoop("election-socket-" + first.memberId(), options.threads(), this::onLoopFailed);
     this.bytes = Quota.ofBytes(options);
     this.requests = Quota.ofRequests(options);
     this.admission = new Admission(options);
@@ -135,13 +135,13 @@ final class Port implements EventLoop.Ready {
   /**
    * As {@link SocketTransport#open}. Members of other groups share a port whose options are equal.
    */
-  static Endpoint open(TransportContext context, Options options, Refusals refusals)
+  static Endpoint open(TransportContext context, Options options, Rejections rejections)
       throws IOException {
     Failures.learn();
     Hello own = new Hello(context.group(), context.self().id(), context.incarnation());
     Address address =
         options.bind().isPresent() ? options.bind().get() : Address.read(context.self().address());
-    InetSocketAddress known = PLACES.get(address.toString());
+    InetSocketAddress known = RESOLVED.get(address.toString());
     InetSocketAddress wanted = known != null ? known : resolve(address);
     OPENING.lock();
     try {
@@ -149,11 +149,11 @@ final class Port implements EventLoop.Ready {
       boolean shares =
           port != null && port.options.equals(options) && !port.endpoints.containsKey(own.group());
       if (port == null || !shares) {
-        port = bind(address, wanted, own, options, refusals);
+        port = bind(address, wanted, own, options, rejections);
       } else if (port.tls.isPresent()) {
-        port.tls.get().admit(own);
+        port.tls.get().addMember(own);
       }
-      Endpoint endpoint = new Endpoint(context, refusals, port);
+      Endpoint endpoint = new Endpoint(context, rejections, port);
       port.endpoints.put(own.group(), endpoint);
       return endpoint;
     } finally {
@@ -163,7 +163,7 @@ final class Port implements EventLoop.Ready {
 
   private static InetSocketAddress resolve(Address address) throws IOException {
     try {
-      return address.resolve(Deadline.after(NAME_LIMIT)).getFirst();
+      return address.resolve(Deadline.after(RESOLVE_TIMEOUT)).getFirst();
     } catch (UnknownHostException unknown) {
       throw new IOException(
           "cannot listen at %s: %s; give an address of this machine, or bind elsewhere"
@@ -177,26 +177,26 @@ final class Port implements EventLoop.Ready {
   }
 
   private static Port bind(
-      Address address, InetSocketAddress wanted, Hello own, Options options, Refusals refusals)
+      Address address, InetSocketAddress wanted, Hello own, Options options, Rejections rejections)
       throws IOException {
     ServerSocketChannel server = listenAt(address, wanted);
     boolean opened = false;
     try {
-      Port port = new Port(server, own, options, refusals);
+      Port port = new Port(server, own, options, rejections);
       port.loop.start();
-      if (options.tls().isEmpty() && !port.where.getAddress().isLoopbackAddress()) {
-        refusals.warnOnce(
+      if (options.tls().isEmpty() && !port.socketAddress.getAddress().isLoopbackAddress()) {
+        rejections.warnOnce(
             "listener",
             ("other machines can connect to %s, and there nobody has to prove who it is: a stranger"
                  + " can say that it is a member, and so depose a leader or keep the members from"
                  + " electing one; use TLS (--tls-cert, or tls of the transport's builder), let"
                  + " only members and operators connect (a firewall, a private network), or listen"
                  + " on loopback")
-                .formatted(Address.text(port.where)));
+                .formatted(Address.text(port.socketAddress)));
       }
       // Not by the socket's own word: it says [::] for 0.0.0.0.
-      OPEN.put(new InetSocketAddress(wanted.getAddress(), port.where.getPort()), port);
-      PLACES.put(address.toString(), wanted);
+      OPEN.put(new InetSocketAddress(wanted.getAddress(), port.socketAddress.getPort()), port);
+      RESOLVED.put(address.toString(), wanted);
       opened = true;
       return port;
     } finally {
@@ -220,7 +220,7 @@ final class Port implements EventLoop.Ready {
         if (!(refused instanceof BindException taken)) {
           throw refused;
         }
-        if (letGo.remainingNanos() <= 0) {
+        if (rebindDeadline.remainingNanos() <= 0) {
           throw new IOException(explain(address, wanted, taken), taken);
         }
         LockSupport.parkNanos(RETRY_NANOS);
@@ -228,8 +228,9 @@ final class Port implements EventLoop.Ready {
     }
   }
 
-  private static String explain(Address address, InetSocketAddress where, BindException taken) {
-    return isOfThisMachine(where.getAddress())
+  private static String explain(
+      Address address, InetSocketAddress socketAddress, BindException taken) {
+    return isLocal(socketAddress.getAddress())
         ? ("address %s is in use by another process, or may not be taken (%s); stop that process,"
                 + " or choose another port")
             .formatted(address, taken.getMessage())
@@ -240,7 +241,7 @@ final class Port implements EventLoop.Ready {
   }
 
   /** Also if the system does not say it. */
-  static boolean isOfThisMachine(InetAddress address) {
+  static boolean isLocal(InetAddress address) {
     try {
       return address.isAnyLocalAddress()
           || address.isLoopbackAddress()
@@ -273,12 +274,12 @@ final class Port implements EventLoop.Ready {
   }
 
   /** Refuses a certificate that counts in none of the groups. */
-  void requireProof(Link link) throws ProtocolException {
+  void requireProof(Connection connection) throws ProtocolException {
     ProtocolException fault = new ProtocolException("the transport is closed");
     for (Endpoint endpoint : endpoints.values()) {
       Hello own = endpoint.own;
       try {
-        Hello.requireProof(link.proof(own.group()), own, Optional.empty());
+        Hello.requireProof(connection.proof(own.group()), own, Optional.empty());
         return;
       } catch (ProtocolException other) {
         fault = other;
@@ -288,21 +289,21 @@ final class Port implements EventLoop.Ready {
   }
 
   /** Somebody is there again: the members that have waited for that try, too. */
-  void reached(String address) {
-    if (trying.remove(address) != null) {
+  void onReachable(String address) {
+    if (probers.remove(address) != null) {
       for (Endpoint endpoint : endpoints.values()) {
-        endpoint.peersAt(address).forEach(peer -> loop.execute(peer::tryNow));
+        endpoint.peersAt(address).forEach(peer -> loop.execute(peer::reconnectNow));
       }
     }
   }
 
   /** A peer gives up its address, and another peer that waits for the address takes over. */
-  void triesNoMore(Peer peer) {
+  void stopProbing(PeerConnector peer) {
     String address = peer.member.address();
-    if (trying.remove(address, peer)) {
+    if (probers.remove(address, peer)) {
       for (Endpoint endpoint : endpoints.values()) {
-        endpoint.peersAt(address).forEach(Peer::keepConnected);
-        if (trying.containsKey(address)) {
+        endpoint.peersAt(address).forEach(PeerConnector::keepConnected);
+        if (probers.containsKey(address)) {
           return;
         }
       }
@@ -314,7 +315,7 @@ final class Port implements EventLoop.Ready {
     if (!listening) {
       listening = true;
       accept();
-      tls.ifPresent(secured -> lookAtCertificate(secured, FIRST_LOOK));
+      tls.ifPresent(secured -> scheduleCertificateCheck(secured, FIRST_CERTIFICATE_CHECK));
     }
   }
 
@@ -326,31 +327,31 @@ final class Port implements EventLoop.Ready {
         });
   }
 
-  private void lookAtCertificate(PortTls secured, Duration pause) {
-    EventLoop.Alarm unused =
-        loop.at(
+  private void scheduleCertificateCheck(PortTls secured, Duration pause) {
+    EventLoop.Timer unused =
+        loop.schedule(
             Deadline.after(pause),
             () -> {
-              secured.lookAtCertificate(refusals);
-              lookAtCertificate(secured, CERTIFICATE_INTERVAL);
+              secured.checkExpiry(rejections);
+              scheduleCertificateCheck(secured, CERTIFICATE_INTERVAL);
             });
   }
 
   /** A new connection is a stranger's until it has said more. */
   @Override
-  public boolean canWait() {
+  public boolean isLowPriority() {
     return true;
   }
 
   @Override
-  public void ready(SelectionKey key) throws IOException {
+  public void onReady(SelectionKey key) throws IOException {
     for (int accepted = 0; accepted < MAX_AT_ONCE; accepted++) {
       SocketChannel channel = server.accept();
       if (channel == null) {
         return;
       }
       try {
-        new Incoming(this, channel).begin();
+        new InboundConnection(this, channel).begin();
       } catch (IOException gone) {
         // Also a caller that only looked whether somebody listens.
         Log.SHARED.add(Level.DEBUG, "A connection ended before its handshake began: %s", gone);
@@ -365,17 +366,17 @@ final class Port implements EventLoop.Ready {
    * member for dead: it must not go on as if nothing were (design, section 6 rule 7).
    */
   @Override
-  public void failed(Throwable fault) {
+  public void onError(Throwable error) {
     if (!isListening()) {
-      loop.giveUp("nothing listens at its address: " + fault);
+      loop.fail("nothing listens at its address: " + error);
       return;
     }
     failedAccepts++;
-    if (warnings.lets(1)) {
+    if (warnings.tryAcquire(1)) {
       Log.SHARED.warning(
           "Connections cannot be accepted (%d attempts failed since the last such line; said once a minute); trying on"
               .formatted(failedAccepts),
-          fault);
+          error);
       failedAccepts = 0;
     }
     try {
@@ -383,7 +384,7 @@ final class Port implements EventLoop.Ready {
     } catch (IOException | RuntimeException closing) {
       return;
     }
-    EventLoop.Alarm unused = loop.at(Deadline.after(PAUSE), this::accept);
+    EventLoop.Timer unused = loop.schedule(Deadline.after(PAUSE), this::accept);
   }
 
   /**
@@ -401,8 +402,8 @@ final class Port implements EventLoop.Ready {
     }
   }
 
-  private void loopHasDied(String reason) {
-    endpoints.values().forEach(endpoint -> endpoint.loopHasDied(reason));
+  private void onLoopFailed(String reason) {
+    endpoints.values().forEach(endpoint -> endpoint.onLoopFailed(reason));
     closeServer();
   }
 
@@ -421,14 +422,14 @@ final class Port implements EventLoop.Ready {
       if (!endpoints.remove(endpoint.own.group(), endpoint)) {
         return;
       }
-      tls.ifPresent(secured -> secured.dismiss(endpoint.own));
+      tls.ifPresent(secured -> secured.removeMember(endpoint.own));
       if (endpoints.isEmpty()) {
         OPEN.values().remove(this);
-        PLACES.values().retainAll(OPEN.keySet());
-        letGo = Deadline.after(LET_GO);
+        RESOLVED.values().retainAll(OPEN.keySet());
+        rebindDeadline = Deadline.after(REBIND_TIMEOUT);
         closeServer();
-        loop.beginClose();
-        tls.ifPresent(PortTls::beginClose);
+        loop.shutdown();
+        tls.ifPresent(PortTls::shutdown);
       }
     } finally {
       OPENING.unlock();
@@ -440,6 +441,7 @@ final class Port implements EventLoop.Ready {
     if (!endpoints.isEmpty()) {
       return left.await(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
     }
-    return loop.awaitEnd(deadline) && (tls.isEmpty() || tls.get().awaitEnd(deadline));
+    return loop.awaitTermination(deadline)
+        && (tls.isEmpty() || tls.get().awaitTermination(deadline));
   }
 }

@@ -44,8 +44,8 @@ import javax.net.ssl.SSLParameters;
  */
 final class PortTls {
 
-  private static final Duration LOOK_EVERY = Duration.ofSeconds(1);
-  private static final long LONGEST_WAIT_MILLIS = 100;
+  private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1);
+  private static final long MAX_RELOAD_WAIT_MILLIS = 100;
   private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
   /** As long as a record of TLS 1.2 may be at most, header included. */
@@ -59,26 +59,26 @@ final class PortTls {
   private final SocketTls tls;
 
   /** All members of this process that speak with it. */
-  private final List<Hello> speakers = new CopyOnWriteArrayList<>();
+  private final List<Hello> members = new CopyOnWriteArrayList<>();
 
   private final Reader reader;
   private final ThreadFactory threads;
-  private final Duration lookEvery;
+  private final Duration reloadInterval;
   final ThreadPoolExecutor handshakes;
 
   private volatile Keys keys;
 
   /** Used by the thread of the handshakes alone, and so is the next. */
-  private Future<Void> look = CompletableFuture.completedFuture(null);
+  private Future<Void> reloading = CompletableFuture.completedFuture(null);
 
-  private Deadline nextLook;
+  private Deadline nextReload;
 
   /** The last fault of the files that was told; used by the thread that looks. */
-  private volatile String toldFault = "";
+  private volatile String reportedError = "";
 
   /** Reads the files for a port whose first member this is. Blocks. */
   PortTls(Hello first, SocketTls tls, ThreadFactory threads) throws IOException {
-    this(first, tls, threads, tls::read, LOOK_EVERY);
+    this(first, tls, threads, tls::read, RELOAD_INTERVAL);
   }
 
   PortTls(Hello first, SocketTls tls, ThreadFactory threads, Reader reader, Duration lookEvery)
@@ -86,7 +86,7 @@ final class PortTls {
     this.tls = tls;
     this.threads = threads;
     this.reader = reader;
-    this.lookEvery = lookEvery;
+    this.reloadInterval = lookEvery;
     this.handshakes =
         new ThreadPoolExecutor(
             1,
@@ -98,9 +98,9 @@ final class PortTls {
             // Only when the port closes, and all connections with it.
             new ThreadPoolExecutor.DiscardPolicy());
     handshakes.allowCoreThreadTimeOut(true);
-    speakers.add(first);
-    this.keys = reader.read(speakers);
-    this.nextLook = Deadline.after(lookEvery);
+    members.add(first);
+    this.keys = reader.read(members);
+    this.nextReload = Deadline.after(lookEvery);
   }
 
   private Thread named(String name, Runnable task) {
@@ -110,13 +110,13 @@ final class PortTls {
   }
 
   /** Another member of this process speaks with it too. */
-  void admit(Hello own) throws IOException {
+  void addMember(Hello own) throws IOException {
     Keys unused = tls.read(List.of(own));
-    speakers.add(own);
+    members.add(own);
   }
 
-  void dismiss(Hello own) {
-    speakers.remove(own);
+  void removeMember(Hello own) {
+    members.remove(own);
   }
 
   /**
@@ -124,13 +124,13 @@ final class PortTls {
    * the thread of the handshakes.
    */
   Keys keys() {
-    if (look.isDone() && nextLook.remainingNanos() <= 0) {
-      nextLook = Deadline.after(lookEvery);
-      look =
+    if (reloading.isDone() && nextReload.remainingNanos() <= 0) {
+      nextReload = Deadline.after(reloadInterval);
+      reloading =
           CompletableFuture.runAsync(
-              this::lookAgain, task -> named("election-socket-tls-files", task).start());
+              this::reload, task -> named("election-socket-tls-files", task).start());
       try {
-        look.get(LONGEST_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        reloading.get(MAX_RELOAD_WAIT_MILLIS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException closing) {
         Thread.currentThread().interrupt();
       } catch (ExecutionException | TimeoutException later) {
@@ -140,10 +140,10 @@ final class PortTls {
     return keys;
   }
 
-  private void lookAgain() {
+  private void reload() {
     try {
-      Keys found = reader.read(speakers);
-      toldFault = "";
+      Keys found = reader.read(members);
+      reportedError = "";
       if (!found.equals(keys)) {
         keys = found;
         Log.SHARED.add(
@@ -151,8 +151,8 @@ final class PortTls {
       }
     } catch (IOException unusable) {
       String fault = Failures.describe(unusable);
-      if (!fault.equals(toldFault)) {
-        toldFault = fault;
+      if (!fault.equals(reportedError)) {
+        reportedError = fault;
         Log.SHARED.add(
             Level.WARNING,
             "The files of TLS have changed and cannot be used; the keys that they held go on"
@@ -163,24 +163,24 @@ final class PortTls {
   }
 
   /** The end of the certificate with which new connections are made, if it is known. */
-  Optional<Instant> certificateEnd() {
+  Optional<Instant> certificateExpiry() {
     return keys.own().map(certificate -> certificate.getNotAfter().toInstant());
   }
 
   /** Warns that the own certificate ends soon: once for each of the days that are told. */
-  void lookAtCertificate(Refusals refusals) {
+  void checkExpiry(Rejections rejections) {
     handshakes.execute(
         () ->
             keys()
-                .warningOfEnd(Instant.now())
-                .ifPresent(due -> refusals.warnOnce(due, "TLS: " + due)));
+                .expiryWarning(Instant.now())
+                .ifPresent(due -> rejections.warnOnce(due, "TLS: " + due)));
   }
 
-  void beginClose() {
+  void shutdown() {
     List<Runnable> unused = handshakes.shutdownNow();
   }
 
-  boolean awaitEnd(Deadline deadline) throws InterruptedException {
+  boolean awaitTermination(Deadline deadline) throws InterruptedException {
     return handshakes.awaitTermination(deadline.remainingNanos(), TimeUnit.NANOSECONDS);
   }
 
@@ -191,7 +191,7 @@ final class PortTls {
    * <p>The end of the connection is the end of the socket: no {@code close_notify} is sent or
    * waited for, since every frame says how long it is and nothing can be cut off unnoticed.
    */
-  final class Line {
+  final class TlsChannel {
 
     private final SocketChannel channel;
     private final boolean client;
@@ -214,16 +214,16 @@ final class PortTls {
     private boolean closedByOtherSide;
 
     /** That of the connection: held while bytes are wrapped, so that records keep their order. */
-    private final ReentrantLock writing;
+    private final ReentrantLock writeLock;
 
     /** Wrapped and not written yet, from its position to its limit. Guarded by the lock. */
     private ByteBuffer outgoing = NOTHING;
 
     /** Begins, on the loop's thread. */
-    Line(SocketChannel channel, boolean client, ReentrantLock writing, Runnable again) {
+    TlsChannel(SocketChannel channel, boolean client, ReentrantLock writing, Runnable again) {
       this.channel = channel;
       this.client = client;
-      this.writing = writing;
+      this.writeLock = writing;
       this.again = again;
       if (client) {
         work(this::makeEngine);
@@ -372,7 +372,7 @@ final class PortTls {
 
     /** Sends the handshake's own bytes; false if the socket does not take them now. */
     private boolean wrapOwn(SSLEngine running) throws SSLException {
-      writing.lock();
+      writeLock.lock();
       try {
         if (!drainOrDrop()) {
           return false;
@@ -381,7 +381,7 @@ final class PortTls {
         noteEnd(running, result);
         return drainOrDrop() && result.getStatus() != SSLEngineResult.Status.CLOSED;
       } finally {
-        writing.unlock();
+        writeLock.unlock();
       }
     }
 
@@ -434,7 +434,7 @@ final class PortTls {
 
     /** The other side is told of the fault if it listens; nobody waits for it. */
     private void sendAlert(SSLEngine running) {
-      writing.lock();
+      writeLock.lock();
       try {
         if (running.getHandshakeStatus() == HandshakeStatus.NEED_WRAP && drain()) {
           wrap(running, NOTHING.duplicate());
@@ -443,7 +443,7 @@ final class PortTls {
       } catch (IOException gone) {
         // A side that does not listen learns of the end from the end.
       } finally {
-        writing.unlock();
+        writeLock.unlock();
       }
     }
   }

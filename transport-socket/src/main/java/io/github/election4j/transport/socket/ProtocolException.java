@@ -34,7 +34,7 @@ final class ProtocolException extends IOException {
   final Fault fault;
 
   /** What the other side is told: perhaps less than the member's own log. */
-  final String told;
+  final String textForPeer;
 
   /** The limit, if it wanted too much. */
   final transient Optional<Limit> limit;
@@ -59,7 +59,7 @@ final class ProtocolException extends IOException {
   ProtocolException(Fault fault, String detail, String told, Optional<Limit> limit) {
     super(detail);
     this.fault = fault;
-    this.told = told;
+    this.textForPeer = told;
     this.limit = limit;
   }
 }

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.transport.socket;
 
-import io.github.election4j.transport.socket.Link.Side;
+import io.github.election4j.transport.socket.Connection.PeerKind;
 import io.github.election4j.transport.socket.Options.Limit;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,83 +17,83 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Quota {
 
   /** An operator's connection holds at most so much; so does one that has not said who it is. */
-  static final long BYTES_OF_OPERATOR = 512 << 10;
+  static final long MAX_OPERATOR_BYTES = 512 << 10;
 
-  static final long REQUESTS_OF_OPERATOR = 16;
+  static final long MAX_OPERATOR_REQUESTS = 16;
 
   /** Some heartbeats and votes. */
-  static final long SURE_BYTES = 8 << 10;
+  static final long RESERVED_BYTES = 8 << 10;
 
-  static final long SURE_REQUESTS = 4;
+  static final long RESERVED_REQUESTS = 4;
 
-  private final Limit inAll;
-  private final Limit ofOne;
-  private final long most;
-  private final long mostOfOne;
-  private final long mostOfOperator;
-  private final long mostOfStrangers;
-  private final long sureOfMember;
+  private final Limit totalLimit;
+  private final Limit connectionLimit;
+  private final long max;
+  private final long maxPerConnection;
+  private final long maxPerOperator;
+  private final long maxOfNonMembers;
+  private final long reservedPerMember;
   final AtomicLong held = new AtomicLong();
-  private final AtomicLong heldByStrangers = new AtomicLong();
+  private final AtomicLong heldByNonMembers = new AtomicLong();
 
   private Quota(Options options, Limit inAll, Limit ofOne, long ofStrangers, long ofOperator) {
-    this.inAll = inAll;
-    this.ofOne = ofOne;
-    this.most = options.of(inAll);
-    this.mostOfOne = options.of(ofOne);
-    this.mostOfStrangers = most / ofStrangers;
-    this.mostOfOperator = ofOperator;
-    this.sureOfMember = inAll == Limit.BYTES ? SURE_BYTES : SURE_REQUESTS;
+    this.totalLimit = inAll;
+    this.connectionLimit = ofOne;
+    this.max = options.of(inAll);
+    this.maxPerConnection = options.of(ofOne);
+    this.maxOfNonMembers = max / ofStrangers;
+    this.maxPerOperator = ofOperator;
+    this.reservedPerMember = inAll == Limit.BYTES ? RESERVED_BYTES : RESERVED_REQUESTS;
   }
 
   static Quota ofBytes(Options options) {
-    return new Quota(options, Limit.BYTES, Limit.BYTES_OF_CONNECTION, 2, BYTES_OF_OPERATOR);
+    return new Quota(options, Limit.BYTES, Limit.BYTES_OF_CONNECTION, 2, MAX_OPERATOR_BYTES);
   }
 
   static Quota ofRequests(Options options) {
     return new Quota(
-        options, Limit.REQUESTS, Limit.REQUESTS_OF_CONNECTION, 8, REQUESTS_OF_OPERATOR);
+        options, Limit.REQUESTS, Limit.REQUESTS_OF_CONNECTION, 8, MAX_OPERATOR_REQUESTS);
   }
 
   /** The part of one connection; an operator's until more is known. */
   final class Share {
 
     private final AtomicLong own = new AtomicLong();
-    private volatile Side side = Side.OPERATOR;
+    private volatile PeerKind kind = PeerKind.OPERATOR;
 
     /** The other side has said who it is. Called while one thread alone uses the share. */
-    void identified(Side known) {
-      if (known == Side.MEMBER && side != Side.MEMBER) {
-        heldByStrangers.addAndGet(-own.get());
+    void setKind(PeerKind known) {
+      if (known == PeerKind.MEMBER && kind != PeerKind.MEMBER) {
+        heldByNonMembers.addAndGet(-own.get());
       }
-      side = known;
+      kind = known;
     }
 
     /** Takes some; the limit that would be exceeded, and then nothing is taken. */
-    Optional<Limit> take(long amount) {
-      boolean member = side == Side.MEMBER;
-      if (own.get() + amount > (side == Side.OPERATOR ? mostOfOperator : mostOfOne)) {
-        return Optional.of(ofOne);
+    Optional<Limit> tryAcquire(long amount) {
+      boolean member = kind == PeerKind.MEMBER;
+      if (own.get() + amount > (kind == PeerKind.OPERATOR ? maxPerOperator : maxPerConnection)) {
+        return Optional.of(connectionLimit);
       }
-      boolean sure = member && own.get() <= sureOfMember;
+      boolean sure = member && own.get() <= reservedPerMember;
       add(amount);
-      boolean ofStrangersFits = member || heldByStrangers.get() <= mostOfStrangers;
-      if (!sure && !(held.get() <= most && ofStrangersFits)) {
+      boolean ofStrangersFits = member || heldByNonMembers.get() <= maxOfNonMembers;
+      if (!sure && !(held.get() <= max && ofStrangersFits)) {
         add(-amount);
-        return Optional.of(inAll);
+        return Optional.of(totalLimit);
       }
       return Optional.empty();
     }
 
-    void giveBack(long amount) {
+    void release(long amount) {
       add(-amount);
     }
 
     private void add(long amount) {
       own.addAndGet(amount);
       held.addAndGet(amount);
-      if (side != Side.MEMBER) {
-        heldByStrangers.addAndGet(amount);
+      if (kind != PeerKind.MEMBER) {
+        heldByNonMembers.addAndGet(amount);
       }
     }
 

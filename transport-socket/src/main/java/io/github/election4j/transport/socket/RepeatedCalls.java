@@ -44,7 +44,7 @@ final class RepeatedCalls {
   /** When the next beat is due; empty if none is scheduled. */
   private OptionalLong nextBeatNanos = OptionalLong.empty();
 
-  private EventLoop.Alarm nextBeat = EventLoop.Alarm.NONE;
+  private EventLoop.Timer nextBeat = EventLoop.Timer.NONE;
 
   private static final class Entry {
 
@@ -121,7 +121,7 @@ final class RepeatedCalls {
     if (nextBeatNanos.isEmpty() || due - nextBeatNanos.getAsLong() < 0) {
       loop.cancel(nextBeat);
       nextBeatNanos = OptionalLong.of(due);
-      nextBeat = loop.at(new Deadline(due), this::beat);
+      nextBeat = loop.schedule(new Deadline(due), this::beat);
     }
   }
 

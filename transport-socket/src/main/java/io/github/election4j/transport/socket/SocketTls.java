@@ -206,7 +206,7 @@ public final class SocketTls {
     private static final Duration SHORT_LIFE = Duration.ofDays(2);
 
     /** A warning of the certificate's end, if that is near; the same text until a day ends. */
-    Optional<String> warningOfEnd(Instant now) {
+    Optional<String> expiryWarning(Instant now) {
       if (own.isEmpty()) {
         return Optional.empty();
       }

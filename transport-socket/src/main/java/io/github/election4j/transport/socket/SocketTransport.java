@@ -47,7 +47,7 @@ import java.util.concurrent.TimeoutException;
 public final class SocketTransport implements TransportProvider {
 
   private final Options options;
-  final Refusals refusals;
+  final Rejections rejections;
 
   /** A transport with the default options. */
   public SocketTransport() {
@@ -55,12 +55,12 @@ public final class SocketTransport implements TransportProvider {
   }
 
   SocketTransport(Options options) {
-    this(options, new Refusals());
+    this(options, new Rejections());
   }
 
-  SocketTransport(Options options, Refusals refusals) {
+  SocketTransport(Options options, Rejections rejections) {
     this.options = options;
-    this.refusals = refusals;
+    this.rejections = rejections;
   }
 
   /**
@@ -79,7 +79,7 @@ public final class SocketTransport implements TransportProvider {
 
   @Override
   public Optional<String> addressFault(String address) {
-    return Address.fault(address);
+    return Address.validate(address);
   }
 
   /**
@@ -105,7 +105,7 @@ public final class SocketTransport implements TransportProvider {
    */
   @Override
   public Transport open(TransportContext context) throws IOException {
-    return Port.open(context, options, refusals);
+    return Port.open(context, options, rejections);
   }
 
   /**
@@ -114,7 +114,7 @@ public final class SocketTransport implements TransportProvider {
    * @return the counts; never null
    */
   public Statistics statistics() {
-    return refusals.statistics();
+    return rejections.statistics();
   }
 
   /**
@@ -308,10 +308,10 @@ public final class SocketTransport implements TransportProvider {
             "pauses are %s to %s; expected at least 1 ms, and the longest last"
                 .formatted(shortest, longest));
       }
-      Options.Patience usual = options.patience();
+      Options.Timeouts usual = options.timeouts();
       options =
-          options.withPatience(
-              new Options.Patience(usual.connect(), shortest, longest, usual.silence()));
+          options.withTimeouts(
+              new Options.Timeouts(usual.connect(), shortest, longest, usual.silence()));
       return this;
     }
 

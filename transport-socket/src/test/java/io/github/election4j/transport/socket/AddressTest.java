@@ -40,7 +40,7 @@ class AddressTest {
       })
   @DisplayName("is a host and a port, and is shown as it was written")
   void wellFormed(String text) {
-    assertEquals(Optional.empty(), Address.fault(text));
+    assertEquals(Optional.empty(), Address.validate(text));
     assertEquals(text, Address.parse(text).toString());
   }
 
@@ -68,7 +68,7 @@ class AddressTest {
       })
   @DisplayName("of another form has a fault, which is a rule")
   void malformed(String text) {
-    Optional<String> fault = Address.fault(text);
+    Optional<String> fault = Address.validate(text);
     assertTrue(fault.orElse("").startsWith("expected "), fault.toString());
     IllegalArgumentException refused =
         assertThrows(IllegalArgumentException.class, () -> Address.parse(text));
@@ -88,7 +88,7 @@ class AddressTest {
       })
   @DisplayName("that others do not reach is one to listen at, at most")
   void ofNobody(String text) {
-    String fault = Address.fault(text).orElse("none");
+    String fault = Address.validate(text).orElse("none");
     assertTrue(fault.startsWith("expected "), fault);
     assertEquals(text, Address.parse(text).toString());
   }
@@ -123,6 +123,6 @@ class AddressTest {
   @DisplayName("with port 0 can be bound, but is no address for others")
   void portZero() {
     assertEquals(0, Address.parse("127.0.0.1:0").port());
-    assertFalse(Address.fault("127.0.0.1:0").isEmpty());
+    assertFalse(Address.validate("127.0.0.1:0").isEmpty());
   }
 }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.transport.socket.Link.Side;
+import io.github.election4j.transport.socket.Connection.PeerKind;
 import io.github.election4j.transport.socket.Options.Limit;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,13 +36,13 @@ class AdmissionTest {
     port = node.transport.port;
   }
 
-  private Incoming connection() throws Exception {
+  private InboundConnection connection() throws Exception {
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
       server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
       opened.add(SocketChannel.open(server.getLocalAddress()));
       SocketChannel accepted = server.accept();
       opened.add(accepted);
-      Incoming connection = new Incoming(port, accepted);
+      InboundConnection connection = new InboundConnection(port, accepted);
       connection.accepted();
       return connection;
     }
@@ -63,19 +63,20 @@ class AdmissionTest {
         .with(Limit.CONNECTIONS_OF_MEMBER, ofMember);
   }
 
-  private static Side side(boolean member) {
-    return member ? Side.MEMBER : Side.UNKNOWN_MEMBER;
+  private static PeerKind side(boolean member) {
+    return member ? PeerKind.MEMBER : PeerKind.UNKNOWN_MEMBER;
   }
 
-  private Incoming join(Admission admission, String memberId, boolean member) throws Exception {
-    Incoming connection = connection();
+  private InboundConnection join(Admission admission, String memberId, boolean member)
+      throws Exception {
+    InboundConnection connection = connection();
     admission.enter(connection);
     admission.join(connection, new Hello("group", memberId, 1), side(member));
     return connection;
   }
 
   private Limit refused(Admission admission, String memberId, boolean member) throws Exception {
-    Incoming connection = connection();
+    InboundConnection connection = connection();
     admission.enter(connection);
     Hello hello = new Hello("group", memberId, 1);
     ProtocolException refused =
@@ -88,7 +89,7 @@ class AdmissionTest {
   @DisplayName("has a part of the places for strangers, a part of these for a host, each by number")
   void strangers() throws Exception {
     Admission admission = new Admission(few(4, 2, 2, 4));
-    Incoming first = join(admission, "", false);
+    InboundConnection first = join(admission, "", false);
     assertTrue(join(admission, "ghost", false).isOpen());
     assertEquals(Limit.CONNECTIONS_OF_HOST, refused(admission, "", false));
     assertTrue(join(admission, "b", true).isOpen());
@@ -115,7 +116,7 @@ class AdmissionTest {
   @DisplayName("takes a place from whoever has most of them when a member would find none")
   void crowdedMembers() throws Exception {
     Admission admission = new Admission(few(4, 1, 1, 4));
-    Incoming first = join(admission, "b", true);
+    InboundConnection first = join(admission, "b", true);
     assertTrue(join(admission, "b", true).isOpen());
     assertTrue(join(admission, "c", true).isOpen());
     assertTrue(join(admission, "d", true).isOpen());

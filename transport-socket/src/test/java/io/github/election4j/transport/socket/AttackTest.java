@@ -33,14 +33,14 @@ class AttackTest {
     return node;
   }
 
-  private Stranger greet(Node node, Hello hello) throws IOException {
-    Stranger stranger = Stranger.greet(node, hello);
+  private RawConnection greet(Node node, Hello hello) throws IOException {
+    RawConnection stranger = RawConnection.greet(node, hello);
     opened.add(stranger);
     return stranger;
   }
 
   private static long over(Node node, Limit limit) {
-    return node.provider.refusals.overLimit(limit);
+    return node.provider.rejections.overLimit(limit);
   }
 
   private static byte[] heartbeat(long round) {
@@ -60,17 +60,17 @@ class AttackTest {
     Node a = serve("a", Options.DEFAULTS);
     Node b = serve("b", Options.DEFAULTS);
     a.transport.peersChanged(List.of(b.member));
-    List<Stranger> strangers = new ArrayList<>();
+    List<RawConnection> strangers = new ArrayList<>();
     for (int i = 0; i < 520; i++) {
       strangers.add(greet(a, i % 2 == 0 ? GHOST : OPERATOR));
     }
     Node.awaitThat(
         "the rest is refused and counted", () -> over(a, Limit.CONNECTIONS_OF_HOST) == 520 - 64);
     assertEquals(1, b.call(a.member, 1));
-    for (Stranger stranger : strangers) {
+    for (RawConnection stranger : strangers) {
       stranger.close();
     }
-    Node.awaitThat("the places are free", () -> Running.sockets(a.transport) <= 3);
+    Node.awaitThat("the places are free", () -> Resources.sockets(a.transport) <= 3);
     assertEquals(Frame.Kind.HELLO, greet(a, OPERATOR).read().kind);
   }
 
@@ -83,7 +83,7 @@ class AttackTest {
     a.transport.peersChanged(List.of(b.member));
     b.transport.peersChanged(List.of(a.member));
     for (int i = 0; i < 40; i++) {
-      Stranger unused = greet(a, new Hello(Node.GROUP, "b", 1 + i));
+      RawConnection unused = greet(a, new Hello(Node.GROUP, "b", 1 + i));
       assertEquals(i, b.callUntilAnswered(a.member, i));
     }
     Node.awaitThat("others had to go", () -> over(a, Limit.CONNECTIONS_OF_MEMBER) >= 36);
@@ -94,12 +94,12 @@ class AttackTest {
   @DisplayName("make a member remember each of their greetings on one connection")
   void manyGreetings() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
-    Stranger ghost = greet(a, GHOST);
+    RawConnection ghost = greet(a, GHOST);
     assertEquals(Frame.Kind.HELLO, ghost.read().kind);
     for (long number = 1; number <= 100; number++) {
       assertTrue(ghost.send(GHOST.toFrame(number << 48)).read().endsStream());
       assertEquals(number << 48, ghost.read().correlation);
-      assertTrue(a.transport.talks.size() <= 1);
+      assertTrue(a.transport.serverStreams.size() <= 1);
     }
   }
 
@@ -108,7 +108,7 @@ class AttackTest {
   void incarnation() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
-    Hello untold = new Hello(Node.GROUP, "a", Hello.NOT_TOLD);
+    Hello untold = new Hello(Node.GROUP, "a", Hello.NO_INCARNATION);
     assertEquals(untold, Hello.read(greet(a, OPERATOR).read()));
     assertEquals(untold, Hello.read(greet(a, GHOST).read()));
     Hello told = new Hello(Node.GROUP, "a", 1);
@@ -119,7 +119,7 @@ class AttackTest {
   @DisplayName("hold memory by halves of frames: the rest must come in time, and in bounds")
   void halfFrames() throws Exception {
     Node a = serve("a", Options.DEFAULTS.with(Limit.FRAME_TIME, 100));
-    Stranger slow = greet(a, GHOST);
+    RawConnection slow = greet(a, GHOST);
     assertEquals(Frame.Kind.HELLO, slow.read().kind);
     slow.send(new byte[] {0, 1, 0, 0, 1});
     assertEquals(Optional.empty(), slow.readToTheEnd());
@@ -127,7 +127,7 @@ class AttackTest {
     Node.awaitThat("all is given back", () -> a.transport.port.bytes.held.get() == 0);
     // So many parts may take long on a busy machine.
     Node patient = serve("b", Options.DEFAULTS);
-    Stranger orderly = greet(patient, GHOST);
+    RawConnection orderly = greet(patient, GHOST);
     assertEquals(Frame.Kind.HELLO, orderly.read().kind);
     byte[] request = new Frame(Frame.Kind.REQUEST, 1, heartbeat(1)).toBytes();
     for (byte one : request) {
@@ -141,12 +141,12 @@ class AttackTest {
   @DisplayName("stay without asking anything, unless something is worked on for them")
   void idleOperator() throws Exception {
     Node a = serve("a", Options.DEFAULTS.with(Limit.IDLE_TIME, 100));
-    Stranger waiting = Stranger.connect(a);
+    RawConnection waiting = RawConnection.connect(a);
     opened.add(waiting);
     // At once: on a busy machine it would have been idle between the two.
     waiting.send(GHOST.toFrame(0), new Frame(Frame.Kind.REQUEST, 7, heartbeat(Node.HELD_ROUND)));
     assertEquals(Frame.Kind.HELLO, waiting.read().kind);
-    Stranger idle = greet(a, OPERATOR);
+    RawConnection idle = greet(a, OPERATOR);
     assertEquals(Optional.empty(), idle.readToTheEnd());
     Node.awaitThat("it is counted", () -> over(a, Limit.IDLE_TIME) == 1);
     a.gate.countDown();
@@ -159,12 +159,12 @@ class AttackTest {
   @DisplayName("send an operator's request of any size, nor any number of them at a time")
   void operatorsRequests() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
-    Stranger large = greet(a, OPERATOR);
+    RawConnection large = greet(a, OPERATOR);
     assertEquals(Frame.Kind.HELLO, large.read().kind);
     large.send(new byte[] {0, 1, 0, 64});
     assertEquals(Optional.empty(), large.readToTheEnd());
     Node.awaitThat("it is counted", () -> over(a, Limit.FRAME_BYTES) == 1);
-    Stranger eager = greet(a, OPERATOR);
+    RawConnection eager = greet(a, OPERATOR);
     assertEquals(Frame.Kind.HELLO, eager.read().kind);
     for (int id = 1; id <= 17; id++) {
       eager.send(new Frame(Frame.Kind.REQUEST, id, heartbeat(Node.HELD_ROUND)));
@@ -183,7 +183,7 @@ class AttackTest {
     a.transport.peersChanged(List.of(b.member));
     List<Thread> greedy = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
-      Stranger stranger = greet(a, new Hello(Node.GROUP, "ghost-" + i, 1));
+      RawConnection stranger = greet(a, new Hello(Node.GROUP, "ghost-" + i, 1));
       greedy.add(Thread.ofVirtual().start(() -> sendUntilTurnedAway(stranger)));
     }
     for (Thread each : greedy) {
@@ -196,7 +196,7 @@ class AttackTest {
     Node.awaitThat("all is given back", () -> a.transport.port.bytes.held.get() == 0);
   }
 
-  private static void sendUntilTurnedAway(Stranger stranger) {
+  private static void sendUntilTurnedAway(RawConnection stranger) {
     byte[] request = new Frame(Frame.Kind.REQUEST, 1, heartbeat(1)).toBytes();
     try {
       while (true) {

@@ -155,8 +155,8 @@ class BacklogTest {
   }
 
   /** A played leader, whose heartbeat stands. */
-  private Stranger leader() throws IOException {
-    Stranger leader = Stranger.connect(endpoint);
+  private RawConnection leader() throws IOException {
+    RawConnection leader = RawConnection.connect(endpoint);
     leader.send(new Hello(Node.GROUP, "b", 1).toFrame(CorrelationId.ofHello(0, "a"))).read();
     assertEquals(
         Frame.Kind.REPEATED, leader.send(request(Frame.Kind.REPEATED, STANDS)).read().kind);
@@ -164,22 +164,22 @@ class BacklogTest {
   }
 
   /** A played follower, whose reply stands. */
-  private Stranger follower() throws IOException {
-    Stranger follower = new Stranger(played.accept());
+  private RawConnection follower() throws IOException {
+    RawConnection follower = new RawConnection(played.accept());
     follower.send(
         new Hello(Node.GROUP, "b", 1)
             .toFrame(CorrelationId.ofAnswerTo(follower.read().correlation)));
-    endpoint.send(peer, Node.heartbeat(1), Node.PATIENCE, new Beating());
+    endpoint.send(peer, Node.heartbeat(1), Node.TIMEOUT, new Beating());
     return follower.send(reply(Frame.Kind.REPEATED, follower.read()));
   }
 
   /** Replies to slow receivers, sends further frames, and answers a beat, all in one piece. */
-  private void answerBehindReplies(Stranger follower, BitSet confirmed, Frame... between)
+  private void answerBehindReplies(RawConnection follower, BitSet confirmed, Frame... between)
       throws IOException {
     Frame beat = follower.read();
     List<Frame> frames = new ArrayList<>();
     for (int call = 0; call < SLOW; call++) {
-      endpoint.send(peer, Node.heartbeat(1), Node.PATIENCE, new Slow());
+      endpoint.send(peer, Node.heartbeat(1), Node.TIMEOUT, new Slow());
     }
     while (frames.size() < SLOW) {
       Frame next = follower.read();
@@ -194,7 +194,7 @@ class BacklogTest {
   @Test
   @DisplayName("a beat passes requests")
   void passesRequests() throws Exception {
-    try (Stranger leader = leader()) {
+    try (RawConnection leader = leader()) {
       leader.send(with(slowRequests(), Frame.beat(7, STANDS)));
       assertBeatPassed();
     }
@@ -203,7 +203,7 @@ class BacklogTest {
   @Test
   @DisplayName("the answer to a beat passes replies")
   void passesReplies() throws Exception {
-    try (Stranger follower = follower()) {
+    try (RawConnection follower = follower()) {
       answerBehindReplies(follower, FIRST);
       assertBeatPassed();
     }
@@ -212,7 +212,7 @@ class BacklogTest {
   @Test
   @DisplayName("the answer to a beat passes calls whose time is up")
   void passesTimeouts() throws Exception {
-    try (Stranger follower = follower()) {
+    try (RawConnection follower = follower()) {
       Frame beat = follower.read();
       endpoint.port.loop.execute(
           () -> {
@@ -232,7 +232,7 @@ class BacklogTest {
   @Test
   @DisplayName("an echo that passes the end of a repetition counts only what it confirms")
   void echoPassesEnd() throws Exception {
-    try (Stranger follower = follower()) {
+    try (RawConnection follower = follower()) {
       answerBehindReplies(follower, new BitSet(), Frame.refused(STANDS, "ended"));
       awaitWork();
       Node.awaitThat("it is told", () -> order.contains("no more"));
@@ -243,7 +243,7 @@ class BacklogTest {
   @Test
   @DisplayName("the end of a connection passes none of its frames")
   void endComesLast() throws Exception {
-    try (Stranger leader = leader()) {
+    try (RawConnection leader = leader()) {
       leader.send(with(slowRequests())).endOutput();
       awaitWork();
     }
@@ -257,10 +257,10 @@ class BacklogTest {
       flood.addAll(Collections.nCopies(300, Frame.refused(2, "")));
       flood.add(request(Frame.Kind.REQUEST, 2));
     }
-    try (Stranger leader = leader()) {
+    try (RawConnection leader = leader()) {
       leader.send(with(flood, request(Frame.Kind.REPEATED, 3)));
       while (leader.read().correlation != 3) {
-        assertTrue(mostBytes.get() < Backlog.MOST_BYTES * 5 / 4, mostBytes::toString);
+        assertTrue(mostBytes.get() < Backlog.MAX_BYTES * 5 / 4, mostBytes::toString);
       }
       assertEquals(0, endpoint.port.backlogBytes);
     }

@@ -73,13 +73,14 @@ class BeatTest {
     client.close();
   }
 
-  private Repeating send(long round) {
-    Repeating receiver = new Repeating(INTERVAL);
-    client.transport.send(server, Node.heartbeat(round), Node.PATIENCE, receiver);
+  private RepeatingReceiver send(long round) {
+    RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
+    client.transport.send(server, Node.heartbeat(round), Node.TIMEOUT, receiver);
     return receiver;
   }
 
-  private static void awaitRepetitions(Repeating receiver, int count) throws TimeoutException {
+  private static void awaitRepetitions(RepeatingReceiver receiver, int count)
+      throws TimeoutException {
     Node.awaitThat("%d repetitions".formatted(count), () -> receiver.sentNanos.size() >= count);
   }
 
@@ -87,7 +88,7 @@ class BeatTest {
   @DisplayName("is heard and answered at each beat, and counts from when that was sent")
   void repeated() throws Exception {
     long before = System.nanoTime();
-    Repeating receiver = send(1);
+    RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 5);
 
     assertEquals(List.of("repeated"), receiver.news);
@@ -100,7 +101,7 @@ class BeatTest {
   @Test
   @DisplayName("is repeated no more when the other side ends it")
   void endedByServer() throws Exception {
-    Repeating receiver = send(1);
+    RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
     ends.getFirst().run();
@@ -116,7 +117,7 @@ class BeatTest {
   @Test
   @DisplayName("is heard no more when its sender ends it")
   void endedByClient() throws Exception {
-    Repeating receiver = send(1);
+    RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
     receiver.end.run();
@@ -133,9 +134,9 @@ class BeatTest {
   @Test
   @DisplayName("ends alone when a later one to the same member is repeated, too")
   void endedAlone() throws Exception {
-    Repeating first = send(1);
+    RepeatingReceiver first = send(1);
     awaitRepetitions(first, 1);
-    Repeating second = send(2);
+    RepeatingReceiver second = send(2);
     awaitRepetitions(second, 1);
 
     ends.getFirst().run();
@@ -151,7 +152,7 @@ class BeatTest {
   @Test
   @DisplayName("is repeated no more when the connection ends")
   void connectionLost() throws Exception {
-    Repeating receiver = send(1);
+    RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
     serving.close();
@@ -165,10 +166,10 @@ class BeatTest {
     try (Node other = Node.serve(client.provider, "other", client.member, 1)) {
       Transport otherServing = new SocketTransport().open(new TransportContext("other", server, 1));
       otherServing.serve(new Agreeing());
-      Repeating first = send(1);
+      RepeatingReceiver first = send(1);
       awaitRepetitions(first, 1);
-      Repeating second = new Repeating(INTERVAL);
-      other.transport.send(server, Node.heartbeat(1), Node.PATIENCE, second);
+      RepeatingReceiver second = new RepeatingReceiver(INTERVAL);
+      other.transport.send(server, Node.heartbeat(1), Node.TIMEOUT, second);
       awaitRepetitions(second, 3);
 
       assertTrue(first.sentNanos.containsAll(second.sentNanos.subList(0, 2)));
@@ -182,7 +183,7 @@ class BeatTest {
   @Test
   @DisplayName("goes on when a call for another member reaches its address, which is refused")
   void callForAnotherMember() throws Exception {
-    Repeating receiver = send(1);
+    RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
     Member replaced = Member.of("replaced", server.address());
@@ -199,8 +200,8 @@ class BeatTest {
   @Test
   @DisplayName("does not wait for the beat of a request with a longer interval")
   void shorterInterval() throws Exception {
-    Repeating slow = new Repeating(Duration.ofDays(36_500));
-    client.transport.send(server, Node.heartbeat(1), Node.PATIENCE, slow);
+    RepeatingReceiver slow = new RepeatingReceiver(Duration.ofDays(36_500));
+    client.transport.send(server, Node.heartbeat(1), Node.TIMEOUT, slow);
     Node.awaitThat("its beat is scheduled", () -> slow.news.contains("repeated"));
 
     awaitRepetitions(send(2), 2);
@@ -209,7 +210,7 @@ class BeatTest {
   @Test
   @DisplayName("is confirmed also if there are more than one beat can name")
   void severalBeats() throws Exception {
-    List<Repeating> all = new ArrayList<>();
+    List<RepeatingReceiver> all = new ArrayList<>();
     for (int round = 0; round <= RepeatedCalls.MAX_CALLS_PER_BEAT; round++) {
       all.add(send(round));
     }

@@ -40,7 +40,7 @@ class EchoAtFollowerTest {
   private final List<Long> heard = new CopyOnWriteArrayList<>();
 
   private Endpoint follower;
-  private Stranger leader;
+  private RawConnection leader;
 
   @BeforeEach
   void open() throws IOException {
@@ -58,7 +58,7 @@ class EchoAtFollowerTest {
             answers.add(answer);
           }
         });
-    leader = Stranger.connect(follower);
+    leader = RawConnection.connect(follower);
   }
 
   @AfterEach
@@ -74,7 +74,7 @@ class EchoAtFollowerTest {
 
   private RequestHandler.Answer offer(long correlation) throws Exception {
     leader.send(new Frame(Frame.Kind.REPEATED, correlation, HEARTBEAT));
-    return answers.poll(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return answers.poll(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private Runnable repeat(long correlation) throws Exception {

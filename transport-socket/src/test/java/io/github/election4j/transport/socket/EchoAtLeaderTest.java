@@ -34,7 +34,7 @@ class EchoAtLeaderTest {
   private ServerSocket played;
   private Member peer;
   private Node leader;
-  private Stranger follower;
+  private RawConnection follower;
 
   @BeforeEach
   void open() throws IOException {
@@ -52,7 +52,7 @@ class EchoAtLeaderTest {
 
   private void connect(LongUnaryOperator answerToHello) throws IOException {
     leader.transport.peersChanged(List.of(peer));
-    follower = new Stranger(played.accept());
+    follower = new RawConnection(played.accept());
     long hello = follower.read().correlation;
     follower.send(new Hello(Node.GROUP, "b", 1).toFrame(answerToHello.applyAsLong(hello)));
   }
@@ -63,8 +63,8 @@ class EchoAtLeaderTest {
   }
 
   /** Sends a request whose reply is repeated, and returns its correlation id. */
-  private long repeat(Repeating receiver) throws IOException, TimeoutException {
-    leader.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, receiver);
+  private long repeat(RepeatingReceiver receiver) throws IOException, TimeoutException {
+    leader.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, receiver);
     long correlation = next(Frame.Kind.REPEATED).correlation;
     follower.send(new Frame(Frame.Kind.REPEATED, correlation, GRANTED));
     Node.awaitThat("it is repeated", () -> receiver.news.contains("repeated"));
@@ -82,8 +82,8 @@ class EchoAtLeaderTest {
 
   /** Returns when the leader has processed all that the follower has sent. */
   private void awaitProcessed() throws Exception {
-    Awaited reply = new Awaited();
-    leader.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, reply);
+    ReplyFuture reply = new ReplyFuture();
+    leader.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, reply);
     follower.send(new Frame(Frame.Kind.REPLY, next(Frame.Kind.REQUEST).correlation, GRANTED));
     assertEquals(Node.granted(Node.heartbeat(1)), reply.await());
   }
@@ -92,8 +92,8 @@ class EchoAtLeaderTest {
   @DisplayName("counts the calls that an echo confirms, and ends the others without a refusal")
   void countsSetBitsOnly() throws Exception {
     connect(CorrelationId::ofAnswerTo);
-    Repeating silent = new Repeating(INTERVAL);
-    Repeating confirmed = new Repeating(INTERVAL);
+    RepeatingReceiver silent = new RepeatingReceiver(INTERVAL);
+    RepeatingReceiver confirmed = new RepeatingReceiver(INTERVAL);
 
     echo(nextBeatOf(repeat(silent), repeat(confirmed)), 0b10);
 
@@ -107,7 +107,7 @@ class EchoAtLeaderTest {
   @DisplayName("counts an echo from before its beat was sent, and only once")
   void countsFromTheBeat() throws Exception {
     connect(CorrelationId::ofAnswerTo);
-    Repeating receiver = new Repeating(INTERVAL);
+    RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
     Frame beat = nextBeatOf(repeat(receiver));
     long arrivedNanos = System.nanoTime();
 
@@ -123,10 +123,10 @@ class EchoAtLeaderTest {
   @DisplayName("lets no bit confirm the call that had its position in another beat")
   void positionIsUsedAgain() throws Exception {
     connect(CorrelationId::ofAnswerTo);
-    Repeating earlier = new Repeating(INTERVAL);
+    RepeatingReceiver earlier = new RepeatingReceiver(INTERVAL);
     Frame earlierBeat = nextBeatOf(repeat(earlier));
     earlier.end.run();
-    Repeating later = new Repeating(INTERVAL);
+    RepeatingReceiver later = new RepeatingReceiver(INTERVAL);
     Frame laterBeat = nextBeatOf(repeat(later));
 
     echo(earlierBeat, 1);
@@ -143,7 +143,7 @@ class EchoAtLeaderTest {
   @DisplayName("counts no beat that comes back in place of an echo, as earlier releases send it")
   void beatIsNoEcho() throws Exception {
     connect(CorrelationId::ofAnswerTo);
-    Repeating receiver = new Repeating(INTERVAL);
+    RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
 
     follower.send(nextBeatOf(repeat(receiver)));
 
@@ -155,7 +155,7 @@ class EchoAtLeaderTest {
   @DisplayName("ends the repetitions of a follower that sends no echo")
   void silentFollower() throws Exception {
     connect(CorrelationId::ofAnswerTo);
-    Repeating receiver = new Repeating(Duration.ofMillis(1));
+    RepeatingReceiver receiver = new RepeatingReceiver(Duration.ofMillis(1));
 
     repeat(receiver);
 
@@ -167,9 +167,9 @@ class EchoAtLeaderTest {
   @DisplayName("sends plain requests to an earlier release, and refuses a repeated reply of it")
   void earlierRelease() throws Exception {
     connect(hello -> hello);
-    Repeating receiver = new Repeating(INTERVAL);
+    RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
 
-    leader.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, receiver);
+    leader.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, receiver);
     Frame request = follower.read();
     follower.send(new Frame(Frame.Kind.REPEATED, request.correlation, GRANTED));
 

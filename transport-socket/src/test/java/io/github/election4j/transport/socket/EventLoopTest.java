@@ -37,12 +37,12 @@ class EventLoopTest {
   private EventLoop loop;
 
   /** Is always ready, since nobody reads what has come. */
-  private abstract static class Busy implements EventLoop.Ready {
+  private abstract static class Busy implements EventLoop.Handler {
     final AtomicLong served = new AtomicLong();
 
     @Override
-    public void failed(Throwable fault) {
-      throw new AssertionError(fault);
+    public void onError(Throwable error) {
+      throw new AssertionError(error);
     }
   }
 
@@ -55,12 +55,12 @@ class EventLoopTest {
     }
 
     @Override
-    public boolean canWait() {
+    public boolean isLowPriority() {
       return true;
     }
 
     @Override
-    public void ready(SelectionKey key) {
+    public void onReady(SelectionKey key) {
       work();
       served.incrementAndGet();
       all.incrementAndGet();
@@ -76,8 +76,8 @@ class EventLoopTest {
 
   @AfterEach
   void close() throws Exception {
-    loop.beginClose();
-    assertTrue(loop.awaitEnd(Deadline.after(Node.PATIENCE)));
+    loop.shutdown();
+    assertTrue(loop.awaitTermination(Deadline.after(Node.TIMEOUT)));
     for (Pipe pipe : pipes) {
       pipe.sink().close();
     }
@@ -115,7 +115,7 @@ class EventLoopTest {
           private long before;
 
           @Override
-          public void ready(SelectionKey key) {
+          public void onReady(SelectionKey key) {
             long now = all.get();
             mostBetween.accumulateAndGet(now - before, Math::max);
             before = now;
@@ -140,7 +140,7 @@ class EventLoopTest {
   void memberBetweenTasks() throws Exception {
     loop = new EventLoop("loop", Thread.ofPlatform().factory(), reason -> {});
     CountDownLatch done = new CountDownLatch(1);
-    Deadline patience = Deadline.after(Node.PATIENCE);
+    Deadline patience = Deadline.after(Node.TIMEOUT);
     Runnable busy =
         new Runnable() {
           @Override
@@ -153,7 +153,7 @@ class EventLoopTest {
     register(
         new Busy() {
           @Override
-          public void ready(SelectionKey key) {
+          public void onReady(SelectionKey key) {
             key.cancel();
             done.countDown();
           }
@@ -172,9 +172,9 @@ class EventLoopTest {
     AtomicLong all = new AtomicLong();
     AtomicLong before = new AtomicLong(CROWD);
     CountDownLatch done = new CountDownLatch(CROWD);
-    loop.executeWhenCalm(() -> loop.execute(() -> before.set(all.get())));
+    loop.executeLowPriority(() -> loop.execute(() -> before.set(all.get())));
     for (int i = 0; i < CROWD; i++) {
-      loop.executeWhenCalm(
+      loop.executeLowPriority(
           () -> {
             work();
             all.incrementAndGet();

@@ -68,7 +68,7 @@ class EvidenceTest {
   void incomingConnectionEnds() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
-      Stranger b = Stranger.greet(a, B);
+      RawConnection b = RawConnection.greet(a, B);
       assertEquals(Frame.Kind.HELLO, b.read().kind);
       b.close();
       Node.awaitThat("the end was reported", () -> a.suspicions.contains("b CONNECTION_ENDED"));
@@ -97,12 +97,12 @@ class EvidenceTest {
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
-      int sockets = Running.sockets(a.transport);
-      Stranger incoming = Stranger.greet(a, B);
+      int sockets = Resources.sockets(a.transport);
+      RawConnection incoming = RawConnection.greet(a, B);
       assertEquals(Frame.Kind.HELLO, incoming.read().kind);
       awaitServed(a, incoming);
       incoming.close();
-      Node.awaitThat("its end was seen", () -> Running.sockets(a.transport) == sockets);
+      Node.awaitThat("its end was seen", () -> Resources.sockets(a.transport) == sockets);
       assertEquals(List.of(), List.copyOf(a.suspicions));
     }
   }
@@ -112,7 +112,7 @@ class EvidenceTest {
   void refusedThoughConnected() throws Exception {
     try (Node a = Node.serve("a")) {
       Member refusing = Member.of("b", Ports.freeAddress());
-      Stranger incoming = Stranger.greet(a, B);
+      RawConnection incoming = RawConnection.greet(a, B);
       assertEquals(Frame.Kind.HELLO, incoming.read().kind);
       awaitServed(a, incoming);
       a.transport.peersChanged(List.of(refusing));
@@ -153,8 +153,8 @@ class EvidenceTest {
     Member refusing = Member.of("b", Ports.freeAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(refusing));
-      try (Stranger first = Stranger.greet(a, B)) {
-        Stranger second = greetWhenServed(a, first);
+      try (RawConnection first = RawConnection.greet(a, B)) {
+        RawConnection second = greetWhenServed(a, first);
         assertEquals(Frame.Kind.HELLO, second.read().kind);
         awaitServed(a, second);
         awaitServed(a, second);
@@ -172,23 +172,23 @@ class EvidenceTest {
   void bothUsed() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
-      try (Stranger first = Stranger.greet(a, B)) {
-        Stranger second = greetWhenServed(a, first);
+      try (RawConnection first = RawConnection.greet(a, B)) {
+        RawConnection second = greetWhenServed(a, first);
         assertEquals(Frame.Kind.HELLO, second.read().kind);
         awaitServed(a, second);
         awaitServed(a, first);
         second.close();
-        Node.awaitThat("its end was seen", () -> Running.sockets(a.transport) == 2);
+        Node.awaitThat("its end was seen", () -> Resources.sockets(a.transport) == 2);
         awaitServed(a, first);
         assertFalse(a.suspicions.contains("b CONNECTION_ENDED"));
       }
     }
   }
 
-  private static Stranger greetWhenServed(Node a, Stranger first) throws IOException {
+  private static RawConnection greetWhenServed(Node a, RawConnection first) throws IOException {
     assertEquals(Frame.Kind.HELLO, first.read().kind);
     awaitServed(a, first);
-    return Stranger.greet(a, B);
+    return RawConnection.greet(a, B);
   }
 
   @Test
@@ -196,21 +196,21 @@ class EvidenceTest {
   void connectionsGivenUpWhileStopped() throws Exception {
     try (Node stopped = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
       for (int i = 0; i < 20; i++) {
-        Stranger.greet(stopped, B).close();
+        RawConnection.greet(stopped, B).close();
       }
-      try (Stranger last = Stranger.greet(stopped, B)) {
+      try (RawConnection last = RawConnection.greet(stopped, B)) {
         stopped.transport.serve(stopped);
         assertEquals(Frame.Kind.HELLO, last.read().kind);
         for (int i = 0; i < 20; i++) {
           awaitServed(stopped, last);
         }
       }
-      Node.awaitThat("only the port is left", () -> Running.sockets(stopped.transport) == 1);
+      Node.awaitThat("only the port is left", () -> Resources.sockets(stopped.transport) == 1);
     }
   }
 
   /** An answered request shows that the connection is past its handshake. */
-  private static void awaitServed(Node a, Stranger stranger) throws IOException {
+  private static void awaitServed(Node a, RawConnection stranger) throws IOException {
     byte[] request = new WireCodec(Node.GROUP).encode(Node.heartbeat(1));
     assertEquals(
         Frame.Kind.REPLY, stranger.send(new Frame(Frame.Kind.REQUEST, 1, request)).read().kind);
@@ -225,7 +225,8 @@ class EvidenceTest {
       Node before = Node.serve(new SocketTransport(), b, 1);
       a.transport.peersChanged(List.of(b));
       assertEquals(1, a.callUntilAnswered(b, 1));
-      try (Stranger later = Stranger.greet(a, new Hello(Node.GROUP, "b", Long.MAX_VALUE))) {
+      try (RawConnection later =
+          RawConnection.greet(a, new Hello(Node.GROUP, "b", Long.MAX_VALUE))) {
         assertEquals(Frame.Kind.HELLO, later.read().kind);
         awaitServed(a, later);
         assertEquals(2, a.call(b, 2));
@@ -246,14 +247,14 @@ class EvidenceTest {
     try (Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
-      Stranger unknown = Stranger.greet(a, new Hello(Node.GROUP, "unknown", 1));
+      RawConnection unknown = RawConnection.greet(a, new Hello(Node.GROUP, "unknown", 1));
       assertEquals(Frame.Kind.HELLO, unknown.read().kind);
       unknown.close();
-      Stranger operator = Stranger.greet(a, Hello.ofOperator(Node.GROUP));
+      RawConnection operator = RawConnection.greet(a, Hello.ofOperator(Node.GROUP));
       assertEquals(Frame.Kind.HELLO, operator.read().kind);
       operator.close();
       a.close();
-      Node.awaitThat("all has ended", () -> Running.threads(a.transport).isEmpty());
+      Node.awaitThat("all has ended", () -> Resources.threads(a.transport).isEmpty());
       assertEquals(List.of(), List.copyOf(a.suspicions));
     }
   }

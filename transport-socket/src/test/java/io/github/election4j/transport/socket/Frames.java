@@ -25,7 +25,7 @@ final class Frames {
   static Frame.Reader reader(int maxBodyBytes) {
     Quota bytes = Quota.ofBytes(Options.DEFAULTS);
     Frame.Reader reader = new Frame.Reader(bytes.new Share());
-    reader.accept(maxBodyBytes);
+    reader.setMaxBodyBytes(maxBodyBytes);
     return reader;
   }
 

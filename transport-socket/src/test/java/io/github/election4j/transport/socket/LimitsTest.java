@@ -33,7 +33,7 @@ class LimitsTest {
     long connections = limits.of(Limit.CONNECTIONS) + limits.of(Limit.HANDSHAKES);
     long most =
         limits.of(Limit.BYTES)
-            + limits.of(Limit.CONNECTIONS) * Quota.SURE_BYTES
+            + limits.of(Limit.CONNECTIONS) * Quota.RESERVED_BYTES
             + connections * CONNECTION_BYTES;
     assertTrue(most < heap / 2);
   }
@@ -43,11 +43,11 @@ class LimitsTest {
   void enough() {
     Options limits = Options.forHeap(32 << 20);
     assertTrue(limits.of(Limit.BYTES_OF_CONNECTION) >= 16 * WireLimits.MAX_MESSAGE_BYTES);
-    assertTrue(Quota.BYTES_OF_OPERATOR > WireLimits.MAX_MESSAGE_BYTES);
+    assertTrue(Quota.MAX_OPERATOR_BYTES > WireLimits.MAX_MESSAGE_BYTES);
     assertTrue(
         limits.of(Limit.CONNECTIONS) - limits.of(Limit.CONNECTIONS_OF_STRANGERS)
             >= WireLimits.MAX_MEMBERS);
-    assertTrue(limits.of(Limit.BYTES) / 2 > Quota.BYTES_OF_OPERATOR);
+    assertTrue(limits.of(Limit.BYTES) / 2 > Quota.MAX_OPERATOR_BYTES);
   }
 
   @Test
@@ -62,17 +62,18 @@ class LimitsTest {
   @Test
   @DisplayName("are counted, each under a name of its own, in the same order each time")
   void counters() {
-    Refusals refusals = new Refusals(new Log(new LineLogger(new ArrayList<>()), Runnable::run));
-    List<String> names = List.copyOf(refusals.counters().keySet());
+    Rejections rejections =
+        new Rejections(new Log(new LineLogger(new ArrayList<>()), Runnable::run));
+    List<String> names = List.copyOf(rejections.counters().keySet());
     long times = 0;
     for (Limit limit : Limit.values()) {
       times++;
       for (long i = 0; i < times; i++) {
-        refusals.turnedAway("host", new ProtocolException(limit, "for the test"));
+        rejections.turnedAway("host", new ProtocolException(limit, "for the test"));
       }
-      assertEquals(times, refusals.counters().get("over-limit-" + limit.counter()));
+      assertEquals(times, rejections.counters().get("over-limit-" + limit.counter()));
     }
     assertEquals(3 + ProtocolException.Fault.values().length + Limit.values().length, names.size());
-    assertEquals(names, List.copyOf(refusals.counters().keySet()));
+    assertEquals(names, List.copyOf(rejections.counters().keySet()));
   }
 }

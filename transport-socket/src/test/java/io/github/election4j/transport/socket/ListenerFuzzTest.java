@@ -61,8 +61,8 @@ class ListenerFuzzTest {
       b.transport.peersChanged(List.of(a.member));
       assertEquals(1, b.callUntilAnswered(a.member, 1));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
-      List<String> threads = Running.threads(a.transport);
-      int sockets = Running.sockets(a.transport);
+      List<String> threads = Resources.threads(a.transport);
+      int sockets = Resources.sockets(a.transport);
       long descriptors = descriptors();
       long faults = Log.SHARED.faults.sum();
 
@@ -70,11 +70,11 @@ class ListenerFuzzTest {
 
       reporter.publishEntry("conversations", conversations + " from seed " + SEED);
       assertEquals(2, b.callUntilAnswered(a.member, 2));
-      Node.awaitThat("all have ended", () -> Running.sockets(a.transport) == sockets);
+      Node.awaitThat("all have ended", () -> Resources.sockets(a.transport) == sockets);
       Node.awaitThat("nothing is held for them", () -> a.transport.port.bytes.held.get() == 0);
       Node.awaitThat(
-          "no thread is left: " + Running.threads(a.transport),
-          () -> Running.threads(a.transport).equals(threads));
+          "no thread is left: " + Resources.threads(a.transport),
+          () -> Resources.threads(a.transport).equals(threads));
       assertTrue(descriptors() <= descriptors + 1, () -> "of seed " + SEED);
       assertEquals(faults, Log.SHARED.faults.sum(), () -> "faults were logged; seed " + SEED);
       assertEquals(List.of(), List.copyOf(a.suspicions));
@@ -92,11 +92,11 @@ class ListenerFuzzTest {
 
   private static long fuzz(Node target) throws IOException {
     Random random = new Random(SEED);
-    Deque<Stranger> open = new ArrayDeque<>();
+    Deque<RawConnection> open = new ArrayDeque<>();
     long start = System.nanoTime();
     long conversations = 0;
     while (System.nanoTime() - start < TIME.toNanos()) {
-      Stranger stranger = Stranger.connect(target);
+      RawConnection stranger = RawConnection.connect(target);
       open.add(stranger);
       send(stranger, bytes(random), random);
       conversations++;
@@ -104,13 +104,13 @@ class ListenerFuzzTest {
         open.remove().close();
       }
     }
-    for (Stranger stranger : open) {
+    for (RawConnection stranger : open) {
       stranger.close();
     }
     return conversations;
   }
 
-  private static void send(Stranger stranger, byte[] bytes, Random random) {
+  private static void send(RawConnection stranger, byte[] bytes, Random random) {
     try {
       int at = 0;
       while (at < bytes.length) {

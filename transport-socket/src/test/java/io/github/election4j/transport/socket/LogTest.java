@@ -175,7 +175,7 @@ class LogTest {
 
     private void awaitReader() {
       try {
-        assertTrue(pipe.await(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        assertTrue(pipe.await(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
       } catch (InterruptedException ended) {
         Thread.currentThread().interrupt();
       }

@@ -25,9 +25,9 @@ class LoopbackListenerTest {
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
   private Node serve(Options options) throws IOException {
-    Refusals refusals = new Refusals(new Log(new LineLogger(lines), Runnable::run));
+    Rejections rejections = new Rejections(new Log(new LineLogger(lines), Runnable::run));
     return Node.serve(
-        new SocketTransport(options, refusals), Member.of("a", Ports.freeAddress()), 1);
+        new SocketTransport(options, rejections), Member.of("a", Ports.freeAddress()), 1);
   }
 
   private static InetSocketAddress place(String host) {
@@ -40,7 +40,7 @@ class LoopbackListenerTest {
     try (Node node = serve(Options.DEFAULTS)) {
       Member far = Member.of("b", FAR + ":7400");
       assertThrows(IOException.class, () -> node.call(far, 1));
-      node.transport.noted(List.of(place(FAR)));
+      node.transport.warnIfUnreachable(List.of(place(FAR)));
       assertEquals(1, lines.size(), lines::toString);
       String own = node.member.address();
       String start = "member 'a' listens at %s, where %s leads to on this".formatted(own, own);
@@ -54,11 +54,11 @@ class LoopbackListenerTest {
   @DisplayName("is told nothing while all are on its machine, or if it was told to listen there")
   void meant() throws Exception {
     try (Node node = serve(Options.DEFAULTS)) {
-      node.transport.noted(List.of(place("127.0.0.1"), place("::1")));
+      node.transport.warnIfUnreachable(List.of(place("127.0.0.1"), place("::1")));
     }
     Options bound = Options.DEFAULTS.withBind(Address.parse("127.0.0.1:0"));
     try (Node node = serve(bound)) {
-      node.transport.noted(List.of(place(FAR)));
+      node.transport.warnIfUnreachable(List.of(place(FAR)));
     }
     assertEquals(List.of(), lines);
   }

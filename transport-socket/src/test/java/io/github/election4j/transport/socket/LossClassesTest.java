@@ -66,7 +66,7 @@ class LossClassesTest {
       assertEquals("connected", output.readLine());
       dying.destroyForcibly();
       assertEquals("told", output.readLine());
-      assertTrue(losing.waitFor(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(losing.waitFor(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     } finally {
       dying.destroyForcibly();
       losing.destroyForcibly();

@@ -42,7 +42,7 @@ final class Node implements RequestHandler, AutoCloseable {
   static final String GROUP = "test";
 
   /** Long, so that a slow machine fails no test. */
-  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** A heartbeat of this round is answered when {@link #gate} opens. */
   static final long HELD_ROUND = 1_000_000;
@@ -110,7 +110,7 @@ final class Node implements RequestHandler, AutoCloseable {
 
   private void awaitGate() {
     try {
-      boolean unused = gate.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      boolean unused = gate.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -143,7 +143,7 @@ final class Node implements RequestHandler, AutoCloseable {
   }
 
   long call(Member to, long round) throws IOException, InterruptedException {
-    return call(to, round, PATIENCE);
+    return call(to, round, TIMEOUT);
   }
 
   /** Calls until it is answered. */
@@ -153,8 +153,8 @@ final class Node implements RequestHandler, AutoCloseable {
       try {
         return call(to, round, Duration.ofSeconds(1));
       } catch (IOException failed) {
-        if (System.nanoTime() - start > PATIENCE.toNanos()) {
-          throw new AssertionError("no answer for " + PATIENCE, failed);
+        if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+          throw new AssertionError("no answer for " + TIMEOUT, failed);
         }
         LockSupport.parkNanos(1_000_000);
       }
@@ -192,8 +192,8 @@ final class Node implements RequestHandler, AutoCloseable {
   static void awaitThat(String what, BooleanSupplier condition) throws TimeoutException {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - start > PATIENCE.toNanos()) {
-        throw new TimeoutException("still not so after %s: %s".formatted(PATIENCE, what));
+      if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+        throw new TimeoutException("still not so after %s: %s".formatted(TIMEOUT, what));
       }
       LockSupport.parkNanos(1_000_000);
     }

@@ -34,10 +34,10 @@ class OperatorCallTest {
         OrderReply reply =
             (OrderReply)
                 SocketTransport.ask(
-                    a.member.address(), Node.GROUP, new StatusRequest(), Node.PATIENCE);
+                    a.member.address(), Node.GROUP, new StatusRequest(), Node.TIMEOUT);
         assertEquals("done", reply.detail());
       }
-      Node.awaitThat("only the port is left", () -> Running.sockets(a.transport) == 1);
+      Node.awaitThat("only the port is left", () -> Resources.sockets(a.transport) == 1);
       assertTrue(a.suspicions.isEmpty());
     }
   }
@@ -49,11 +49,11 @@ class OperatorCallTest {
     IOException refused =
         assertThrows(
             IOException.class,
-            () -> SocketTransport.ask(free, "g", new StatusRequest(), Node.PATIENCE));
+            () -> SocketTransport.ask(free, "g", new StatusRequest(), Node.TIMEOUT));
     assertTrue(refused.getMessage().contains("refused"), refused.getMessage());
     assertThrows(
         IOException.class,
-        () -> SocketTransport.ask("nowhere", "g", new StatusRequest(), Node.PATIENCE));
+        () -> SocketTransport.ask("nowhere", "g", new StatusRequest(), Node.TIMEOUT));
   }
 
   @Test
@@ -76,7 +76,7 @@ class OperatorCallTest {
           new FutureTask<>(
               () ->
                   SocketTransport.ask(
-                      silent.member.address(), Node.GROUP, new StatusRequest(), Node.PATIENCE));
+                      silent.member.address(), Node.GROUP, new StatusRequest(), Node.TIMEOUT));
       Thread thread = Thread.ofPlatform().start(asking);
       thread.interrupt();
       ExecutionException ended =
@@ -98,7 +98,7 @@ class OperatorCallTest {
                   new FutureTask<>(
                       () ->
                           SocketTransport.ask(
-                              address, Node.GROUP, new StatusRequest(), Node.PATIENCE)));
+                              address, Node.GROUP, new StatusRequest(), Node.TIMEOUT)));
       Node.awaitThat("it asks", () -> isAsked(address));
       caller.interrupt();
       Node.awaitThat("it has ended", () -> !isAsked(address));
@@ -119,7 +119,7 @@ class OperatorCallTest {
     FutureTask<Boolean> waiting =
         new FutureTask<>(
             () -> {
-              SocketTransport.awaitReachable("localhost:" + port, Node.PATIENCE);
+              SocketTransport.awaitReachable("localhost:" + port, Node.TIMEOUT);
               return true;
             });
     Thread waiter = Thread.ofPlatform().start(waiting);

@@ -125,7 +125,7 @@ class PortTlsTest {
 
   private static void awaitDisk(CountDownLatch disk) {
     try {
-      boolean unused = disk.await(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      boolean unused = disk.await(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.transport.socket.Link.Side;
+import io.github.election4j.transport.socket.Connection.PeerKind;
 import io.github.election4j.transport.socket.Options.Limit;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -28,65 +28,65 @@ class QuotaTest {
   private final Quota bytes = Quota.ofBytes(FEW);
   private final Quota requests = Quota.ofRequests(FEW);
 
-  private static Quota.Share share(Quota quota, Side side) {
+  private static Quota.Share share(Quota quota, PeerKind kind) {
     Quota.Share share = quota.new Share();
-    share.identified(side);
+    share.setKind(kind);
     return share;
   }
 
   @Test
   @DisplayName("is bounded for one connection, for strangers together, and in all")
   void requests() {
-    Quota.Share operator = share(requests, Side.OPERATOR);
-    assertEquals(Optional.empty(), operator.take(1));
-    assertEquals(Optional.of(Limit.REQUESTS_OF_CONNECTION), operator.take(16));
-    Quota.Share unknown = share(requests, Side.UNKNOWN_MEMBER);
-    assertEquals(Optional.empty(), unknown.take(1));
-    assertEquals(Optional.of(Limit.REQUESTS), unknown.take(1));
-    Quota.Share member = share(requests, Side.MEMBER);
-    assertEquals(Optional.empty(), member.take(10));
-    assertEquals(Optional.of(Limit.REQUESTS_OF_CONNECTION), member.take(1));
-    operator.giveBack(1);
-    assertEquals(Optional.empty(), unknown.take(1));
+    Quota.Share operator = share(requests, PeerKind.OPERATOR);
+    assertEquals(Optional.empty(), operator.tryAcquire(1));
+    assertEquals(Optional.of(Limit.REQUESTS_OF_CONNECTION), operator.tryAcquire(16));
+    Quota.Share unknown = share(requests, PeerKind.UNKNOWN_MEMBER);
+    assertEquals(Optional.empty(), unknown.tryAcquire(1));
+    assertEquals(Optional.of(Limit.REQUESTS), unknown.tryAcquire(1));
+    Quota.Share member = share(requests, PeerKind.MEMBER);
+    assertEquals(Optional.empty(), member.tryAcquire(10));
+    assertEquals(Optional.of(Limit.REQUESTS_OF_CONNECTION), member.tryAcquire(1));
+    operator.release(1);
+    assertEquals(Optional.empty(), unknown.tryAcquire(1));
     assertTrue(operator.isEmpty());
   }
 
   @Test
   @DisplayName("leaves half of the bytes to members, whatever strangers hold")
   void bytesForMembers() {
-    Quota.Share stranger = share(bytes, Side.UNKNOWN_MEMBER);
-    assertEquals(Optional.empty(), stranger.take(40_000));
-    Quota.Share other = share(bytes, Side.UNKNOWN_MEMBER);
-    assertEquals(Optional.of(Limit.BYTES), other.take(20_000));
-    assertEquals(Optional.of(Limit.BYTES_OF_CONNECTION), other.take(80_001));
-    Quota.Share member = share(bytes, Side.MEMBER);
-    assertEquals(Optional.empty(), member.take(50_000));
-    assertEquals(Optional.of(Limit.BYTES), member.take(10_001));
-    stranger.identified(Side.MEMBER);
-    assertEquals(Optional.empty(), other.take(10_000));
-    stranger.giveBack(40_000);
-    member.giveBack(50_000);
-    other.giveBack(10_000);
+    Quota.Share stranger = share(bytes, PeerKind.UNKNOWN_MEMBER);
+    assertEquals(Optional.empty(), stranger.tryAcquire(40_000));
+    Quota.Share other = share(bytes, PeerKind.UNKNOWN_MEMBER);
+    assertEquals(Optional.of(Limit.BYTES), other.tryAcquire(20_000));
+    assertEquals(Optional.of(Limit.BYTES_OF_CONNECTION), other.tryAcquire(80_001));
+    Quota.Share member = share(bytes, PeerKind.MEMBER);
+    assertEquals(Optional.empty(), member.tryAcquire(50_000));
+    assertEquals(Optional.of(Limit.BYTES), member.tryAcquire(10_001));
+    stranger.setKind(PeerKind.MEMBER);
+    assertEquals(Optional.empty(), other.tryAcquire(10_000));
+    stranger.release(40_000);
+    member.release(50_000);
+    other.release(10_000);
     assertEquals(0, bytes.held.get());
   }
 
   @Test
   @DisplayName("is sure to be enough for a heartbeat, whatever those hold who say they are members")
   void sureOfMember() {
-    assertEquals(Optional.empty(), share(bytes, Side.MEMBER).take(80_000));
-    Quota.Share greedy = share(bytes, Side.MEMBER);
-    assertEquals(Optional.empty(), greedy.take(20_000));
-    assertEquals(Optional.of(Limit.BYTES), greedy.take(1));
-    Quota.Share member = share(bytes, Side.MEMBER);
-    assertEquals(Optional.empty(), member.take(9_000));
-    assertEquals(Optional.of(Limit.BYTES), member.take(1));
+    assertEquals(Optional.empty(), share(bytes, PeerKind.MEMBER).tryAcquire(80_000));
+    Quota.Share greedy = share(bytes, PeerKind.MEMBER);
+    assertEquals(Optional.empty(), greedy.tryAcquire(20_000));
+    assertEquals(Optional.of(Limit.BYTES), greedy.tryAcquire(1));
+    Quota.Share member = share(bytes, PeerKind.MEMBER);
+    assertEquals(Optional.empty(), member.tryAcquire(9_000));
+    assertEquals(Optional.of(Limit.BYTES), member.tryAcquire(1));
   }
 
   @Test
   @DisplayName("counts the half of a frame by the memory that is kept for it, and gives it back")
   void halfFrames() throws Exception {
     Frame.Reader reader = new Frame.Reader(bytes.new Share());
-    reader.accept(1 << 20);
+    reader.setMaxBodyBytes(1 << 20);
     byte[] frame = new Frame(Frame.Kind.REQUEST, 1, new byte[1_500]).toBytes();
     assertEquals(Optional.empty(), reader.next(ByteBuffer.wrap(frame, 0, 100)));
     assertTrue(bytes.held.get() > 100);

@@ -85,10 +85,10 @@ class ReconnectTest {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
       a.transport.peersChanged(List.of());
-      Node.awaitThat("only the port is left", () -> Running.sockets(a.transport) == 1);
+      Node.awaitThat("only the port is left", () -> Resources.sockets(a.transport) == 1);
       assertTrue(a.suspicions.isEmpty(), a.suspicions.toString());
       assertEquals(2, a.call(b.member, 2));
-      Node.awaitThat("it is forgotten again", () -> Running.sockets(a.transport) == 1);
+      Node.awaitThat("it is forgotten again", () -> Resources.sockets(a.transport) == 1);
     }
   }
 
@@ -109,17 +109,17 @@ class ReconnectTest {
   @Test
   @DisplayName("is made anew when calls go unanswered on it and nothing else comes")
   void silentPeerIsGivenUp() throws Exception {
-    Options.Patience usual = Options.DEFAULTS.patience();
-    Options.Patience impatient =
-        new Options.Patience(
-            usual.connect(), usual.shortestPause(), usual.longestPause(), Duration.ofMillis(50));
+    Options.Timeouts usual = Options.DEFAULTS.timeouts();
+    Options.Timeouts impatient =
+        new Options.Timeouts(
+            usual.connect(), usual.minBackoff(), usual.maxBackoff(), Duration.ofMillis(50));
     AtomicInteger connections = new AtomicInteger();
     List<Socket> sockets = new ArrayList<>();
     Thread greeter;
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Node a =
             Node.serve(
-                new SocketTransport(Options.DEFAULTS.withPatience(impatient)),
+                new SocketTransport(Options.DEFAULTS.withTimeouts(impatient)),
                 Member.of("a", Ports.freeAddress()),
                 1)) {
       greeter = Thread.ofVirtual().start(() -> sayHelloOnly(silent, sockets, connections));

@@ -121,7 +121,7 @@ class RefusalTest {
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
-      try (Stranger later = Stranger.greet(a, new Hello(Node.GROUP, "b", 2))) {
+      try (RawConnection later = RawConnection.greet(a, new Hello(Node.GROUP, "b", 2))) {
         assertEquals(Frame.Kind.HELLO, later.read().kind);
         b.freePort();
         assertThrows(IOException.class, () -> a.call(b.member, 2));
@@ -172,7 +172,7 @@ class RefusalTest {
 
   private static void failAccept(Node node) {
     Port port = node.transport.port;
-    port.loop.execute(() -> port.failed(new SocketException("Invalid argument")));
+    port.loop.execute(() -> port.onError(new SocketException("Invalid argument")));
   }
 
   @Test

@@ -120,9 +120,9 @@ class ReleasedPeerTest {
       Request refused = (Request) CODEC.decode(frame(CALLER.get(2)).body);
       member.peersChanged(List.of(peer));
       assertEquals(
-          CODEC.decode(frame(CALLED.get(1)).body), member.call(peer, granted, Node.PATIENCE));
+          CODEC.decode(frame(CALLED.get(1)).body), member.call(peer, granted, Node.TIMEOUT));
       IOException told =
-          assertThrows(IOException.class, () -> member.call(peer, refused, Node.PATIENCE));
+          assertThrows(IOException.class, () -> member.call(peer, refused, Node.TIMEOUT));
       assertEquals(true, told.getMessage().endsWith("it gives no reply: it is closed"));
       assertEquals(
           List.of(ASKING, CALLER.get(1), CALLER.get(2)), answering.get(30, TimeUnit.SECONDS));

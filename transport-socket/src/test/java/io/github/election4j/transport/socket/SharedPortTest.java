@@ -67,7 +67,7 @@ class SharedPortTest {
       assertEquals(1, there.get(group).origins.size());
       assertSame(here.get(0).transport.port, here.get(group).transport.port);
     }
-    assertEquals(List.of("election-socket-a"), Running.threads(here.getFirst().transport));
+    assertEquals(List.of("election-socket-a"), Resources.threads(here.getFirst().transport));
     IOException taken =
         assertThrows(
             IOException.class,
@@ -106,7 +106,7 @@ class SharedPortTest {
     }
     Node.awaitThat(
         "the port and two connections are there",
-        () -> Running.sockets(here.getFirst().transport) == 3);
+        () -> Resources.sockets(here.getFirst().transport) == 3);
     there.get(0).transport.port.loop.selector.close();
     for (Node node : here) {
       Node.awaitThat(
@@ -130,7 +130,7 @@ class SharedPortTest {
     }
     Node.awaitThat(
         "the port and one connection are there",
-        () -> Running.sockets(opened.getLast().transport) == 2);
+        () -> Resources.sockets(opened.getLast().transport) == 2);
   }
 
   @Test
@@ -191,7 +191,7 @@ class SharedPortTest {
           "it is told of the refusal", () -> node.suspicions.contains("b CONNECT_REFUSED"));
     }
     for (int left = GROUPS; left > 1; left--) {
-      Peer trying = port.trying.get(second.address());
+      PeerConnector trying = port.probers.get(second.address());
       Node lucky =
           here.stream()
               .filter(node -> node.transport.peers.contains(trying))
@@ -203,7 +203,7 @@ class SharedPortTest {
     // It hears the others, and calls nobody by itself.
     serve(second);
     assertEquals(2, here.getFirst().callUntilAnswered(second, 2));
-    assertEquals(Map.of(), port.trying);
+    assertEquals(Map.of(), port.probers);
   }
 
   @Test
@@ -218,16 +218,16 @@ class SharedPortTest {
     CompletableFuture<Boolean> triedByOne = new CompletableFuture<>();
     port.loop.execute(
         () -> {
-          Peer trying = port.trying.get(second.address());
+          PeerConnector trying = port.probers.get(second.address());
           here.stream()
               .flatMap(node -> node.transport.peers.stream())
               .filter(peer -> !peer.equals(trying))
               .findFirst()
               .orElseThrow()
-              .notMade(new EOFException("it was cut off"), Set.of());
-          triedByOne.complete(trying.equals(port.trying.get(second.address())));
+              .onConnectFailed(new EOFException("it was cut off"), Set.of());
+          triedByOne.complete(trying.equals(port.probers.get(second.address())));
         });
-    assertTrue(triedByOne.get(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    assertTrue(triedByOne.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
   @Test
@@ -242,14 +242,14 @@ class SharedPortTest {
     Node.awaitThat("it is refused", () -> there.provider.statistics().turnedAway() > 0);
     CountDownLatch later = new CountDownLatch(1);
     var unused =
-        here.transport.port.loop.at(Deadline.after(Duration.ofMillis(50)), later::countDown);
-    assertTrue(later.await(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        here.transport.port.loop.schedule(Deadline.after(Duration.ofMillis(50)), later::countDown);
+    assertTrue(later.await(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     assertEquals(1, there.provider.statistics().turnedAway());
 
     Node started = Node.serve(new SocketTransport(), "y", second, 1);
     opened.add(started);
     started.transport.peersChanged(List.of(first));
-    Node.awaitThat("its greeting ends the pause", here.transport.peers.getFirst()::isUp);
+    Node.awaitThat("its greeting ends the pause", here.transport.peers.getFirst()::isConnected);
   }
 
   @Test
@@ -277,20 +277,22 @@ class SharedPortTest {
   void failedAttempt() throws Exception {
     List<Node> here = serve(first);
     Port port = here.getFirst().transport.port;
-    CompletableFuture<Set<Trunk>> attempts = new CompletableFuture<>();
+    CompletableFuture<Set<OutboundConnection>> attempts = new CompletableFuture<>();
 
     port.loop.execute(
         () -> {
-          Set<Trunk> seen = new HashSet<>();
+          Set<OutboundConnection> seen = new HashSet<>();
           for (Node node : here) {
-            new Peer(node.transport, second, new Peer.Contact(node.transport, "b")).keep(true);
-            seen.addAll(port.trunks.values());
+            new PeerConnector(
+                    node.transport, second, new PeerConnector.FailureDetector(node.transport, "b"))
+                .keep(true);
+            seen.addAll(port.outbound.values());
             seen.forEach(trunk -> trunk.close(new ConnectException("Connection refused")));
           }
           attempts.complete(seen);
         });
 
-    assertEquals(1, attempts.get(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS).size());
+    assertEquals(1, attempts.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS).size());
     for (Node node : here) {
       Node.awaitThat("each is told", () -> node.suspicions.contains("b CONNECT_REFUSED"));
     }
@@ -302,9 +304,9 @@ class SharedPortTest {
     opened.add(Node.serve(new SocketTransport(), "x", first, 1));
     Endpoint silent = (Endpoint) new SocketTransport().open(new TransportContext("y", first, 1));
     opened.add(Node.serve(new SocketTransport(), "y", second, 1));
-    Awaited reply = new Awaited();
-    opened.getLast().transport.send(first, Node.heartbeat(1), Node.PATIENCE, reply);
-    Node.awaitThat("it has connected", () -> Running.sockets(silent) == 2);
+    ReplyFuture reply = new ReplyFuture();
+    opened.getLast().transport.send(first, Node.heartbeat(1), Node.TIMEOUT, reply);
+    Node.awaitThat("it has connected", () -> Resources.sockets(silent) == 2);
     silent.close();
     IOException refused = assertThrows(IOException.class, reply::await);
     assertTrue(refused.getMessage().contains("group is 'y'"), refused::getMessage);
@@ -316,7 +318,7 @@ class SharedPortTest {
     Node busy = Node.serve(new SocketTransport(), "x", first, 1);
     opened.add(busy);
     Endpoint next = (Endpoint) new SocketTransport().open(new TransportContext("y", first, 1));
-    try (Stranger peer = Stranger.connect(busy)) {
+    try (RawConnection peer = RawConnection.connect(busy)) {
       EventLoop loop = busy.transport.port.loop;
       loop.execute(
           () -> {
@@ -330,7 +332,8 @@ class SharedPortTest {
       assertEquals(Frame.Kind.HELLO, answer.kind);
       assertTrue(
           loop.selector.keys().stream()
-              .anyMatch(key -> key.attachment() instanceof Incoming known && known.isMember()));
+              .anyMatch(
+                  key -> key.attachment() instanceof InboundConnection known && known.isMember()));
     } finally {
       next.close();
     }
@@ -343,7 +346,7 @@ class SharedPortTest {
     Node node = Node.serve(new SocketTransport(), "x", first, 1);
     opened.add(node);
     opened.add(Node.serve(new SocketTransport(), "y", first, 1));
-    try (Stranger peer = Stranger.connect(node)) {
+    try (RawConnection peer = RawConnection.connect(node)) {
       peer.send(new Hello("y", "b", 1).toFrame(Frames.SHARES), Frame.endOfStream(0, "it left"));
       assertEquals(Frames.SHARES, peer.read().correlation);
       for (String group : List.of("x", "y")) {

@@ -81,7 +81,7 @@ class SharedPortTlsTest {
           new Speaker.Proved(Set.of("a"), false), there.get(group).origins.remove().speaker());
     }
 
-    assertEquals(2, Running.sockets(here.getFirst().transport));
+    assertEquals(2, Resources.sockets(here.getFirst().transport));
   }
 
   @Test

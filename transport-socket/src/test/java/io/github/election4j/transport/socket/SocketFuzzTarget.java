@@ -70,7 +70,7 @@ public final class SocketFuzzTarget {
       if (!hello.equals(again) || !Arrays.equals(frame.body, hello.toFrame(0).body)) {
         throw new AssertionError(hello + " is written as " + again);
       }
-      hello.requireSpeaksWith(new Hello("orders", "a", 1), Optional.empty());
+      hello.requireAcceptable(new Hello("orders", "a", 1), Optional.empty());
     } catch (ProtocolException refused) {
       if (refused.getMessage().chars().anyMatch(Character::isISOControl)) {
         throw new AssertionError("a control character in: " + refused.getMessage());

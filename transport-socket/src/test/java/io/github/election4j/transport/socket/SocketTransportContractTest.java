@@ -77,6 +77,6 @@ class SocketTransportContractTest extends NonBlockingTransportContract {
 
   @Override
   protected Collection<String> liveThreads() {
-    return opened.stream().flatMap(endpoint -> Running.threads(endpoint).stream()).toList();
+    return opened.stream().flatMap(endpoint -> Resources.threads(endpoint).stream()).toList();
   }
 }

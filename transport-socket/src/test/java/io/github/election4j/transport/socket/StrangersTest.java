@@ -45,7 +45,7 @@ class StrangersTest {
     return node;
   }
 
-  private Stranger keep(Stranger stranger) {
+  private RawConnection keep(RawConnection stranger) {
     opened.add(stranger);
     return stranger;
   }
@@ -66,7 +66,7 @@ class StrangersTest {
   /** One was turned away for this, and nobody for anything else. */
   private static void expectFault(Node node, ProtocolException.Fault fault) throws Exception {
     expectTurnedAway(node, 1);
-    Map<String, Long> counts = node.provider.refusals.counters();
+    Map<String, Long> counts = node.provider.rejections.counters();
     for (ProtocolException.Fault each : ProtocolException.Fault.values()) {
       String counter = "connections-turned-away-" + each.counter();
       assertEquals(each == fault ? 1 : 0, counts.get(counter), counter);
@@ -76,11 +76,11 @@ class StrangersTest {
   /** One limit was met so often, and no other. */
   private static void expectOverLimit(Node node, Limit limit, long count) throws Exception {
     Node.awaitThat(
-        "%d are counted: %s".formatted(count, node.provider.refusals.counters()),
-        () -> node.provider.refusals.overLimit(limit) == count);
+        "%d are counted: %s".formatted(count, node.provider.rejections.counters()),
+        () -> node.provider.rejections.overLimit(limit) == count);
     for (Limit other : Limit.values()) {
       assertEquals(
-          other == limit ? count : 0, node.provider.refusals.overLimit(other), other.counter());
+          other == limit ? count : 0, node.provider.rejections.overLimit(other), other.counter());
     }
   }
 
@@ -95,7 +95,7 @@ class StrangersTest {
   @DisplayName("text of another protocol")
   void otherProtocol() throws Exception {
     Node node = serve();
-    Stranger browser = keep(Stranger.connect(node));
+    RawConnection browser = keep(RawConnection.connect(node));
     browser.send("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
     assertTrue(browser.readToTheEnd().orElse("").startsWith("frame has length 1195725856"));
     expectTurnedAway(node, 1);
@@ -106,7 +106,7 @@ class StrangersTest {
   @DisplayName("a first frame that is no hello")
   void noHello() throws Exception {
     Node node = serve();
-    Stranger stranger = keep(Stranger.connect(node));
+    RawConnection stranger = keep(RawConnection.connect(node));
     stranger.send(new Frame(Frame.Kind.REQUEST, 1, new byte[20]));
     assertEquals(Optional.of("first frame is REQUEST; expected HELLO"), stranger.readToTheEnd());
     expectFault(node, ProtocolException.Fault.PROTOCOL);
@@ -116,7 +116,7 @@ class StrangersTest {
   @DisplayName("a hello of another group, which is told so, and not the name of this one")
   void otherGroup() throws Exception {
     Node node = serve();
-    Stranger stranger = keep(Stranger.greet(node, new Hello("other", "x", 1)));
+    RawConnection stranger = keep(RawConnection.greet(node, new Hello("other", "x", 1)));
     assertEquals(
         Optional.of("group is 'other'; expected another, which the log of the member here names"),
         stranger.readToTheEnd());
@@ -127,7 +127,7 @@ class StrangersTest {
   @DisplayName("a hello in this member's own name")
   void ownName() throws Exception {
     Node node = serve();
-    Stranger stranger = keep(Stranger.greet(node, new Hello(Node.GROUP, "a", 1)));
+    RawConnection stranger = keep(RawConnection.greet(node, new Hello(Node.GROUP, "a", 1)));
     assertTrue(stranger.readToTheEnd().orElse("").contains("is this member's own"));
     expectFault(node, ProtocolException.Fault.IDENTITY);
   }
@@ -136,7 +136,7 @@ class StrangersTest {
   @DisplayName("a hello of another version, which is told so")
   void otherVersion() throws Exception {
     Node node = serve();
-    Stranger stranger = keep(Stranger.connect(node));
+    RawConnection stranger = keep(RawConnection.connect(node));
     byte[] hello = PEER.toFrame(0).toBytes();
     hello[18] = 9;
     stranger.send(hello);
@@ -148,7 +148,7 @@ class StrangersTest {
   @DisplayName("a hello frame that says it is large")
   void largeHello() throws Exception {
     Node node = serve();
-    Stranger stranger = keep(Stranger.connect(node));
+    RawConnection stranger = keep(RawConnection.connect(node));
     stranger.send(new byte[] {0, 0, 64, 0});
     assertTrue(stranger.readToTheEnd().isPresent());
     expectTurnedAway(node, 1);
@@ -158,7 +158,7 @@ class StrangersTest {
   @DisplayName("a frame after the handshake that is longer than any message")
   void oversizedFrame() throws Exception {
     Node node = serve();
-    Stranger stranger = keep(Stranger.greet(node, PEER));
+    RawConnection stranger = keep(RawConnection.greet(node, PEER));
     assertEquals(Frame.Kind.HELLO, stranger.read().kind);
     stranger.send(new byte[] {0, 16, 0, 0});
     assertEquals(Optional.empty(), stranger.readToTheEnd());
@@ -170,14 +170,14 @@ class StrangersTest {
   @DisplayName("a request that is no message, and a message that is no request")
   void noRequest() throws Exception {
     Node node = serve();
-    Stranger first = keep(Stranger.greet(node, PEER));
+    RawConnection first = keep(RawConnection.greet(node, PEER));
     first.send(new Frame(Frame.Kind.REQUEST, 1, new byte[20]));
     assertEquals(Optional.empty(), first.readToTheEnd());
-    Stranger second = keep(Stranger.greet(node, PEER));
+    RawConnection second = keep(RawConnection.greet(node, PEER));
     byte[] reply = new WireCodec(Node.GROUP).encode(Node.granted(Node.heartbeat(1)));
     second.send(new Frame(Frame.Kind.REQUEST, 1, reply));
     assertEquals(Optional.empty(), second.readToTheEnd());
-    Stranger third = keep(Stranger.greet(node, PEER));
+    RawConnection third = keep(RawConnection.greet(node, PEER));
     third.send(new Frame(Frame.Kind.REPLY, 1, reply));
     assertEquals(Optional.empty(), third.readToTheEnd());
     expectTurnedAway(node, 3);
@@ -188,7 +188,7 @@ class StrangersTest {
   @DisplayName("a hello that comes byte by byte, each within the timeout but not all")
   void slowHello() throws Exception {
     Node node = serve(SocketTransport.builder().handshakeTimeout(Duration.ofMillis(200)));
-    Stranger slow = keep(Stranger.connect(node));
+    RawConnection slow = keep(RawConnection.connect(node));
     slow.drip(PEER.toFrame(0).toBytes());
     expectTurnedAway(node, 1);
     expectOverLimit(node, Limit.HANDSHAKE_TIME, 1);
@@ -203,13 +203,13 @@ class StrangersTest {
                 .with(Limit.CONNECTIONS, 8)
                 .with(Limit.CONNECTIONS_OF_STRANGERS, 3)
                 .with(Limit.CONNECTIONS_OF_HOST, 8));
-    List<Stranger> inside = new ArrayList<>();
+    List<RawConnection> inside = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      Stranger peer = keep(Stranger.greet(node, new Hello(Node.GROUP, "x" + i, 1)));
+      RawConnection peer = keep(RawConnection.greet(node, new Hello(Node.GROUP, "x" + i, 1)));
       assertEquals(Frame.Kind.HELLO, peer.read().kind);
       inside.add(peer);
     }
-    Stranger outside = keep(Stranger.greet(node, PEER));
+    RawConnection outside = keep(RawConnection.greet(node, PEER));
     assertEquals(
         Optional.of(
             "3 connections are open already; that is the most for those who are no known members"),
@@ -217,7 +217,7 @@ class StrangersTest {
     expectTurnedAway(node, 1);
     expectOverLimit(node, Limit.CONNECTIONS_OF_STRANGERS, 1);
     byte[] request = new WireCodec(Node.GROUP).encode(Node.heartbeat(1));
-    for (Stranger peer : inside) {
+    for (RawConnection peer : inside) {
       assertEquals(
           Frame.Kind.REPLY, peer.send(new Frame(Frame.Kind.REQUEST, 5, request)).read().kind);
     }
@@ -229,9 +229,9 @@ class StrangersTest {
   void tooManyHandshakes() throws Exception {
     Node node =
         serve(SocketTransport.builder().maxHandshakes(2).handshakeTimeout(Duration.ofMinutes(1)));
-    Stranger oldest = keep(Stranger.connect(node));
+    RawConnection oldest = keep(RawConnection.connect(node));
     for (int i = 0; i < 8; i++) {
-      keep(Stranger.connect(node));
+      keep(RawConnection.connect(node));
     }
     assertEquals(Optional.empty(), oldest.readToTheEnd());
     expectOverLimit(node, Limit.HANDSHAKES, 7);
@@ -242,7 +242,7 @@ class StrangersTest {
   @DisplayName("requests beyond those that may be in flight are refused, and the rest answered")
   void tooManyRequests() throws Exception {
     Node node = serve(SocketTransport.builder().maxRequestsInFlight(2));
-    Stranger eager = keep(Stranger.greet(node, PEER));
+    RawConnection eager = keep(RawConnection.greet(node, PEER));
     assertEquals(Frame.Kind.HELLO, eager.read().kind);
     byte[] held = new WireCodec(Node.GROUP).encode(Node.heartbeat(Node.HELD_ROUND));
     for (long id = 1; id <= 3; id++) {
@@ -261,7 +261,7 @@ class StrangersTest {
   @DisplayName("who only connects and goes, to see whether somebody listens, is not counted")
   void probe() throws Exception {
     Node node = serve();
-    Stranger.connect(node).close();
+    RawConnection.connect(node).close();
     expectHealthy(node);
     assertEquals(0, node.provider.statistics().turnedAway());
   }
@@ -270,32 +270,32 @@ class StrangersTest {
   @DisplayName("each host is logged once as a warning, and in detail only for those who debug")
   void loggedOnce() {
     LineLogger logger = new LineLogger(new ArrayList<>());
-    Refusals refusals = new Refusals(new Log(logger, Runnable::run));
-    refusals.turnedAway("10.0.0.1", new ProtocolException("no hello"));
-    refusals.turnedAway("10.0.0.1", new ProtocolException("no hello"));
-    refusals.turnedAway("10.0.0.2", new ProtocolException("no hello"));
+    Rejections rejections = new Rejections(new Log(logger, Runnable::run));
+    rejections.turnedAway("10.0.0.1", new ProtocolException("no hello"));
+    rejections.turnedAway("10.0.0.1", new ProtocolException("no hello"));
+    rejections.turnedAway("10.0.0.2", new ProtocolException("no hello"));
     assertEquals(
         List.of(Logger.Level.WARNING, Logger.Level.DEBUG, Logger.Level.WARNING), logger.levels);
-    assertEquals(3, refusals.statistics().turnedAway());
+    assertEquals(3, rejections.statistics().turnedAway());
   }
 
   @Test
   @DisplayName("each limit is logged once a minute with a count, and no more than a few hosts are")
   void loggedInBounds() {
     LineLogger logger = new LineLogger(new ArrayList<>());
-    Refusals refusals = new Refusals(new Log(logger, Runnable::run));
+    Rejections rejections = new Rejections(new Log(logger, Runnable::run));
     for (int i = 0; i < 100; i++) {
-      refusals.turnedAway("10.0.0.1", new ProtocolException(Limit.HANDSHAKES, "too many"));
-      refusals.turnedAway("10.0.0.1", new ProtocolException(Limit.IDLE_TIME, "idle"));
-      refusals.turnedAway("10.0.1." + i, new ProtocolException("no hello"));
+      rejections.turnedAway("10.0.0.1", new ProtocolException(Limit.HANDSHAKES, "too many"));
+      rejections.turnedAway("10.0.0.1", new ProtocolException(Limit.IDLE_TIME, "idle"));
+      rejections.turnedAway("10.0.1." + i, new ProtocolException("no hello"));
     }
-    refusals.refusedRequest(Limit.BYTES, "10.0.0.1", "too much");
-    refusals.warnOnce("listener", "other machines can connect");
-    refusals.warnOnce("listener", "other machines can connect");
+    rejections.refusedRequest(Limit.BYTES, "10.0.0.1", "too much");
+    rejections.warnOnce("listener", "other machines can connect");
+    rejections.warnOnce("listener", "other machines can connect");
     assertEquals(
         1 + 16 + 1 + 1,
         logger.levels.stream().filter(level -> level == Logger.Level.WARNING).count());
-    assertEquals(100, refusals.overLimit(Limit.HANDSHAKES));
-    assertEquals(100, refusals.overLimit(Limit.IDLE_TIME));
+    assertEquals(100, rejections.overLimit(Limit.HANDSHAKES));
+    assertEquals(100, rejections.overLimit(Limit.IDLE_TIME));
   }
 }

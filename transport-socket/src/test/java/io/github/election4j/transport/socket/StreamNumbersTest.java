@@ -46,11 +46,11 @@ class StreamNumbersTest {
 
   /** Each call takes a stream number, because a peer that nobody has named is forgotten. */
   private static void callAbsentMembers(Node caller, String address) {
-    List<Awaited> calls = new ArrayList<>();
+    List<ReplyFuture> calls = new ArrayList<>();
     for (int i = 0; i < ATTEMPTS_AT_ONCE; i++) {
-      calls.add(new Awaited());
+      calls.add(new ReplyFuture());
       Member absent = Member.of("absent-" + i, address);
-      caller.transport.send(absent, Node.heartbeat(1), Node.PATIENCE, calls.getLast());
+      caller.transport.send(absent, Node.heartbeat(1), Node.TIMEOUT, calls.getLast());
     }
     calls.forEach(call -> assertThrows(IOException.class, call::await));
   }
@@ -62,11 +62,11 @@ class StreamNumbersTest {
         Node first = Node.serve("a");
         Node second = Node.serve(first.provider, "second", first.member, 1)) {
       Member peer = Member.of("b", "127.0.0.1:" + played.getLocalPort());
-      first.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, new Awaited());
-      try (Stranger called = new Stranger(played.accept())) {
+      first.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
+      try (RawConnection called = new RawConnection(played.accept())) {
         called.send(new Hello(Node.GROUP, "b", 1).toFrame(called.read().correlation));
         long firstCall = called.read().correlation;
-        second.transport.send(peer, Node.heartbeat(1), Node.PATIENCE, new Awaited());
+        second.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
         called.send(new Hello("second", "b", 1).toFrame(called.read().correlation));
         long secondCall = called.read().correlation;
 

@@ -55,7 +55,7 @@ class SurvivalTest {
                         Optional.empty(),
                         Optional.empty(),
                         Options.DEFAULTS.limits(),
-                        Options.DEFAULTS.patience(),
+                        Options.DEFAULTS.timeouts(),
                         threads)));
         Node b = Node.serve("b")) {
       // A name, for which a thread is needed that asks what it stands for.
@@ -73,7 +73,7 @@ class SurvivalTest {
   }
 
   /** Throws an Error at one of the steps of its connection. */
-  private static final class Broken extends Link {
+  private static final class Broken extends Connection {
     private final boolean whenSecured;
     private final AtomicInteger ended = new AtomicInteger();
 
@@ -83,24 +83,24 @@ class SurvivalTest {
     }
 
     @Override
-    void secured() {
+    void onReadyForHello() {
       if (whenSecured) {
         throw new StackOverflowError("for the test");
       }
     }
 
     @Override
-    void take(Frame frame) {
+    void onFrame(Frame frame) {
       throw new StackOverflowError("for the test");
     }
 
     @Override
-    void ended(IOException reason) {
+    void onClosed(IOException reason) {
       ended.incrementAndGet();
     }
 
     @Override
-    boolean tellNext(IOException reason, boolean byOtherSide) {
+    boolean closeNextStream(IOException reason, boolean byOtherSide) {
       return false;
     }
   }
@@ -116,9 +116,10 @@ class SurvivalTest {
       Address there = Address.parse(b.member.address());
       for (boolean whenSecured : new boolean[] {true, false}) {
         Broken link = new Broken(port, there, whenSecured);
-        port.loop.execute(() -> link.dial(b.transport.port.where, Deadline.after(Node.PATIENCE)));
+        port.loop.execute(
+            () -> link.dial(b.transport.port.socketAddress, Deadline.after(Node.TIMEOUT)));
         if (!whenSecured) {
-          Node.awaitThat("it greets", link::isGreeting);
+          Node.awaitThat("it greets", link::awaitsHello);
           assertTrue(link.send(new Hello(Node.GROUP, "c", 1).toFrame(0)));
         }
         Node.awaitThat("it has ended", () -> link.ended.get() == 1);
@@ -203,8 +204,8 @@ class SurvivalTest {
             }
           });
       assertEquals(1, b.callUntilAnswered(member, 1));
-      Awaited pending = new Awaited();
-      endpoint.send(b.member, Node.heartbeat(Node.HELD_ROUND), Node.PATIENCE, pending);
+      ReplyFuture pending = new ReplyFuture();
+      endpoint.send(b.member, Node.heartbeat(Node.HELD_ROUND), Node.TIMEOUT, pending);
       Node.awaitThat("the request has arrived", () -> b.origins.size() == 1);
 
       endpoint.port.loop.selector.close();
@@ -212,7 +213,7 @@ class SurvivalTest {
       assertThrows(IOException.class, pending::await);
       Node.awaitThat("the handler was told: " + reasons, () -> reasons.size() == 1);
       assertThrows(
-          IOException.class, () -> endpoint.call(b.member, Node.heartbeat(2), Node.PATIENCE));
+          IOException.class, () -> endpoint.call(b.member, Node.heartbeat(2), Node.TIMEOUT));
       assertThrows(IOException.class, () -> b.call(member, 2));
       Node.awaitThat("the port is free", () -> !isListening(member));
       Node.serve(new SocketTransport(), member, 2).close();

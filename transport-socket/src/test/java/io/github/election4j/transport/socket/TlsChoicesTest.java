@@ -111,11 +111,11 @@ class TlsChoicesTest {
         new KeyPairFile.OwnKey(
             new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())));
     context.init(new KeyManager[] {key}, new TrustManager[] {new TrustsAll()}, null);
-    int port = node.transport.port.where.getPort();
+    int port = node.transport.port.socketAddress.getPort();
     try (SSLSocket socket =
         (SSLSocket)
             context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout((int) Node.PATIENCE.toMillis());
+      socket.setSoTimeout((int) Node.TIMEOUT.toMillis());
       socket.setEnabledProtocols(new String[] {OLDER});
       socket.startHandshake();
       return socket.getSession().getProtocol();
@@ -132,7 +132,7 @@ class TlsChoicesTest {
             SocketTransport.builder()
                 .tls(tls(own).pin(pin(own)).build())
                 .handshakeTimeout(Duration.ofMillis(200)));
-    try (Stranger slow = Stranger.connect(node)) {
+    try (RawConnection slow = RawConnection.connect(node)) {
       slow.drip(beginningOfHandshake());
     }
     Node.awaitThat("it is counted", () -> node.provider.statistics().turnedAway() == 1);

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsContractTest extends SocketTransportContractTest {
 
   /** On a busy machine a handshake may take seconds. */
-  private static final Options.Patience BUSY =
-      new Options.Patience(
+  private static final Options.Timeouts BUSY =
+      new Options.Timeouts(
           Duration.ofSeconds(20),
           Duration.ofMillis(20),
           Duration.ofMillis(500),
@@ -66,7 +66,7 @@ class TlsContractTest extends SocketTransportContractTest {
     return new SocketTransport(
         Options.DEFAULTS
             .withTls(MADE.computeIfAbsent(name, TlsContractTest::make))
-            .withPatience(BUSY)
+            .withTimeouts(BUSY)
             .with(Options.Limit.HANDSHAKE_TIME, BUSY.connect().toMillis()));
   }
 }

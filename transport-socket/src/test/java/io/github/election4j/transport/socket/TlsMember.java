@@ -17,13 +17,13 @@ final class TlsMember implements AutoCloseable {
   /** The first handshakes of a process may take seconds on a busy machine. */
   static final Options PATIENT =
       Options.DEFAULTS
-          .with(Limit.HANDSHAKE_TIME, Node.PATIENCE.toMillis())
-          .withPatience(
-              new Options.Patience(
-                  Node.PATIENCE,
-                  Options.DEFAULTS.patience().shortestPause(),
-                  Options.DEFAULTS.patience().longestPause(),
-                  Options.DEFAULTS.patience().silence()));
+          .with(Limit.HANDSHAKE_TIME, Node.TIMEOUT.toMillis())
+          .withTimeouts(
+              new Options.Timeouts(
+                  Node.TIMEOUT,
+                  Options.DEFAULTS.timeouts().minBackoff(),
+                  Options.DEFAULTS.timeouts().maxBackoff(),
+                  Options.DEFAULTS.timeouts().silence()));
 
   final List<String> lines = new CopyOnWriteArrayList<>();
   final Node node;
@@ -32,7 +32,9 @@ final class TlsMember implements AutoCloseable {
     Log log = new Log(new LineLogger(lines), Runnable::run);
     this.node =
         Node.serve(
-            new SocketTransport(options, new Refusals(log)), Member.of(id, Ports.freeAddress()), 1);
+            new SocketTransport(options, new Rejections(log)),
+            Member.of(id, Ports.freeAddress()),
+            1);
   }
 
   static TlsMember plain(String id) throws IOException {

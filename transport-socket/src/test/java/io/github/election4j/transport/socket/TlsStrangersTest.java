@@ -68,8 +68,9 @@ class TlsStrangersTest {
 
   private Socket connect() throws IOException {
     Socket socket =
-        new Socket(InetAddress.getLoopbackAddress(), member.node.transport.port.where.getPort());
-    socket.setSoTimeout((int) Node.PATIENCE.toMillis());
+        new Socket(
+            InetAddress.getLoopbackAddress(), member.node.transport.port.socketAddress.getPort());
+    socket.setSoTimeout((int) Node.TIMEOUT.toMillis());
     return socket;
   }
 

@@ -106,7 +106,7 @@ class TlsTest {
   void operator() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
-    SocketTransport.ask(a.member(), Node.GROUP, new StatusRequest(), Node.PATIENCE, operator);
+    SocketTransport.ask(a.member(), Node.GROUP, new StatusRequest(), Node.TIMEOUT, operator);
     assertEquals(new Speaker.Proved(Set.of(), true), a.node.origins.element().speaker());
     Member other = Member.of("b", a.member().address());
     IOException wrong =
@@ -114,7 +114,7 @@ class TlsTest {
             IOException.class,
             () ->
                 SocketTransport.ask(
-                    other, Node.GROUP, new StatusRequest(), Node.PATIENCE, operator));
+                    other, Node.GROUP, new StatusRequest(), Node.TIMEOUT, operator));
     assertTrue(wrong.getMessage().contains("names election://test/a"), wrong.getMessage());
     a.expectLine("it refuses this connection: its certificate names election://test/a; expected");
   }
@@ -127,7 +127,7 @@ class TlsTest {
     try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Thread relay = Thread.startVirtualThread(new FutureTask<>(() -> cutFirst(door, a.member())));
       Member behind = Member.of("a", "127.0.0.1:" + door.getLocalPort());
-      SocketTransport.ask(behind, Node.GROUP, new StatusRequest(), Node.PATIENCE, operator);
+      SocketTransport.ask(behind, Node.GROUP, new StatusRequest(), Node.TIMEOUT, operator);
       assertEquals(1, a.node.origins.size());
       relay.join();
     }
@@ -234,8 +234,7 @@ class TlsTest {
         assertThrows(
             IOException.class,
             () ->
-                SocketTransport.ask(
-                    a.member(), "other", new StatusRequest(), Node.PATIENCE, other));
+                SocketTransport.ask(a.member(), "other", new StatusRequest(), Node.TIMEOUT, other));
     assertTrue(refused.getMessage().contains("election://test/a"), refused.getMessage());
     a.expectLine("its certificate names election://other/b; expected a member or an operator");
   }
@@ -277,7 +276,7 @@ class TlsTest {
             IOException.class,
             () ->
                 SocketTransport.ask(
-                    a.member(), Node.GROUP, new StatusRequest(), Node.PATIENCE, operator));
+                    a.member(), Node.GROUP, new StatusRequest(), Node.TIMEOUT, operator));
     assertInstanceOf(RequestRefusedException.class, answered.getCause().getCause());
     a.expectLine("its certificate expired at");
   }
@@ -294,10 +293,10 @@ class TlsTest {
             .context(contextOf(authority.issue(CertificateNames.operatorUri(Node.GROUP))))
             .build();
     Request status = new StatusRequest();
-    SocketTransport.ask(a.member(), Node.GROUP, status, Node.PATIENCE, operator);
+    SocketTransport.ask(a.member(), Node.GROUP, status, Node.TIMEOUT, operator);
     assertThrows(
         IOException.class,
-        () -> SocketTransport.ask(a.member(), "other", status, Node.PATIENCE, operator));
+        () -> SocketTransport.ask(a.member(), "other", status, Node.TIMEOUT, operator));
     assertTrue(other.origins.isEmpty());
   }
 
@@ -314,7 +313,7 @@ class TlsTest {
     for (int days = 0; days <= 41; days++) {
       int day = days;
       context
-          .warningOfEnd(now.plus(Duration.ofDays(days)))
+          .expiryWarning(now.plus(Duration.ofDays(days)))
           .ifPresent(warning -> told.putIfAbsent(warning.hashCode(), day + " " + warning));
     }
     assertEquals(4, told.size(), told::toString);

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /** Lets a test wait for the reply to a request that it has sent. */
-final class Awaited implements ReplyReceiver {
+final class ReplyFuture implements ReplyReceiver {
 
   private final CompletableFuture<Reply> outcome = new CompletableFuture<>();
 

@@ -14,25 +14,25 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("EventLoop.Alarms")
-class AlarmsTest {
+class TimerQueueTest {
 
   /** Near the end of the clock's numbers, so that all that is compared wraps around. */
   private static final long START = Math.subtractExact(Long.MAX_VALUE, 50);
 
-  private final EventLoop.Alarms alarms = new EventLoop.Alarms();
+  private final EventLoop.TimerQueue timers = new EventLoop.TimerQueue();
   private final List<Integer> rung = new ArrayList<>();
 
-  private EventLoop.Alarm add(long after, int number) {
-    return alarms.add(START + after, () -> rung.add(number));
+  private EventLoop.Timer add(long after, int number) {
+    return timers.add(START + after, () -> rung.add(number));
   }
 
   /** Whether the thread must be woken for it. */
-  private boolean wakes(EventLoop.Alarm alarm) {
-    return alarms.comesBeforeNextLook(alarm);
+  private boolean wakes(EventLoop.Timer timer) {
+    return timers.needsWakeUp(timer);
   }
 
   private void ring(long after) {
-    alarms.ring(START + after, Runnable::run);
+    timers.fireDue(START + after, Runnable::run);
   }
 
   @Test
@@ -41,25 +41,25 @@ class AlarmsTest {
     add(200, 3);
     add(100, 1);
     add(100, 2);
-    assertEquals(100, alarms.untilNextLook(START));
+    assertEquals(100, timers.nanosUntilWakeUp(START));
     ring(99);
     assertEquals(List.of(), rung);
     ring(150);
     assertEquals(List.of(1, 2), rung);
-    assertEquals(50, alarms.untilNextLook(START + 150));
+    assertEquals(50, timers.nanosUntilWakeUp(START + 150));
     ring(1_000);
     ring(1_000);
     assertEquals(List.of(1, 2, 3), rung);
-    assertEquals(EventLoop.Alarms.FOR_EVER, alarms.untilNextLook(START + 1_000));
+    assertEquals(EventLoop.TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 1_000));
   }
 
   @Test
   @DisplayName("that are cancelled do not ring")
   void cancelled() {
-    EventLoop.Alarm alarm = add(100, 1);
+    EventLoop.Timer timer = add(100, 1);
     add(100, 2);
-    alarms.cancel(alarm);
-    alarms.cancel(alarm);
+    timers.cancel(timer);
+    timers.cancel(timer);
     ring(100);
     assertEquals(List.of(2), rung);
   }
@@ -67,9 +67,9 @@ class AlarmsTest {
   @Test
   @DisplayName("wake whoever waits longer than for them, and nobody else")
   void wake() {
-    assertEquals(EventLoop.Alarms.FOR_EVER, alarms.untilNextLook(START));
+    assertEquals(EventLoop.TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     assertTrue(wakes(add(100, 1)));
-    assertEquals(100, alarms.untilNextLook(START));
+    assertEquals(100, timers.nanosUntilWakeUp(START));
     assertFalse(wakes(add(100, 2)));
     assertFalse(wakes(add(101, 3)));
     assertTrue(wakes(add(99, 4)));
@@ -78,28 +78,28 @@ class AlarmsTest {
   @Test
   @DisplayName("that follow each other and are cancelled in time wake nobody: that is a heartbeat")
   void steadyCalls() {
-    assertEquals(EventLoop.Alarms.FOR_EVER, alarms.untilNextLook(START));
+    assertEquals(EventLoop.TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     int woken = 0;
     for (int beat = 0; beat < 1_000; beat++) {
       long now = beat * 50L;
-      EventLoop.Alarm first = add(now + 100, 1);
-      EventLoop.Alarm second = add(now + 100, 2);
+      EventLoop.Timer first = add(now + 100, 1);
+      EventLoop.Timer second = add(now + 100, 2);
       woken += (wakes(first) ? 1 : 0) + (wakes(second) ? 1 : 0);
-      alarms.cancel(first);
-      assertTrue(alarms.untilNextLook(START + now + 1) > 50);
-      alarms.cancel(second);
-      assertTrue(alarms.untilNextLook(START + now + 2) > 50);
+      timers.cancel(first);
+      assertTrue(timers.nanosUntilWakeUp(START + now + 1) > 50);
+      timers.cancel(second);
+      assertTrue(timers.nanosUntilWakeUp(START + now + 2) > 50);
     }
     assertEquals(2, woken);
-    assertTrue(alarms.untilNextLook(START + 999 * 50L + 100) > 0);
+    assertTrue(timers.nanosUntilWakeUp(START + 999 * 50L + 100) > 0);
   }
 
   @Test
   @DisplayName("that were cancelled leave one look behind, and then nothing")
   void lastLook() {
-    alarms.cancel(add(100, 1));
-    assertEquals(90, alarms.untilNextLook(START + 10));
-    assertEquals(EventLoop.Alarms.FOR_EVER, alarms.untilNextLook(START + 100));
-    assertEquals(EventLoop.Alarms.FOR_EVER, alarms.untilNextLook(START + 101));
+    timers.cancel(add(100, 1));
+    assertEquals(90, timers.nanosUntilWakeUp(START + 10));
+    assertEquals(EventLoop.TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 100));
+    assertEquals(EventLoop.TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 101));
   }
 }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 
 @DisplayName("What a heartbeat costs, in threads that are woken")
-class LifeLineCostTest {
+class HeartbeatCostTest {
 
   private static final int HEARTBEATS = 500;
   private static final int ROUNDS = 50;
@@ -59,7 +59,7 @@ class LifeLineCostTest {
   }
 
   private static void beat(Endpoint leader, Member follower, long round) throws Exception {
-    Awaited reply = new Awaited();
+    ReplyFuture reply = new ReplyFuture();
     leader.send(follower, Node.heartbeat(round), RPC_TIMEOUT, reply);
     assertInstanceOf(HeartbeatReply.class, reply.await());
   }
@@ -93,7 +93,7 @@ class LifeLineCostTest {
       assertTrue(atLeader <= HEARTBEATS + 1, "leader: " + atLeader);
       assertTrue(atFollower <= HEARTBEATS + 1, "follower: " + atFollower);
       assertEquals(List.of("election-socket-b"), handler.threads.stream().distinct().toList());
-      assertEquals(List.of("election-socket-a"), Running.threads(leader));
+      assertEquals(List.of("election-socket-a"), Resources.threads(leader));
     }
   }
 
@@ -115,15 +115,15 @@ class LifeLineCostTest {
       long before =
           followers.getFirst().port.loop.turns.get() + leaders.getFirst().port.loop.turns.get();
       for (int round = 0; round < ROUNDS; round++) {
-        List<Awaited> replies = new ArrayList<>();
+        List<ReplyFuture> replies = new ArrayList<>();
         Turn.take(
             () -> {
               for (Endpoint leader : leaders) {
-                replies.add(new Awaited());
+                replies.add(new ReplyFuture());
                 leader.send(to, Node.heartbeat(1), RPC_TIMEOUT, replies.getLast());
               }
             });
-        for (Awaited reply : replies) {
+        for (ReplyFuture reply : replies) {
           assertInstanceOf(HeartbeatReply.class, reply.await());
         }
       }

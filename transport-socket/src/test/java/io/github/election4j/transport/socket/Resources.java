@@ -9,9 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What a member's transport holds of the system. */
-final class Running {
+final class Resources {
 
-  private Running() {}
+  private Resources() {}
 
   /** The sockets of its port, the one that listens among them. */
   static int sockets(Endpoint endpoint) {

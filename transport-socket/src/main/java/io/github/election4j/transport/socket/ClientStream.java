@@ -33,30 +33,30 @@ import java.util.function.Consumer;
 
 /**
  * The way of one member to a peer: an attempt to reach it at one of the places of its address, and
- * the conversation that comes of it, on a {@link Trunk} that other members of this process may use
- * too. On the loop's thread, but for {@link #send} and the end of calls.
+ * the conversation that comes of it, on a {@link OutboundConnection} that other members of this
+ * process may use too. On the loop's thread, but for {@link #send} and the end of calls.
  */
-final class Way implements Peer.State {
+final class ClientStream implements PeerConnector.State {
 
   private final Endpoint endpoint;
-  private final Peer peer;
+  private final PeerConnector peer;
   final Address address;
   final Deadline deadline;
-  private final EventLoop.Alarm alarm;
+  private final EventLoop.Timer timer;
 
   private final Deque<InetSocketAddress> candidates = new ArrayDeque<>();
   private final Set<InetSocketAddress> tried = new HashSet<>();
   private Optional<IOException> failure = Optional.empty();
 
-  private Optional<Trunk> trunk = Optional.empty();
+  private Optional<OutboundConnection> connection = Optional.empty();
 
   /** Its stream number on the trunk. */
   private int number;
 
-  private Optional<Hello> greeting = Optional.empty();
+  private Optional<Hello> peerHello = Optional.empty();
 
-  private long madeAtNanos;
-  private volatile boolean made;
+  private long openedNanos;
+  private volatile boolean open;
 
   /** Those that have no reply, by the lower part of their correlation ids. */
   private final Map<Long, Call> calls = new ConcurrentHashMap<>();
@@ -64,38 +64,38 @@ final class Way implements Peer.State {
   private volatile Optional<IOException> end = Optional.empty();
 
   /** Has until the deadline to meet the peer. */
-  Way(Endpoint endpoint, Peer peer, Address address) {
+  ClientStream(Endpoint endpoint, PeerConnector peer, Address address) {
     this.endpoint = endpoint;
     this.peer = peer;
     this.address = address;
-    this.deadline = Deadline.after(endpoint.port.options.patience().connect());
-    this.alarm = endpoint.port.loop.at(deadline, this::timeUp);
+    this.deadline = Deadline.after(endpoint.port.options.timeouts().connect());
+    this.timer = endpoint.port.loop.schedule(deadline, this::onConnectTimeout);
   }
 
-  private void timeUp() {
+  private void onConnectTimeout() {
     fail(new SocketTimeoutException("the connection could not be made in time"));
   }
 
   /** The place that is tried, or was reached. */
-  InetSocketAddress where() {
+  InetSocketAddress socketAddress() {
     return candidates.getFirst();
   }
 
-  Hello greeting() {
-    return greeting.orElseThrow();
+  Hello peerHello() {
+    return peerHello.orElseThrow();
   }
 
-  boolean hasGreeted() {
-    return greeting.isPresent();
+  boolean hasPeerHello() {
+    return peerHello.isPresent();
   }
 
   /** Whether requests can go out. From any thread. */
-  boolean isMade() {
-    return made;
+  boolean isOpen() {
+    return open;
   }
 
   long lastedNanos() {
-    return System.nanoTime() - madeAtNanos;
+    return System.nanoTime() - openedNanos;
   }
 
   boolean isUsed() {
@@ -103,8 +103,8 @@ final class Way implements Peer.State {
   }
 
   /** The name of the peer stands for these places: all are tried in turn. */
-  void found(List<InetSocketAddress> places) {
-    endpoint.noted(places);
+  void onResolved(List<InetSocketAddress> places) {
+    endpoint.warnIfUnreachable(places);
     candidates.addAll(places);
     tryNext();
   }
@@ -119,17 +119,17 @@ final class Way implements Peer.State {
               ? failure.get()
               : new IOException("no address stands behind the name"));
     } else {
-      Trunk.connect(endpoint.port, this, deadline.share(candidates.size()));
+      OutboundConnection.connect(endpoint.port, this, deadline.share(candidates.size()));
     }
   }
 
   void fail(IOException reason) {
-    leave(reason);
-    peer.notMade(reason, tried);
+    close(reason);
+    peer.onConnectFailed(reason, tried);
   }
 
-  void joins(Trunk connection, int streamNumber) {
-    trunk = Optional.of(connection);
+  void attach(OutboundConnection connection, int streamNumber) {
+    this.connection = Optional.of(connection);
     number = streamNumber;
   }
 
@@ -138,28 +138,28 @@ final class Way implements Peer.State {
   }
 
   private Optional<Proof> proof() {
-    return trunk.orElseThrow().proof(endpoint.own.group());
+    return connection.orElseThrow().proof(endpoint.own.group());
   }
 
   /** Says who this side is, if the other side has proved to be the peer where it must. */
-  void greet() throws ProtocolException {
+  void sendHello() throws ProtocolException {
     Hello.requireProof(proof(), endpoint.own, Optional.of(peer.member.id()));
     Frame hello = endpoint.own.toFrame(CorrelationId.ofHello(number, peer.member.id()));
-    boolean unused = trunk.orElseThrow().send(hello);
+    boolean unused = connection.orElseThrow().send(hello);
   }
 
-  void greeted(Frame frame) throws ProtocolException {
-    greeting =
-        Optional.of(Hello.answered(frame, endpoint.own, Optional.of(peer.member.id()), proof()));
+  void onHello(Frame frame) throws ProtocolException {
+    peerHello =
+        Optional.of(Hello.readAnswer(frame, endpoint.own, Optional.of(peer.member.id()), proof()));
   }
 
   /** Calls can pass, and those that have waited do. */
-  void made() {
-    endpoint.port.loop.cancel(alarm);
-    madeAtNanos = System.nanoTime();
+  void open() {
+    endpoint.port.loop.cancel(timer);
+    openedNanos = System.nanoTime();
     List<Call> waiting = List.copyOf(calls.values());
-    made = true;
-    peer.made(this);
+    open = true;
+    peer.onOpened(this);
     for (Call call : waiting) {
       write(call);
     }
@@ -170,14 +170,14 @@ final class Way implements Peer.State {
    * made: then the request waits for that.
    */
   void send(Call call) {
-    call.limit();
+    call.startTimer();
     long callNumber = endpoint.port.nextCallNumber();
     calls.put(callNumber, call);
-    call.waitsAt(this, callNumber);
+    call.attach(this, callNumber);
     // Read after the call is in the map: failCalls() writes, then goes through the map.
     if (end.isPresent()) {
       call.fail(end.get());
-    } else if (made) {
+    } else if (open) {
       write(call);
     }
   }
@@ -185,7 +185,7 @@ final class Way implements Peer.State {
   private void write(Call call) {
     byte[] request = endpoint.codec.encode(call.request);
     Frame.Kind kind = offersRepetition(call) ? Frame.Kind.REPEATED : Frame.Kind.REQUEST;
-    if (!trunk
+    if (!connection
         .orElseThrow()
         .send(new Frame(kind, CorrelationId.of(number, call.number), request))) {
       call.fail(new IOException("the connection ended, or takes no more: the peer does not read"));
@@ -193,7 +193,7 @@ final class Way implements Peer.State {
   }
 
   private boolean offersRepetition(Call call) {
-    return call.repeatEveryNanos > 0 && trunk.orElseThrow().repeats();
+    return call.repeatEveryNanos > 0 && connection.orElseThrow().repeats();
   }
 
   void forget(Call call) {
@@ -203,11 +203,11 @@ final class Way implements Peer.State {
     }
   }
 
-  void late(Call call) {
-    trunk.ifPresent(connection -> connection.late(call.begunNanos));
+  void onCallTimeout(Call call) {
+    connection.ifPresent(connection -> connection.onCallTimeout(call.startNanos));
   }
 
-  void take(Frame frame) throws IOException {
+  void onFrame(Frame frame) throws IOException {
     Optional<Call> call = Optional.ofNullable(calls.get(CorrelationId.call(frame.correlation)));
     if (frame.kind == Frame.Kind.REFUSED) {
       if (frame.correlation == 0) {
@@ -215,13 +215,13 @@ final class Way implements Peer.State {
       }
       call.ifPresent(
           waiting -> waiting.fail(new IOException("it gives no reply: " + frame.reason())));
-      trunk.orElseThrow().repeatedCalls.onEnded(frame.correlation);
+      connection.orElseThrow().repeatedCalls.onEnded(frame.correlation);
     } else if (frame.kind != Frame.Kind.REPLY && frame.kind != Frame.Kind.REPEATED) {
       throw new ProtocolException("frame is %s; expected a reply".formatted(frame.kind));
     } else {
       boolean delivered = call.isPresent() && deliver(call.get(), frame);
       if (!delivered && frame.kind == Frame.Kind.REPEATED) {
-        trunk.orElseThrow().send(Frame.refused(frame.correlation, "the call has ended"));
+        connection.orElseThrow().send(Frame.refused(frame.correlation, "the call has ended"));
       }
     }
   }
@@ -239,16 +239,16 @@ final class Way implements Peer.State {
         return false;
       }
       if (repeated) {
-        RepeatedCalls all = trunk.orElseThrow().repeatedCalls;
+        RepeatedCalls all = connection.orElseThrow().repeatedCalls;
         Runnable end = all.add(frame.correlation, call.repeatEveryNanos, call.receiver);
-        call.tell(to -> to.replied(reply, end));
+        call.notifyReceiver(to -> to.replied(reply, end));
       } else {
-        call.tell(to -> to.replied(reply));
+        call.notifyReceiver(to -> to.replied(reply));
       }
       return true;
-    } catch (ProtocolException wrong) {
-      call.fail(wrong);
-      throw wrong;
+    } catch (ProtocolException violation) {
+      call.fail(violation);
+      throw violation;
     }
   }
 
@@ -267,10 +267,10 @@ final class Way implements Peer.State {
   }
 
   /** Leaves the connection, or the attempt to make one, and fails its calls. */
-  void leave(IOException reason) {
-    endpoint.port.loop.cancel(alarm);
-    if (trunk.isPresent()) {
-      trunk.get().leave(this, reason);
+  void close(IOException reason) {
+    endpoint.port.loop.cancel(timer);
+    if (connection.isPresent()) {
+      connection.get().removeStream(this, reason);
     }
     failCalls(reason);
   }
@@ -280,20 +280,20 @@ final class Way implements Peer.State {
     for (Call call : List.copyOf(calls.values())) {
       call.fail(reason);
     }
-    if (trunk.isPresent()) {
-      trunk.get().repeatedCalls.onStreamEnded(number);
+    if (connection.isPresent()) {
+      connection.get().repeatedCalls.onStreamEnded(number);
     }
   }
 
   /** There is no connection for it, or none was made. */
-  void ended(IOException reason, boolean byOtherSide) {
-    if (hasGreeted()) {
+  void onDisconnected(IOException reason, boolean byOtherSide) {
+    if (hasPeerHello()) {
       failCalls(reason);
-      peer.lost(this, reason, byOtherSide);
+      peer.onLost(this, reason, byOtherSide);
       return;
     }
-    if (reason instanceof ProtocolException stranger && !isExpected(stranger)) {
-      endpoint.refusals.turnedAway(address.toString(), stranger);
+    if (reason instanceof ProtocolException rejected && !isExpected(rejected)) {
+      endpoint.rejections.turnedAway(address.toString(), rejected);
     }
     tried.add(candidates.remove());
     // A refusal says that nobody is there only if no other place says more.
@@ -305,7 +305,7 @@ final class Way implements Peer.State {
 
   /** A process may go on without a member of this group, or not have started it yet. */
   private boolean isExpected(ProtocolException reason) {
-    return reason.fault == Fault.GROUP && (peer.contact.met || peer.isNew());
+    return reason.fault == Fault.GROUP && (peer.detector.met || peer.isNew());
   }
 
   /**
@@ -318,16 +318,16 @@ final class Way implements Peer.State {
 
     final Member member;
     final Request request;
-    final long begunNanos = System.nanoTime();
+    final long startNanos = System.nanoTime();
     private final Deadline deadline;
     private final ReplyReceiver receiver;
     private final long repeatEveryNanos;
     private final EventLoop loop;
-    private final AtomicBoolean over = new AtomicBoolean();
-    private volatile EventLoop.Alarm timeout = EventLoop.Alarm.NONE;
+    private final AtomicBoolean done = new AtomicBoolean();
+    private volatile EventLoop.Timer timeout = EventLoop.Timer.NONE;
 
     /** Where it waits for its reply, and under which number. */
-    private volatile Optional<Way> way = Optional.empty();
+    private volatile Optional<ClientStream> stream = Optional.empty();
 
     private volatile long number;
 
@@ -341,28 +341,28 @@ final class Way implements Peer.State {
       this.loop = loop;
     }
 
-    private void limit() {
+    private void startTimer() {
       // As a task, since a thousand calls may run out together, and a beat would wait behind them.
-      timeout = loop.at(deadline, () -> loop.execute(this));
+      timeout = loop.schedule(deadline, () -> loop.execute(this));
     }
 
-    boolean isOver() {
-      return over.get();
+    boolean isDone() {
+      return done.get();
     }
 
-    void waitsAt(Way connection, long callNumber) {
+    void attach(ClientStream connection, long callNumber) {
       number = callNumber;
-      way = Optional.of(connection);
+      stream = Optional.of(connection);
       // Read after the way is set: end() sets, then reads it.
-      if (isOver()) {
+      if (isDone()) {
         connection.forget(this);
       }
     }
 
     @Override
     public void run() {
-      if (!isOver() && way.isPresent()) {
-        way.get().late(this);
+      if (!isDone() && stream.isPresent()) {
+        stream.get().onCallTimeout(this);
       }
       fail(new SocketTimeoutException("no reply came in time"));
     }
@@ -371,15 +371,15 @@ final class Way implements Peer.State {
       if (!end()) {
         return;
       }
-      tell(to -> to.failed(new CallFailedException(member, reason)));
+      notifyReceiver(to -> to.failed(new CallFailedException(member, reason)));
     }
 
     private boolean end() {
-      boolean first = over.compareAndSet(false, true);
+      boolean first = done.compareAndSet(false, true);
       if (first) {
         loop.cancel(timeout);
-        if (way.isPresent()) {
-          way.get().forget(this);
+        if (stream.isPresent()) {
+          stream.get().forget(this);
         }
       }
       return first;
@@ -411,7 +411,7 @@ final class Way implements Peer.State {
       }
     }
 
-    private void tell(Consumer<ReplyReceiver> result) {
+    private void notifyReceiver(Consumer<ReplyReceiver> result) {
       try {
         result.accept(receiver);
       } catch (RuntimeException | Error failed) {

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
  * Counts connections that are turned away and wishes beyond a limit, and logs them so that nobody
  * can fill a log: each remote host once, a few hosts a minute, and each limit once a minute.
  */
-final class Refusals {
+final class Rejections {
 
   private static final String ACCEPTED = "connections-accepted";
   private static final String TURNED_AWAY = "connections-turned-away";
@@ -31,7 +31,7 @@ final class Refusals {
   /** So many hosts are remembered; one that comes again after as many others is logged again. */
   private static final int MAX_HOSTS = 1_024;
 
-  private static final int HOSTS_A_MINUTE = 16;
+  private static final int MAX_HOSTS_PER_MINUTE = 16;
 
   private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -41,15 +41,15 @@ final class Refusals {
   private final Map<String, LongAdder> counts = new LinkedHashMap<>();
 
   private final Set<String> warned = ConcurrentHashMap.newKeySet();
-  private final Map<Limit, Minute> limits = new ConcurrentHashMap<>();
-  private final Minute hosts = new Minute();
+  private final Map<Limit, RateLimit> limits = new ConcurrentHashMap<>();
+  private final RateLimit hosts = new RateLimit();
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-  Refusals() {
+  Rejections() {
     this(Log.SHARED);
   }
 
-  Refusals(Log log) {
+  Rejections(Log log) {
     this.log = log;
     counts.put(ACCEPTED, new LongAdder());
     counts.put(TURNED_AWAY, new LongAdder());
@@ -63,11 +63,11 @@ final class Refusals {
   }
 
   /** Lets so many lines through in a minute, or one more where threads race. */
-  static final class Minute {
+  static final class RateLimit {
     private final AtomicInteger passed = new AtomicInteger();
     private volatile long sinceNanos = System.nanoTime();
 
-    boolean lets(int most) {
+    boolean tryAcquire(int most) {
       long now = System.nanoTime();
       if (now - sinceNanos >= MINUTE_NANOS) {
         sinceNanos = now;
@@ -107,24 +107,24 @@ final class Refusals {
     }
   }
 
-  void turnedAway(String host, ProtocolException wrong) {
-    if (wrong.limit.isPresent()) {
-      Limit limit = wrong.limit.get();
+  void turnedAway(String host, ProtocolException violation) {
+    if (violation.limit.isPresent()) {
+      Limit limit = violation.limit.get();
       count(TURNED_AWAY).add(limit == Limit.IDLE_TIME ? 0 : 1);
-      overLimit(limit, host, Failures.describe(wrong));
+      overLimit(limit, host, Failures.describe(violation));
       return;
     }
     count(TURNED_AWAY).increment();
-    count(TURNED_AWAY + "-" + wrong.fault.counter()).increment();
+    count(TURNED_AWAY + "-" + violation.fault.counter()).increment();
     if (logged.size() >= MAX_HOSTS) {
       logged.clear();
     }
-    boolean told = logged.add(host) && hosts.lets(HOSTS_A_MINUTE);
+    boolean told = logged.add(host) && hosts.tryAcquire(MAX_HOSTS_PER_MINUTE);
     log.add(
         told ? Level.WARNING : Level.DEBUG,
         "Connection with %s ended: %s%s",
         host,
-        Failures.describe(wrong),
+        Failures.describe(violation),
         told ? " (logged once for each host)" : "");
   }
 
@@ -138,7 +138,8 @@ final class Refusals {
     count.increment();
     // A stranger that has nothing more to say does no wrong.
     boolean told =
-        limit != Limit.IDLE_TIME && limits.computeIfAbsent(limit, absent -> new Minute()).lets(1);
+        limit != Limit.IDLE_TIME
+            && limits.computeIfAbsent(limit, absent -> new RateLimit()).tryAcquire(1);
     log.add(
         told ? Level.WARNING : Level.DEBUG,
         "Limit '%s' kept %s out: %s%s",

@@ -6,8 +6,8 @@ package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.Evidence;
+import io.github.election4j.transport.socket.ClientStream.Call;
 import io.github.election4j.transport.socket.ProtocolException.Fault;
-import io.github.election4j.transport.socket.Way.Call;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.ConnectException;
@@ -31,7 +31,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * processes, and an election waits for it: each lambda that is met for the first time would cost a
  * millisecond.
  */
-final class Peer {
+final class PeerConnector {
 
   private static final String CLOSED = "the transport is closed, or the peer was removed";
 
@@ -40,27 +40,27 @@ final class Peer {
    * close its port a moment after its connections; a peer that connects in between is cut off, and
    * would learn a whole pause later than others that nobody listens there.
    */
-  private static final int MOMENTS = 4;
+  private static final int FAST_RETRIES = 4;
 
-  private static final long FIRST_MOMENT_NANOS = 1_000_000;
+  private static final long FIRST_FAST_RETRY_NANOS = 1_000_000;
 
   /** With the usual pauses they take some seconds. */
   private static final int MANY_FAILURES = 12;
 
   /** Made once, since each peer of each election would keep a stack trace. */
-  private static final Pause UNTRIED =
-      new Pause(new IOException("it was not tried"), System.nanoTime(), 0, false);
+  private static final Backoff UNTRIED =
+      new Backoff(new IOException("it was not tried"), System.nanoTime(), 0, false);
 
   /** A way, made or not, or why there is none. */
-  sealed interface State permits Way, Pause {}
+  sealed interface State permits ClientStream, Backoff {}
 
   /** After it a way is looked for, unless the peer was given up for good. */
-  private record Pause(IOException reason, long sinceNanos, long nanos, boolean forGood)
+  private record Backoff(IOException reason, long sinceNanos, long nanos, boolean closed)
       implements State {}
 
   private final Endpoint endpoint;
   final Member member;
-  final Contact contact;
+  final FailureDetector detector;
   private final EventLoop loop;
   private final Runnable keepingConnected = this::keepConnected;
   private volatile State state = UNTRIED;
@@ -75,16 +75,16 @@ final class Peer {
   private Optional<InetSocketAddress> literal = Optional.empty();
 
   /** Whether the name service is at work. One that never answers holds one thread, and no other. */
-  private boolean lookingUp;
+  private boolean resolving;
 
   private int failures;
-  private int momentsLeft;
-  private EventLoop.Alarm nextAttempt = EventLoop.Alarm.NONE;
+  private int fastRetriesLeft;
+  private EventLoop.Timer nextAttempt = EventLoop.Timer.NONE;
 
-  Peer(Endpoint endpoint, Member member, Contact contact) {
+  PeerConnector(Endpoint endpoint, Member member, FailureDetector detector) {
     this.endpoint = endpoint;
     this.member = member;
-    this.contact = contact;
+    this.detector = detector;
     this.loop = endpoint.port.loop;
   }
 
@@ -94,7 +94,7 @@ final class Peer {
 
   /** Whether it is forgotten when its last call has ended, since only others were named. */
   boolean isTemporary() {
-    return !kept && endpoint.areNamed;
+    return !kept && endpoint.peersKnown;
   }
 
   /** Whether so few attempts have failed that it may still be starting. */
@@ -102,22 +102,22 @@ final class Peer {
     return failures < MANY_FAILURES;
   }
 
-  boolean isUp() {
-    return state instanceof Way way && way.isMade();
+  boolean isConnected() {
+    return state instanceof ClientStream stream && stream.isOpen();
   }
 
   private boolean isClosed() {
-    return state instanceof Pause pause && pause.forGood();
+    return state instanceof Backoff backoff && backoff.closed();
   }
 
   /** Sends a request, or fails it, if that needs nothing but the state. From any thread. */
   boolean sendNow(Call call) {
     State now = state;
-    if (now instanceof Way way && way.isMade()) {
-      way.send(call);
-    } else if (now instanceof Pause pause
-        && (pause.forGood() || failsCalls(pause) || isTriedByAnother(pause))) {
-      call.fail(pause.reason());
+    if (now instanceof ClientStream stream && stream.isOpen()) {
+      stream.send(call);
+    } else if (now instanceof Backoff backoff
+        && (backoff.closed() || failsCalls(backoff) || isTriedByAnother(backoff))) {
+      call.fail(backoff.reason());
     } else {
       return false;
     }
@@ -125,15 +125,15 @@ final class Peer {
   }
 
   /** Calls fail at once so soon after a failure; later each makes an attempt of its own. */
-  private boolean failsCalls(Pause pause) {
-    long shortest = endpoint.port.options.patience().shortestPause().toNanos();
-    return System.nanoTime() - pause.sinceNanos() < Math.min(pause.nanos(), shortest);
+  private boolean failsCalls(Backoff backoff) {
+    long shortest = endpoint.port.options.timeouts().minBackoff().toNanos();
+    return System.nanoTime() - backoff.sinceNanos() < Math.min(backoff.nanos(), shortest);
   }
 
   /** One member of this process tries an address that refuses. The others wait for its success. */
-  private boolean isTriedByAnother(Pause pause) {
-    return pause.reason() instanceof ConnectException
-        && !equals(endpoint.port.trying.getOrDefault(member.address(), this));
+  private boolean isTriedByAnother(Backoff backoff) {
+    return backoff.reason() instanceof ConnectException
+        && !equals(endpoint.port.probers.getOrDefault(member.address(), this));
   }
 
   /** Sends a request now, or when the connection is made that it needs. */
@@ -142,15 +142,15 @@ final class Peer {
       return;
     }
     dial();
-    if (state instanceof Way way) {
-      way.send(call);
-    } else if (state instanceof Pause pause) {
-      call.fail(pause.reason());
+    if (state instanceof ClientStream stream) {
+      stream.send(call);
+    } else if (state instanceof Backoff backoff) {
+      call.fail(backoff.reason());
     }
   }
 
   private void dial() {
-    if (state instanceof Way) {
+    if (state instanceof ClientStream) {
       return;
     }
     try {
@@ -158,35 +158,35 @@ final class Peer {
         address = Optional.of(Address.read(member.address()));
         literal = address.get().literal();
       }
-      Way way = new Way(endpoint, this, address.get());
-      state = way;
+      ClientStream stream = new ClientStream(endpoint, this, address.get());
+      state = stream;
       if (literal.isPresent()) {
-        way.found(List.of(literal.get()));
-      } else if (!lookingUp) {
-        lookUp(way.address);
+        stream.onResolved(List.of(literal.get()));
+      } else if (!resolving) {
+        resolve(stream.address);
       }
-    } catch (IOException | RuntimeException | Error fault) {
+    } catch (IOException | RuntimeException | Error error) {
       // The peer is tried again, whatever it was.
-      IOException reason = Failures.of(fault);
-      if (state instanceof Way way) {
-        way.fail(reason);
+      IOException reason = Failures.of(error);
+      if (state instanceof ClientStream stream) {
+        stream.fail(reason);
       } else {
-        notMade(reason, Set.of());
+        onConnectFailed(reason, Set.of());
       }
     }
   }
 
   /** The attempt that waits when the answer comes is told, which may be a later one. */
-  private void lookUp(Address address) {
-    if (!endpoint.port.lookingUp.containsKey(address.toString())) {
+  private void resolve(Address address) {
+    if (!endpoint.port.lookups.containsKey(address.toString())) {
       askNameService(address);
     }
     endpoint
         .port
-        .lookingUp
+        .lookups
         .computeIfAbsent(address.toString(), unused -> new ArrayList<>())
         .add(this);
-    lookingUp = true;
+    resolving = true;
   }
 
   /** On a thread of its own, for all members at this port. */
@@ -195,7 +195,7 @@ final class Peer {
     Runnable asking =
         () -> {
           question.run();
-          loop.execute(() -> tellAll(address, question));
+          loop.execute(() -> notifyResolved(address, question));
         };
     Thread thread = endpoint.port.options.threads().newThread(asking);
     thread.setName("election-socket-name-" + address.host());
@@ -203,45 +203,47 @@ final class Peer {
   }
 
   /** One task for each, so that beats go between them. */
-  private void tellAll(Address address, FutureTask<List<InetSocketAddress>> question) {
-    for (Peer waiting :
-        Objects.requireNonNull(endpoint.port.lookingUp.remove(address.toString()))) {
-      loop.execute(() -> waiting.lookedUp(question));
+  private void notifyResolved(Address address, FutureTask<List<InetSocketAddress>> question) {
+    for (PeerConnector waiting :
+        Objects.requireNonNull(endpoint.port.lookups.remove(address.toString()))) {
+      loop.execute(() -> waiting.onResolved(question));
     }
   }
 
-  private void lookedUp(FutureTask<List<InetSocketAddress>> question) {
-    lookingUp = false;
-    if (state instanceof Way way && question.state() == Future.State.SUCCESS) {
-      way.found(question.resultNow());
-    } else if (state instanceof Way way) {
-      way.fail(Failures.of(question.exceptionNow()));
+  private void onResolved(FutureTask<List<InetSocketAddress>> question) {
+    resolving = false;
+    if (state instanceof ClientStream stream && question.state() == Future.State.SUCCESS) {
+      stream.onResolved(question.resultNow());
+    } else if (state instanceof ClientStream stream) {
+      stream.fail(Failures.of(question.exceptionNow()));
     }
   }
 
-  void made(Way way) {
-    endpoint.port.reached(member.address());
-    contact.answered(way.where(), way.greeting());
+  void onOpened(ClientStream stream) {
+    endpoint.port.onReachable(member.address());
+    detector.onConnected(stream.socketAddress(), stream.peerHello());
     closeIfUnused();
   }
 
   /** There is no connection, since each place that was tried has failed. */
-  void notMade(IOException reason, Set<InetSocketAddress> tried) {
+  void onConnectFailed(IOException reason, Set<InetSocketAddress> tried) {
     if (isClosed()) {
       return;
     }
     boolean refused = reason instanceof ConnectException;
     // The attempts of others are older than the refusal, and there may be a thousand of them.
-    if (!refused && equals(endpoint.port.trying.get(member.address()))) {
-      endpoint.port.reached(member.address());
+    if (!refused && equals(endpoint.port.probers.get(member.address()))) {
+      endpoint.port.onReachable(member.address());
     }
-    boolean momentary = momentsLeft > 0 && !refused && !isAbsent(reason);
-    pause(
+    boolean momentary = fastRetriesLeft > 0 && !refused && !isAbsent(reason);
+    backOff(
         reason,
-        momentary ? FIRST_MOMENT_NANOS << (MOMENTS - momentsLeft--) : pauseAfterFailure(reason));
+        momentary
+            ? FIRST_FAST_RETRY_NANOS << (FAST_RETRIES - fastRetriesLeft--)
+            : nextBackoffNanos(reason));
     // The next attempt follows in a moment, and says more.
-    if (!kept || !momentary || momentsLeft == 0) {
-      contact.missed(reason, tried);
+    if (!kept || !momentary || fastRetriesLeft == 0) {
+      detector.onConnectFailed(reason, tried);
     }
     closeIfUnused();
   }
@@ -251,10 +253,10 @@ final class Peer {
    * to a half so that those that failed together do not come back together. A member that is absent
    * from a running process gets the longest pause, because it greets when it starts.
    */
-  private long pauseAfterFailure(IOException reason) {
-    momentsLeft = 0;
-    long longest = endpoint.port.options.patience().longestPause().toNanos();
-    long shortest = endpoint.port.options.patience().shortestPause().toNanos();
+  private long nextBackoffNanos(IOException reason) {
+    fastRetriesLeft = 0;
+    long longest = endpoint.port.options.timeouts().maxBackoff().toNanos();
+    long shortest = endpoint.port.options.timeouts().minBackoff().toNanos();
     long pause =
         failures < 20 && !isAbsent(reason) ? Math.min(longest, shortest << failures) : longest;
     failures++;
@@ -263,31 +265,31 @@ final class Peer {
 
   /** Whether a running process has said that it has no such member. */
   private static boolean isAbsent(IOException reason) {
-    return reason instanceof ProtocolException wrong && wrong.fault == Fault.GROUP;
+    return reason instanceof ProtocolException violation && violation.fault == Fault.GROUP;
   }
 
-  void lost(Way way, IOException reason, boolean byOtherSide) {
-    if (state == way && isAbsent(reason)) {
+  void onLost(ClientStream stream, IOException reason, boolean byOtherSide) {
+    if (state == stream && isAbsent(reason)) {
       // Another attempt would bring the same answer.
-      notMade(reason, Set.of());
-    } else if (state == way) {
-      if (way.lastedNanos() < endpoint.port.options.patience().longestPause().toNanos()) {
+      onConnectFailed(reason, Set.of());
+    } else if (state == stream) {
+      if (stream.lastedNanos() < endpoint.port.options.timeouts().maxBackoff().toNanos()) {
         // It counts as a failed attempt, or two that disagree would connect without end.
-        pause(reason, pauseAfterFailure(reason));
+        backOff(reason, nextBackoffNanos(reason));
       } else {
         // A call may try again at once: the peer may be back already.
         failures = 0;
-        momentsLeft = MOMENTS;
-        pause(reason, 0);
+        fastRetriesLeft = FAST_RETRIES;
+        backOff(reason, 0);
       }
     }
     if (byOtherSide) {
-      contact.parted(kept);
+      detector.onConnectionLost(kept);
     }
   }
 
-  private void pause(IOException reason, long nanos) {
-    state = new Pause(reason, System.nanoTime(), nanos, false);
+  private void backOff(IOException reason, long nanos) {
+    state = new Backoff(reason, System.nanoTime(), nanos, false);
     keepConnected();
   }
 
@@ -295,7 +297,7 @@ final class Peer {
   void keep(boolean named) {
     kept = named;
     if (!kept) {
-      endpoint.port.triesNoMore(this);
+      endpoint.port.stopProbing(this);
     }
     keepConnected();
     closeIfUnused();
@@ -303,19 +305,19 @@ final class Peer {
 
   /** Begins an attempt if it is due, or sees to it that it will be. */
   void keepConnected() {
-    if (!kept || !(state instanceof Pause pause) || pause.forGood()) {
+    if (!kept || !(state instanceof Backoff backoff) || backoff.closed()) {
       return;
     }
-    if (pause.reason() instanceof ConnectException) {
-      Peer unused = endpoint.port.trying.putIfAbsent(member.address(), this);
+    if (backoff.reason() instanceof ConnectException) {
+      PeerConnector unused = endpoint.port.probers.putIfAbsent(member.address(), this);
     }
-    if (isTriedByAnother(pause)) {
+    if (isTriedByAnother(backoff)) {
       return;
     }
-    Deadline next = new Deadline(pause.sinceNanos() + pause.nanos());
+    Deadline next = new Deadline(backoff.sinceNanos() + backoff.nanos());
     if (next.remainingNanos() > 0) {
       loop.cancel(nextAttempt);
-      nextAttempt = loop.at(next, keepingConnected);
+      nextAttempt = loop.schedule(next, keepingConnected);
     } else {
       dial();
     }
@@ -327,33 +329,33 @@ final class Peer {
    * merely says so must not keep this side from its peer, and the rest of an earlier process
    * answers the next request with a reset, or with silence.
    */
-  void hasConnected(Hello hello, boolean vouched) {
-    contact.greeted(hello, vouched);
-    if (state instanceof Pause pause && !pause.forGood()) {
-      Trunk.forgetRefusals(endpoint.port);
-      tryNow();
-    } else if (state instanceof Way way
-        && way.isMade()
+  void onInboundHello(Hello hello, boolean vouched) {
+    detector.onHello(hello, vouched);
+    if (state instanceof Backoff backoff && !backoff.closed()) {
+      OutboundConnection.forgetRefusals(endpoint.port);
+      reconnectNow();
+    } else if (state instanceof ClientStream stream
+        && stream.isOpen()
         && vouched
-        && way.greeting().incarnation() < hello.incarnation()) {
+        && stream.peerHello().incarnation() < hello.incarnation()) {
       IOException reason = new IOException("the peer has been started anew");
-      way.leave(reason);
-      lost(way, reason, false);
+      stream.close(reason);
+      onLost(stream, reason, false);
     }
   }
 
   /** Somebody is there again. */
-  void tryNow() {
-    if (state instanceof Pause pause && !pause.forGood()) {
+  void reconnectNow() {
+    if (state instanceof Backoff backoff && !backoff.closed()) {
       failures = 0;
-      momentsLeft = 0;
-      pause(new IOException("it is tried again"), 0);
+      fastRetriesLeft = 0;
+      backOff(new IOException("it is tried again"), 0);
     }
   }
 
   /** Forgets it, if nobody has named it and no call needs it. */
   void closeIfUnused() {
-    boolean used = state instanceof Way way && way.isUsed();
+    boolean used = state instanceof ClientStream stream && stream.isUsed();
     if (isTemporary() && !used && !isClosed()) {
       close();
       endpoint.peers.remove(this);
@@ -364,11 +366,11 @@ final class Peer {
   void close() {
     State last = state;
     IOException reason = new IOException(CLOSED);
-    state = new Pause(reason, System.nanoTime(), 0, true);
-    endpoint.port.triesNoMore(this);
+    state = new Backoff(reason, System.nanoTime(), 0, true);
+    endpoint.port.stopProbing(this);
     loop.cancel(nextAttempt);
-    if (last instanceof Way way) {
-      way.leave(reason);
+    if (last instanceof ClientStream stream) {
+      stream.close(reason);
     }
   }
 
@@ -376,16 +378,16 @@ final class Peer {
    * All that was seen of one member, at whatever address, and the evidence for the death of its
    * process that follows. On the loop's thread.
    */
-  static final class Contact {
+  static final class FailureDetector {
 
     /** The place where this side has met a start of the member by a connection of its own. */
-    private record Meeting(InetSocketAddress where, long start) {}
+    private record Meeting(InetSocketAddress socketAddress, long incarnation) {}
 
     private final Endpoint endpoint;
     private final String memberId;
 
-    /** Its latest start that is known, or {@link Hello#NOT_TOLD}. */
-    private long start = Hello.NOT_TOLD;
+    /** Its latest start that is known, or {@link Hello#NO_INCARNATION}. */
+    private long incarnation = Hello.NO_INCARNATION;
 
     boolean met;
     private Optional<Meeting> lastMeeting = Optional.empty();
@@ -397,55 +399,55 @@ final class Peer {
     private Set<InetSocketAddress> refusing = Set.of();
 
     /** Since it was last met. */
-    private final Set<Evidence> told = EnumSet.noneOf(Evidence.class);
+    private final Set<Evidence> reported = EnumSet.noneOf(Evidence.class);
 
-    Contact(Endpoint endpoint, String memberId) {
+    FailureDetector(Endpoint endpoint, String memberId) {
       this.endpoint = endpoint;
       this.memberId = memberId;
     }
 
     /** This side has called it, and it was there. */
-    void answered(InetSocketAddress where, Hello hello) {
-      greeted(hello, true);
-      if (hello.incarnation() != Hello.NOT_TOLD) {
-        lastMeeting = Optional.of(new Meeting(where, hello.incarnation()));
+    void onConnected(InetSocketAddress socketAddress, Hello hello) {
+      onHello(hello, true);
+      if (hello.incarnation() != Hello.NO_INCARNATION) {
+        lastMeeting = Optional.of(new Meeting(socketAddress, hello.incarnation()));
       }
     }
 
     /** It lives. Its start is believed if it was proved, or told where this side has called. */
-    void greeted(Hello hello, boolean believed) {
+    void onHello(Hello hello, boolean believed) {
       met = true;
       failure = Optional.empty();
-      if (!told.isEmpty()) {
-        told.clear();
+      if (!reported.isEmpty()) {
+        reported.clear();
         endpoint.acquit(memberId);
       }
       long now = hello.incarnation();
       if (!believed) {
-        if (lastMeeting.isPresent() && lastMeeting.get().start() < now) {
+        if (lastMeeting.isPresent() && lastMeeting.get().incarnation() < now) {
           lastMeeting = Optional.empty();
         }
         return;
       }
-      long before = start;
-      start = Math.max(before, now);
-      if (before != Hello.NOT_TOLD && before < now) {
-        tell(Evidence.NEW_INCARNATION);
+      long before = incarnation;
+      incarnation = Math.max(before, now);
+      if (before != Hello.NO_INCARNATION && before < now) {
+        report(Evidence.NEW_INCARNATION);
         logEvidence();
       }
     }
 
     /** One of its connections, in either direction, has ended, and not by this side. */
-    void parted(boolean triedAgain) {
+    void onConnectionLost(boolean triedAgain) {
       met = true;
-      judge(triedAgain);
+      evaluate(triedAgain);
     }
 
     /** It cannot be reached. */
-    void missed(IOException reason, Set<InetSocketAddress> tried) {
+    void onConnectFailed(IOException reason, Set<InetSocketAddress> tried) {
       failure = Optional.of(reason);
       refusing = isRefused() ? Set.copyOf(tried) : Set.of();
-      judge(false);
+      evaluate(false);
     }
 
     /**
@@ -455,7 +457,7 @@ final class Peer {
      * be made again at once, an address that refuses while its member is connected to this side.
      * One broken link must not cost a healthy leader its leadership.
      */
-    private void judge(boolean triedAgain) {
+    private void evaluate(boolean triedAgain) {
       if (endpoint.isConnected(memberId)) {
         return;
       }
@@ -463,32 +465,32 @@ final class Peer {
         // Once is enough: a process that is dead stays dead.
         lastMeeting = Optional.empty();
         // First, so that the member knows all when it acts on the evidence.
-        endpoint.refused(memberId, start);
+        endpoint.refused(memberId, incarnation);
       }
-      int before = told.size();
+      int before = reported.size();
       // The result of another attempt is waited for.
       if (met && (failure.isPresent() || !triedAgain)) {
-        tell(Evidence.CONNECTION_ENDED);
+        report(Evidence.CONNECTION_ENDED);
       }
       if (isRefused()) {
-        tell(Evidence.CONNECT_REFUSED);
+        report(Evidence.CONNECT_REFUSED);
       }
-      if (told.size() > before) {
+      if (reported.size() > before) {
         logEvidence();
       }
     }
 
     /** After it was told: an election waits for the evidence, and for the log nobody does. */
     private void logEvidence() {
-      Log.SHARED.add(Level.DEBUG, "Evidence about %s: %s", memberId, Set.copyOf(told));
+      Log.SHARED.add(Level.DEBUG, "Evidence about %s: %s", memberId, Set.copyOf(reported));
     }
 
     private boolean isRefused() {
       return failure.isPresent() && failure.get() instanceof ConnectException;
     }
 
-    private void tell(Evidence evidence) {
-      if (told.add(evidence)) {
+    private void report(Evidence evidence) {
+      if (reported.add(evidence)) {
         endpoint.suspect(memberId, evidence);
       }
     }
@@ -500,8 +502,8 @@ final class Peer {
     private boolean isRefusedWhereMet() {
       return isRefused()
           && lastMeeting.isPresent()
-          && refusing.contains(lastMeeting.get().where())
-          && lastMeeting.get().start() == start;
+          && refusing.contains(lastMeeting.get().socketAddress())
+          && lastMeeting.get().incarnation() == incarnation;
     }
   }
 }

@@ -29,10 +29,10 @@ import java.util.concurrent.locks.ReentrantLock;
  * and reads. A sender writes by itself, which spares a switch to another thread and back; all that
  * it sends in one turn leaves together.
  */
-abstract class Link implements EventLoop.Ready, FrameSender {
+abstract class Connection implements EventLoop.Handler, FrameSender {
 
   /** The other side, as far as limits go. */
-  enum Side {
+  enum PeerKind {
     OPERATOR,
     /** Says that it is a member, and the configuration does not know it. */
     UNKNOWN_MEMBER,
@@ -42,11 +42,11 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   private enum State {
     CONNECTING,
     /** TLS is at its handshake. */
-    SECURING,
+    TLS_HANDSHAKE,
     /** Each side says who it is. */
-    GREETING,
+    HELLO,
     OPEN,
-    ENDED
+    CLOSED
   }
 
   /**
@@ -78,16 +78,16 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   private final Backlog backlog;
 
   /** Made before they are needed: an election waits for the first time that a connection ends. */
-  private final Runnable tellingEnd = this::tellEnd;
+  private final Runnable tellingEnd = this::notifyClosed;
 
-  private final Runnable tellingMembers = this::tellMembers;
+  private final Runnable tellingMembers = this::closeStreams;
 
-  private final Runnable takingNext = this::takeNext;
+  private final Runnable takingNext = this::dispatchNext;
   private final Runnable flushing = this::flush;
 
   private volatile State state = State.CONNECTING;
   private volatile boolean member;
-  private Optional<PortTls.Line> tls = Optional.empty();
+  private Optional<PortTls.TlsChannel> tls = Optional.empty();
   private Optional<SelectionKey> key = Optional.empty();
   private Optional<InetSocketAddress> remote = Optional.empty();
 
@@ -97,28 +97,28 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   /** Whether the other end is on this machine: the traffic never sees a network. */
   boolean loopback;
 
-  private IOException endReason = new IOException("it has not ended");
-  private boolean endedByOtherSide;
+  private IOException closeReason = new IOException("it has not ended");
+  private boolean closedByPeer;
 
-  /** The one time by which something must have happened, see {@link #look}. */
-  private EventLoop.Alarm deadline = EventLoop.Alarm.NONE;
+  /** The one time by which something must have happened, see {@link #checkDeadlines}. */
+  private EventLoop.Timer deadline = EventLoop.Timer.NONE;
 
-  long greetedAtNanos;
+  long handshakeNanos;
 
   /**
    * When something came last; greetings do not count, since a stranger can send them byte by byte.
    */
-  long readAtNanos = System.nanoTime();
+  long lastReadNanos = System.nanoTime();
 
   /** Held while a write that does not block takes; guards the bytes that wait for it. */
-  private final ReentrantLock writing = new ReentrantLock();
+  private final ReentrantLock writeLock = new ReentrantLock();
 
   /** Frames that are not written, up to its position. */
-  private ByteBuffer waiting = NOTHING;
+  private ByteBuffer output = NOTHING;
 
   private boolean closedForWrites;
 
-  Link(Port port, SocketChannel channel, Optional<Address> dialled) throws IOException {
+  Connection(Port port, SocketChannel channel, Optional<Address> dialled) throws IOException {
     this.port = port;
     this.loop = port.loop;
     this.channel = channel;
@@ -130,7 +130,7 @@ abstract class Link implements EventLoop.Ready, FrameSender {
     if (dialled.isPresent()) {
       // Bytes that wait there are this side's own.
       member = true;
-      bytes.identified(Side.MEMBER);
+      bytes.setKind(PeerKind.MEMBER);
     }
     channel.configureBlocking(false);
     channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
@@ -141,27 +141,27 @@ abstract class Link implements EventLoop.Ready, FrameSender {
    * Frames can pass from now on, and the proof of the other side is known. Called once, before the
    * first frame; like the next two, by the loop's thread.
    */
-  abstract void secured() throws ProtocolException;
+  abstract void onReadyForHello() throws ProtocolException;
 
   /** Takes a frame without blocking. */
-  abstract void take(Frame frame) throws IOException;
+  abstract void onFrame(Frame frame) throws IOException;
 
   /** The connection has ended, or could not be made. Nothing is taken afterwards. */
-  abstract void ended(IOException reason);
+  abstract void onClosed(IOException reason);
 
   /**
    * Tells the next member of the end, and says whether others are left. Each may begin an election,
    * and heartbeats of other connections go between them.
    */
-  abstract boolean tellNext(IOException reason, boolean byOtherSide);
+  abstract boolean closeNextStream(IOException reason, boolean byOtherSide);
 
   /** Connects, on the loop's thread; both sides must have greeted by the deadline. */
-  void dial(InetSocketAddress where, Deadline greetBy) {
-    deadline = loop.at(greetBy, this::look);
+  void dial(InetSocketAddress socketAddress, Deadline handshakeDeadline) {
+    deadline = loop.schedule(handshakeDeadline, this::checkDeadlines);
     EventLoop.step(
         this,
         () -> {
-          if (channel.connect(where)) {
+          if (channel.connect(socketAddress)) {
             connected();
           } else {
             key = Optional.of(loop.register(channel, SelectionKey.OP_CONNECT, this));
@@ -171,7 +171,9 @@ abstract class Link implements EventLoop.Ready, FrameSender {
 
   /** Begins with a connection that another side has made. On the loop's thread. */
   void accepted() {
-    deadline = loop.at(Deadline.after(port.options.time(Limit.HANDSHAKE_TIME)), this::look);
+    deadline =
+        loop.schedule(
+            Deadline.after(port.options.time(Limit.HANDSHAKE_TIME)), this::checkDeadlines);
     EventLoop.step(this, this::connected);
   }
 
@@ -187,34 +189,34 @@ abstract class Link implements EventLoop.Ready, FrameSender {
     hostGroup = hostGroup(there.getAddress());
     loopback =
         there.getAddress().isLoopbackAddress() || there.getAddress().equals(local.getAddress());
-    state = State.SECURING;
+    state = State.TLS_HANDSHAKE;
     key = Optional.of(loop.register(channel, SelectionKey.OP_READ, this));
     Runnable again = () -> execute(this::readAgain);
-    tls = port.tls.map(each -> each.new Line(channel, dialled.isPresent(), writing, again));
-    becomeSecured();
+    tls = port.tls.map(each -> each.new TlsChannel(channel, dialled.isPresent(), writeLock, again));
+    advanceHandshake();
   }
 
-  private void becomeSecured() throws IOException {
-    if (state == State.SECURING && (tls.isEmpty() || tls.get().isSecured())) {
-      state = State.GREETING;
-      secured();
+  private void advanceHandshake() throws IOException {
+    if (state == State.TLS_HANDSHAKE && (tls.isEmpty() || tls.get().isSecured())) {
+      state = State.HELLO;
+      onReadyForHello();
     }
-    awaitMore();
+    updateInterest();
   }
 
   /** The other side has said who it is, and may stay. On the loop's thread. */
-  void greeted(Side side) {
-    member = side == Side.MEMBER;
-    bytes.identified(side);
-    requests.identified(side);
-    reader.accept(
-        side == Side.OPERATOR
+  void completeHandshake(PeerKind kind) {
+    member = kind == PeerKind.MEMBER;
+    bytes.setKind(kind);
+    requests.setKind(kind);
+    reader.setMaxBodyBytes(
+        kind == PeerKind.OPERATOR
             ? (int) port.options.of(Limit.FRAME_BYTES)
             : WireLimits.MAX_MESSAGE_BYTES);
     state = State.OPEN;
-    greetedAtNanos = System.nanoTime();
-    readAtNanos = greetedAtNanos;
-    look();
+    handshakeNanos = System.nanoTime();
+    lastReadNanos = handshakeNanos;
+    checkDeadlines();
   }
 
   boolean isMember() {
@@ -222,22 +224,22 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   }
 
   @Override
-  public boolean canWait() {
+  public boolean isLowPriority() {
     return !member;
   }
 
   /** Strangers keep nobody waiting by later work for them, either. */
   private void execute(Runnable task) {
-    if (canWait()) {
-      loop.executeWhenCalm(task);
+    if (isLowPriority()) {
+      loop.executeLowPriority(task);
     } else {
       loop.execute(task);
     }
   }
 
   @Override
-  public void ready(SelectionKey readyKey) throws IOException {
-    if (state == State.ENDED) {
+  public void onReady(SelectionKey readyKey) throws IOException {
+    if (state == State.CLOSED) {
       return;
     }
     if (state == State.CONNECTING) {
@@ -249,27 +251,27 @@ abstract class Link implements EventLoop.Ready, FrameSender {
     if (readyKey.isWritable()) {
       write();
     }
-    if (readyKey.isReadable() || state == State.SECURING) {
+    if (readyKey.isReadable() || state == State.TLS_HANDSHAKE) {
       read();
     }
   }
 
   /** TLS can go on, though its socket has nothing new. */
   private void readAgain() {
-    if (state != State.ENDED) {
+    if (state != State.CLOSED) {
       EventLoop.step(this, this::read);
     }
   }
 
   /** Takes a frame that could not be taken when it came. On the loop's thread. */
-  void takeAgain(Frame frame) {
+  void onDeferredFrame(Frame frame) {
     // Without a lambda: an election may wait for the first frame that comes this way.
     try {
-      if (state != State.ENDED) {
-        take(frame);
+      if (state != State.CLOSED) {
+        onFrame(frame);
       }
-    } catch (IOException | RuntimeException | Error fault) {
-      EventLoop.tell(this, fault);
+    } catch (IOException | RuntimeException | Error error) {
+      EventLoop.notifyError(this, error);
     }
   }
 
@@ -277,35 +279,35 @@ abstract class Link implements EventLoop.Ready, FrameSender {
     if (!backlog.isEmpty() && !backlog.hasRoom()) {
       return;
     }
-    ByteBuffer input = loop.input();
+    ByteBuffer input = loop.readBuffer();
     int most = backlog.isEmpty() ? TURN_BYTES : 4 * TURN_BYTES;
     // A record of TLS is taken whole, and its sender has proved to be no stranger.
     int count = tls.isPresent() ? tls.get().read(input) : channel.read(input.limit(most));
-    becomeSecured();
+    advanceHandshake();
     // The end is read again when the frames before it are taken.
     if (count < 0 && backlog.isEmpty()) {
       throw new EOFException("the other side ended the connection");
     }
     if (state == State.OPEN) {
-      readAtNanos = System.nanoTime();
+      lastReadNanos = System.nanoTime();
     }
     input.flip();
-    while (input.hasRemaining() && state != State.ENDED) {
+    while (input.hasRemaining() && state != State.CLOSED) {
       Optional<Frame> frame = reader.next(input);
       if (frame.isPresent()) {
-        takeOrKeep(frame.get());
+        dispatchOrQueue(frame.get());
       }
     }
-    if (reader.isHalf() && state == State.OPEN) {
-      look();
+    if (reader.hasPartialFrame() && state == State.OPEN) {
+      checkDeadlines();
     }
   }
 
-  private void takeOrKeep(Frame frame) throws IOException {
+  private void dispatchOrQueue(Frame frame) throws IOException {
     boolean first = backlog.isEmpty();
-    boolean waits = !first || (member && hasGreeted() && loop.isBusy() && backlog.hasRoom());
+    boolean waits = !first || (member && isEstablished() && loop.isBusy() && backlog.hasRoom());
     if (!waits || frame.kind == Frame.Kind.BEAT || frame.kind == Frame.Kind.ECHO) {
-      take(frame);
+      onFrame(frame);
       return;
     }
     backlog.add(frame);
@@ -315,12 +317,12 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   }
 
   /** One frame at a time, so that connections take turns. */
-  private void takeNext() {
+  private void dispatchNext() {
     Frame next = backlog.remove();
     if (!backlog.isEmpty()) {
       loop.execute(takingNext);
     }
-    takeAgain(next);
+    onDeferredFrame(next);
   }
 
   /**
@@ -328,19 +330,20 @@ abstract class Link implements EventLoop.Ready, FrameSender {
    * go on, or if a stranger sends nothing while nothing is worked on for it. Otherwise it looks
    * again when one of these can be so.
    */
-  private void look() {
-    if (state == State.ENDED) {
+  private void checkDeadlines() {
+    if (state == State.CLOSED) {
       return;
     }
     if (state != State.OPEN) {
-      end(lateGreeting(), false);
+      end(handshakeTimeout(), false);
       return;
     }
     long now = System.nanoTime();
     long frameTime = port.options.time(Limit.FRAME_TIME).toNanos();
     long idleTime = port.options.time(Limit.IDLE_TIME).toNanos();
-    long forFrame = reader.isHalf() ? frameTime - (now - reader.sinceNanos()) : Long.MAX_VALUE;
-    long whileIdle = requests.isEmpty() ? idleTime - (now - readAtNanos) : idleTime;
+    long forFrame =
+        reader.hasPartialFrame() ? frameTime - (now - reader.sinceNanos()) : Long.MAX_VALUE;
+    long whileIdle = requests.isEmpty() ? idleTime - (now - lastReadNanos) : idleTime;
     long wait = member ? forFrame : Math.min(forFrame, whileIdle);
     if (forFrame <= 0) {
       endOverLimit(Limit.FRAME_TIME, "a frame that began did not end within %d ms");
@@ -350,8 +353,8 @@ abstract class Link implements EventLoop.Ready, FrameSender {
       loop.cancel(deadline);
       deadline =
           wait == Long.MAX_VALUE
-              ? EventLoop.Alarm.NONE
-              : loop.at(new Deadline(now + wait), this::look);
+              ? EventLoop.Timer.NONE
+              : loop.schedule(new Deadline(now + wait), this::checkDeadlines);
     }
   }
 
@@ -359,7 +362,7 @@ abstract class Link implements EventLoop.Ready, FrameSender {
     end(new ProtocolException(limit, reason.formatted(port.options.of(limit))), false);
   }
 
-  private IOException lateGreeting() {
+  private IOException handshakeTimeout() {
     return dialled.isPresent()
         ? new SocketTimeoutException("the time for %s ran out".formatted(dialled.get()))
         : new ProtocolException(
@@ -368,25 +371,25 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   }
 
   @Override
-  public void failed(Throwable fault) {
-    if (fault instanceof ProtocolException wrong) {
-      if (state == State.GREETING) {
-        boolean unused = put(Frame.refused(0, wrong.told));
+  public void onError(Throwable error) {
+    if (error instanceof ProtocolException violation) {
+      if (state == State.HELLO) {
+        boolean unused = enqueue(Frame.refused(0, violation.textForPeer));
       }
-      end(wrong, false);
-    } else if (fault instanceof CancelledKeyException) {
+      end(violation, false);
+    } else if (error instanceof CancelledKeyException) {
       end(new IOException("this side has closed the connection"), false);
-    } else if (fault instanceof IOException broken) {
+    } else if (error instanceof IOException broken) {
       end(broken, true);
     } else {
-      Log.SHARED.warning("A connection ended by a fault of this side", fault);
-      end(Failures.of(fault), false);
+      Log.SHARED.warning("A connection ended by a fault of this side", error);
+      end(Failures.of(error), false);
     }
   }
 
   @Override
   public boolean send(Frame frame) {
-    boolean taken = put(frame);
+    boolean taken = enqueue(frame);
     if (taken) {
       Turn.atEnd(flushing);
     }
@@ -395,27 +398,27 @@ abstract class Link implements EventLoop.Ready, FrameSender {
 
   @Override
   public boolean sendNow(Frame frame) {
-    boolean taken = put(frame);
+    boolean taken = enqueue(frame);
     if (taken) {
       flush();
     }
     return taken;
   }
 
-  private boolean put(Frame frame) {
-    writing.lock();
+  private boolean enqueue(Frame frame) {
+    writeLock.lock();
     try {
-      if (closedForWrites || bytes.take(frame.size()).isPresent()) {
+      if (closedForWrites || bytes.tryAcquire(frame.size()).isPresent()) {
         return false;
       }
-      if (waiting.remaining() < frame.size()) {
-        int length = waiting.position() + frame.size();
-        waiting = ByteBuffer.allocate(Math.max(length, 2 * waiting.capacity())).put(waiting.flip());
+      if (output.remaining() < frame.size()) {
+        int length = output.position() + frame.size();
+        output = ByteBuffer.allocate(Math.max(length, 2 * output.capacity())).put(output.flip());
       }
-      frame.write(waiting);
+      frame.write(output);
       return true;
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
@@ -423,7 +426,7 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   private void flush() {
     // By its contract a channel that an interrupted thread writes to may close, for all others
     // too. The JDK closes none that does not block; nothing here relies on that.
-    if (loop.ownsCurrent()) {
+    if (loop.inEventLoop()) {
       // A handler has left it, and nobody else interrupts this thread.
       boolean unused = Thread.interrupted();
     } else if (Thread.currentThread().isInterrupted()) {
@@ -434,23 +437,23 @@ abstract class Link implements EventLoop.Ready, FrameSender {
       write();
     } catch (IOException broken) {
       close(broken, true);
-    } catch (RuntimeException | Error fault) {
+    } catch (RuntimeException | Error error) {
       // Other connections are written to in the same turn.
-      Log.SHARED.warning("A connection could not be written to", fault);
-      close(Failures.of(fault), false);
+      Log.SHARED.warning("A connection could not be written to", error);
+      close(Failures.of(error), false);
     }
   }
 
   /** Writes as much as the socket takes now. */
   private void write() throws IOException {
-    writing.lock();
+    writeLock.lock();
     try {
-      waiting.flip();
+      output.flip();
       try {
-        boolean goesOn = state != State.SECURING;
-        while (goesOn && waiting.hasRemaining()) {
-          int start = waiting.position();
-          ByteBuffer part = waiting.slice(start, Math.min(WRITE_BYTES, waiting.remaining()));
+        boolean goesOn = state != State.TLS_HANDSHAKE;
+        while (goesOn && output.hasRemaining()) {
+          int start = output.position();
+          ByteBuffer part = output.slice(start, Math.min(WRITE_BYTES, output.remaining()));
           try {
             if (tls.isPresent()) {
               tls.get().write(part);
@@ -458,38 +461,38 @@ abstract class Link implements EventLoop.Ready, FrameSender {
               int unused = channel.write(part);
             }
           } finally {
-            bytes.giveBack(part.position());
-            waiting.position(start + part.position());
+            bytes.release(part.position());
+            output.position(start + part.position());
           }
           goesOn = !part.hasRemaining();
         }
       } finally {
-        waiting = waiting.hasRemaining() ? waiting.compact() : NOTHING;
+        output = output.hasRemaining() ? output.compact() : NOTHING;
       }
       if (tls.isPresent()) {
         boolean unused = tls.get().drain();
       }
-      awaitMore();
+      updateInterest();
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
   /** Has the loop wait for the operations with which the connection can go on. */
-  private void awaitMore() {
-    writing.lock();
+  private void updateInterest() {
+    writeLock.lock();
     try {
       boolean holdsBytes = tls.isPresent() && tls.get().holdsBytes();
-      boolean reads = state != State.SECURING || tls.isEmpty() || tls.get().awaitsReadable();
-      boolean writes = holdsBytes || (state != State.SECURING && waiting.position() > 0);
-      loop.await(
+      boolean reads = state != State.TLS_HANDSHAKE || tls.isEmpty() || tls.get().awaitsReadable();
+      boolean writes = holdsBytes || (state != State.TLS_HANDSHAKE && output.position() > 0);
+      loop.setInterest(
           key.orElseThrow(),
           (reads ? SelectionKey.OP_READ : 0) | (writes ? SelectionKey.OP_WRITE : 0));
     } catch (CancelledKeyException closed) {
       // The thread that has seen the end tells of it.
       return;
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
   }
 
@@ -499,12 +502,12 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   }
 
   /** Ends it as if the other side had done so, which was not heard of. On the loop's thread. */
-  void giveUp(IOException reason) {
+  void closeAsLost(IOException reason) {
     end(reason, true);
   }
 
   private void close(IOException reason, boolean byOtherSide) {
-    if (loop.ownsCurrent()) {
+    if (loop.inEventLoop()) {
       end(reason, byOtherSide);
     } else {
       loop.execute(() -> end(reason, byOtherSide));
@@ -512,23 +515,23 @@ abstract class Link implements EventLoop.Ready, FrameSender {
   }
 
   private void end(IOException reason, boolean byOtherSide) {
-    if (state == State.ENDED) {
+    if (state == State.CLOSED) {
       return;
     }
     if (!byOtherSide) {
-      sayLast();
+      flushBeforeClose();
     }
-    state = State.ENDED;
-    endReason = reason;
-    endedByOtherSide = byOtherSide;
+    state = State.CLOSED;
+    closeReason = reason;
+    closedByPeer = byOtherSide;
     loop.cancel(deadline);
-    writing.lock();
+    writeLock.lock();
     try {
       closedForWrites = true;
-      bytes.giveBack(waiting.position());
-      waiting = NOTHING;
+      bytes.release(output.position());
+      output = NOTHING;
     } finally {
-      writing.unlock();
+      writeLock.unlock();
     }
     try {
       channel.close();
@@ -539,8 +542,8 @@ abstract class Link implements EventLoop.Ready, FrameSender {
     execute(tellingEnd);
   }
 
-  private void sayLast() {
-    if (state == State.GREETING || state == State.OPEN) {
+  private void flushBeforeClose() {
+    if (state == State.HELLO || state == State.OPEN) {
       try {
         write();
       } catch (IOException | RuntimeException gone) {
@@ -550,30 +553,30 @@ abstract class Link implements EventLoop.Ready, FrameSender {
     }
   }
 
-  private void tellEnd() {
+  private void notifyClosed() {
     reader.drop();
-    ended(endReason);
-    tellMembers();
+    onClosed(closeReason);
+    closeStreams();
   }
 
-  private void tellMembers() {
-    if (tellNext(endReason, endedByOtherSide)) {
+  private void closeStreams() {
+    if (closeNextStream(closeReason, closedByPeer)) {
       execute(tellingMembers);
     }
   }
 
   /** Whether the other side has still to say who it is. On the loop's thread. */
-  boolean isGreeting() {
-    return state == State.GREETING;
+  boolean awaitsHello() {
+    return state == State.HELLO;
   }
 
   /** Whether both sides have said who they are. On the loop's thread. */
-  boolean hasGreeted() {
+  boolean isEstablished() {
     return state == State.OPEN;
   }
 
   boolean isOpen() {
-    return state != State.ENDED;
+    return state != State.CLOSED;
   }
 
   boolean hasConnected() {

@@ -14,34 +14,34 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /** A connection to a member by somebody who writes what he likes. */
-final class Stranger implements AutoCloseable {
+final class RawConnection implements AutoCloseable {
 
   private static final long DRIP_NANOS = 20_000_000;
 
   private final Socket socket;
 
-  Stranger(Socket socket) throws IOException {
+  RawConnection(Socket socket) throws IOException {
     this.socket = socket;
-    socket.setSoTimeout((int) Node.PATIENCE.toMillis());
+    socket.setSoTimeout((int) Node.TIMEOUT.toMillis());
   }
 
-  static Stranger connect(Node node) throws IOException {
+  static RawConnection connect(Node node) throws IOException {
     return connect(node.transport);
   }
 
-  static Stranger connect(Endpoint endpoint) throws IOException {
-    int port = endpoint.port.where.getPort();
-    return new Stranger(new Socket(InetAddress.getLoopbackAddress(), port));
+  static RawConnection connect(Endpoint endpoint) throws IOException {
+    int port = endpoint.port.socketAddress.getPort();
+    return new RawConnection(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 
-  static Stranger greet(Node node, Hello hello) throws IOException {
-    Stranger stranger = connect(node);
+  static RawConnection greet(Node node, Hello hello) throws IOException {
+    RawConnection stranger = connect(node);
     stranger.send(hello.toFrame(0));
     return stranger;
   }
 
   /** Sends all of them in one piece. */
-  Stranger send(Frame... frames) throws IOException {
+  RawConnection send(Frame... frames) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     for (Frame frame : frames) {
       bytes.write(frame.toBytes());
@@ -49,7 +49,7 @@ final class Stranger implements AutoCloseable {
     return send(bytes.toByteArray());
   }
 
-  Stranger send(byte[] bytes) throws IOException {
+  RawConnection send(byte[] bytes) throws IOException {
     OutputStream out = socket.getOutputStream();
     out.write(bytes);
     out.flush();

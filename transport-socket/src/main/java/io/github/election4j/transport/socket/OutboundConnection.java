@@ -23,18 +23,18 @@ import java.util.SequencedMap;
  * further member greets on the same connection, under a number of its own, which is the upper part
  * of the correlation ids of its frames. On the loop's thread.
  */
-final class Trunk extends Link {
+final class OutboundConnection extends Connection {
 
-  private final InetSocketAddress where;
+  private final InetSocketAddress socketAddress;
 
   /** Those that have not left, by their numbers. */
-  private final SequencedMap<Integer, Way> ways = new LinkedHashMap<>();
+  private final SequencedMap<Integer, ClientStream> streams = new LinkedHashMap<>();
 
   /** The stream number that was assigned last. Only the first member of a connection gets 0. */
   private int lastNumber = -1;
 
   /** Whether further members may join, as far as the other side has said. */
-  private boolean takesMore = true;
+  private boolean multiplexes = true;
 
   /** Why nobody was there, for as long as that counts. */
   private Optional<IOException> refusal = Optional.empty();
@@ -47,9 +47,9 @@ final class Trunk extends Link {
   /** Since when calls have gone without a reply, if that was after something came. */
   private long unansweredSinceNanos = System.nanoTime();
 
-  private Trunk(Port port, Way first) throws IOException {
+  private OutboundConnection(Port port, ClientStream first) throws IOException {
     super(port, SocketChannel.open(), Optional.of(first.address));
-    this.where = first.where();
+    this.socketAddress = first.socketAddress();
     this.repeatedCalls = new RepeatedCalls(port.loop, this);
   }
 
@@ -57,64 +57,64 @@ final class Trunk extends Link {
    * Connects a member with its peer, by a connection that there is, or that is being made. A place
    * that refuses has refused all members here that ask within the shortest pause.
    */
-  static void connect(Port port, Way way, Deadline greetBy) {
-    Trunk present = port.trunks.get(way.where());
+  static void connect(Port port, ClientStream stream, Deadline handshakeDeadline) {
+    OutboundConnection present = port.outbound.get(stream.socketAddress());
     if (present != null && present.refusal.isPresent()) {
-      way.ended(present.refusal.get(), false);
+      stream.onDisconnected(present.refusal.get(), false);
       return;
     }
     // An attempt that has just failed has not told its members yet, and tells this one, too.
     if (present != null && present.hasRoom() && (present.isOpen() || !present.hasConnected())) {
-      present.add(way);
+      present.add(stream);
       return;
     }
     try {
-      Trunk trunk = new Trunk(port, way);
-      port.trunks.put(way.where(), trunk);
-      trunk.add(way);
-      trunk.dial(way.where(), greetBy);
+      OutboundConnection trunk = new OutboundConnection(port, stream);
+      port.outbound.put(stream.socketAddress(), trunk);
+      trunk.add(stream);
+      trunk.dial(stream.socketAddress(), handshakeDeadline);
     } catch (IOException noSocket) {
-      way.ended(noSocket, false);
+      stream.onDisconnected(noSocket, false);
     }
   }
 
   private boolean hasRoom() {
-    return takesMore && ways.size() < CorrelationId.MAX_STREAM;
+    return multiplexes && streams.size() < CorrelationId.MAX_STREAM;
   }
 
   /**
    * Gives a member the next free stream number. Numbers rotate, so one is used again as late as
    * possible. Late replies for its earlier user match no call, because call numbers are unique.
    */
-  private void add(Way way) {
+  private void add(ClientStream stream) {
     do {
       lastNumber = lastNumber == CorrelationId.MAX_STREAM ? 1 : lastNumber + 1;
-    } while (ways.containsKey(lastNumber));
-    way.joins(this, lastNumber);
-    ways.put(lastNumber, way);
-    if (hasGreeted()) {
-      greet(way);
+    } while (streams.containsKey(lastNumber));
+    stream.attach(this, lastNumber);
+    streams.put(lastNumber, stream);
+    if (isEstablished()) {
+      sendHello(stream);
     }
   }
 
   /** The first member greets alone: a refusal of it ends the connection. */
   @Override
-  void secured() throws ProtocolException {
-    Objects.requireNonNull(ways.get(0)).greet();
+  void onReadyForHello() throws ProtocolException {
+    Objects.requireNonNull(streams.get(0)).sendHello();
   }
 
-  private void greet(Way way) {
+  private void sendHello(ClientStream stream) {
     try {
-      way.greet();
-    } catch (ProtocolException stranger) {
-      drop(way, stranger, false);
+      stream.sendHello();
+    } catch (ProtocolException rejected) {
+      drop(stream, rejected, false);
     }
   }
 
   /** The way of one member has ended, and the others go on. */
-  private void drop(Way way, IOException reason, boolean byOtherSide) {
-    leave(way, reason);
-    way.ended(reason, byOtherSide);
+  private void drop(ClientStream stream, IOException reason, boolean byOtherSide) {
+    removeStream(stream, reason);
+    stream.onDisconnected(reason, byOtherSide);
   }
 
   /** From any thread, after the first greeting. */
@@ -123,60 +123,60 @@ final class Trunk extends Link {
   }
 
   @Override
-  void take(Frame frame) throws IOException {
-    if (frame.kind == Frame.Kind.ECHO && hasGreeted()) {
+  void onFrame(Frame frame) throws IOException {
+    if (frame.kind == Frame.Kind.ECHO && isEstablished()) {
       repeatedCalls.onEcho(frame);
       return;
     }
-    int number = hasGreeted() ? CorrelationId.stream(frame.correlation) : 0;
-    Way way = ways.get(number);
-    if (way == null) {
+    int number = isEstablished() ? CorrelationId.stream(frame.correlation) : 0;
+    ClientStream stream = streams.get(number);
+    if (stream == null) {
       // It has left, perhaps before the other side had read its greeting.
       if (frame.kind == Frame.Kind.HELLO) {
         boolean unused = send(Frame.endOfStream(number, "it has left"));
       }
-    } else if (!hasGreeted()) {
-      takeFirstGreeting(way, frame);
+    } else if (!isEstablished()) {
+      onFirstHello(stream, frame);
     } else if (frame.endsStream()) {
-      drop(way, new ProtocolException(Fault.GROUP, "it has left: " + frame.reason()), true);
-    } else if (way.hasGreeted()) {
-      way.take(frame);
+      drop(stream, new ProtocolException(Fault.GROUP, "it has left: " + frame.reason()), true);
+    } else if (stream.hasPeerHello()) {
+      stream.onFrame(frame);
     } else {
       try {
-        way.greeted(frame);
-        way.made();
-      } catch (ProtocolException stranger) {
-        drop(way, stranger, false);
+        stream.onHello(frame);
+        stream.open();
+      } catch (ProtocolException rejected) {
+        drop(stream, rejected, false);
       }
     }
   }
 
-  private void takeFirstGreeting(Way first, Frame frame) throws ProtocolException {
-    first.greeted(frame);
-    takesMore = CorrelationId.agreesToShare(frame.correlation);
+  private void onFirstHello(ClientStream first, Frame frame) throws ProtocolException {
+    first.onHello(frame);
+    multiplexes = CorrelationId.agreesToShare(frame.correlation);
     repeats = CorrelationId.agreesToRepeat(frame.correlation);
-    greeted(Side.MEMBER);
+    completeHandshake(PeerKind.MEMBER);
     // Before the first can call: whoever joins from then on greets at once.
-    for (Way next : List.copyOf(ways.values())) {
-      if (next != first && takesMore) {
-        greet(next);
+    for (ClientStream next : List.copyOf(streams.values())) {
+      if (next != first && multiplexes) {
+        sendHello(next);
       } else if (next != first) {
-        ways.remove(next.number());
+        streams.remove(next.number());
         connect(port, next, next.deadline);
       }
     }
-    first.made();
+    first.open();
   }
 
   /** A call got no reply in time. If nothing came for so long, the connection is given up. */
-  void late(long begunNanos) {
-    if (readAtNanos - begunNanos > 0) {
+  void onCallTimeout(long begunNanos) {
+    if (lastReadNanos - begunNanos > 0) {
       return;
     }
-    if (readAtNanos - unansweredSinceNanos > 0) {
+    if (lastReadNanos - unansweredSinceNanos > 0) {
       unansweredSinceNanos = begunNanos;
     }
-    Duration silence = port.options.patience().silence();
+    Duration silence = port.options.timeouts().silence();
     if (System.nanoTime() - unansweredSinceNanos > silence.toNanos()) {
       close(new IOException("nothing came for %d ms".formatted(silence.toMillis())));
     }
@@ -185,53 +185,54 @@ final class Trunk extends Link {
   /**
    * A member has no use for it; with the last one it ends, or with the first before it has greeted.
    */
-  void leave(Way way, IOException reason) {
-    if (!ways.remove(way.number(), way)) {
+  void removeStream(ClientStream stream, IOException reason) {
+    if (!streams.remove(stream.number(), stream)) {
       return;
     }
-    if (ways.isEmpty()) {
+    if (streams.isEmpty()) {
       close(reason);
-    } else if (hasGreeted()) {
-      boolean unused = send(Frame.endOfStream(way.number(), Failures.describe(reason)));
-    } else if (way.number() == 0) {
+    } else if (isEstablished()) {
+      boolean unused = send(Frame.endOfStream(stream.number(), Failures.describe(reason)));
+    } else if (stream.number() == 0) {
       close(new ProtocolException(Fault.GROUP, "the member that greeted has left"));
     }
   }
 
   @Override
-  void ended(IOException reason) {
+  void onClosed(IOException reason) {
     if (!hasConnected() && Failures.ofConnect(reason) instanceof ConnectException refused) {
       refusal = Optional.of(refused);
-      Deadline next = Deadline.after(port.options.patience().shortestPause());
-      EventLoop.Alarm unused = port.loop.at(next, this::forget);
+      Deadline next = Deadline.after(port.options.timeouts().minBackoff());
+      EventLoop.Timer unused = port.loop.schedule(next, this::forget);
     } else {
       forget();
     }
   }
 
   private void forget() {
-    port.trunks.remove(where, this);
+    port.outbound.remove(socketAddress, this);
   }
 
   /** A member has started somewhere: places that have refused may not do so again. */
   static void forgetRefusals(Port port) {
-    port.trunks.values().removeIf(trunk -> trunk.refusal.isPresent());
+    port.outbound.values().removeIf(trunk -> trunk.refusal.isPresent());
   }
 
   @Override
-  boolean tellNext(IOException reason, boolean byOtherSide) {
-    Map.Entry<Integer, Way> next = ways.pollFirstEntry();
+  boolean closeNextStream(IOException reason, boolean byOtherSide) {
+    Map.Entry<Integer, ClientStream> next = streams.pollFirstEntry();
     if (next == null) {
       return false;
     }
-    Way way = next.getValue();
-    boolean ofAll = !(reason instanceof ProtocolException wrong) || wrong.fault == Fault.TLS;
-    if (ofAll || way.hasGreeted() || way.number() == 0) {
-      way.ended(hasConnected() ? reason : Failures.ofConnect(reason), byOtherSide);
+    ClientStream stream = next.getValue();
+    boolean ofAll =
+        !(reason instanceof ProtocolException violation) || violation.fault == Fault.TLS;
+    if (ofAll || stream.hasPeerHello() || stream.number() == 0) {
+      stream.onDisconnected(hasConnected() ? reason : Failures.ofConnect(reason), byOtherSide);
     } else {
       // It has said nothing yet that could be refused.
-      connect(port, way, way.deadline);
+      connect(port, stream, stream.deadline);
     }
-    return !ways.isEmpty();
+    return !streams.isEmpty();
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Asks for its request to be repeated, and records what the transport reports. */
-final class Repeating implements ReplyReceiver {
+final class RepeatingReceiver implements ReplyReceiver {
 
   final List<String> news = new CopyOnWriteArrayList<>();
 
@@ -22,7 +22,7 @@ final class Repeating implements ReplyReceiver {
   volatile Runnable end = () -> {};
   private final Duration interval;
 
-  Repeating(Duration interval) {
+  RepeatingReceiver(Duration interval) {
     this.interval = interval;
   }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A question to the name service")
-class LookUpTest {
+class NameLookupTest {
 
   /** Threads that begin when the test says so: a name service that takes its time. */
   private final Queue<Runnable> questions = new ConcurrentLinkedQueue<>();
@@ -43,7 +43,7 @@ class LookUpTest {
     SocketTransport provider =
         new SocketTransport(
             new Options(
-                patient.bind(), patient.tls(), patient.limits(), patient.patience(), this::make));
+                patient.bind(), patient.tls(), patient.limits(), patient.timeouts(), this::make));
     Member a = Member.of("a", Ports.freeAddress());
     Member b = Member.of("b", Ports.freeAddress());
     Member named = Member.of("b", "localhost:" + Address.parse(b.address()).port());
@@ -51,11 +51,11 @@ class LookUpTest {
         Node y = Node.serve(provider, "y", a, 1);
         Node ofX = Node.serve(new SocketTransport(), "x", b, 1);
         Node ofY = Node.serve(new SocketTransport(), "y", b, 1)) {
-      x.transport.send(named, Node.heartbeat(1), Node.PATIENCE, new Awaited());
-      y.transport.send(named, Node.heartbeat(2), Node.PATIENCE, new Awaited());
+      x.transport.send(named, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
+      y.transport.send(named, Node.heartbeat(2), Node.TIMEOUT, new ReplyFuture());
       CompletableFuture<Integer> asked = new CompletableFuture<>();
       y.transport.port.loop.execute(() -> asked.complete(questions.size()));
-      assertEquals(1, asked.get(Node.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      assertEquals(1, asked.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
 
       questions.remove().run();
 
@@ -68,8 +68,8 @@ class LookUpTest {
   void oneAtATime() throws Exception {
     ThreadFactory threads = this::make;
     Options usual = Options.DEFAULTS;
-    Options.Patience impatient =
-        new Options.Patience(
+    Options.Timeouts impatient =
+        new Options.Timeouts(
             Duration.ofMillis(20), Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofHours(1));
     Options options = new Options(usual.bind(), usual.tls(), usual.limits(), impatient, threads);
     try (Node b = Node.serve("b");

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * A connection that another process has made. When a member of it has greeted, each request that
  * comes is handed to the handler at once, and replies go out in whatever order they are given.
  */
-final class Incoming extends Link {
+final class InboundConnection extends Connection {
 
   private static final String CLOSED = "the transport is closed";
 
@@ -35,14 +35,14 @@ final class Incoming extends Link {
   private static final long REQUEST_BYTES = 1 << 10;
 
   /** A member or operator of the other side, and the member here that it talks with. */
-  final class Talk {
+  final class ServerStream {
 
     private final int number;
     private final Endpoint endpoint;
     private final Hello hello;
     private final RequestHandler.Origin origin;
 
-    private Talk(int number, Endpoint endpoint, Hello hello, Optional<Proof> proof) {
+    private ServerStream(int number, Endpoint endpoint, Hello hello, Optional<Proof> proof) {
       this.number = number;
       this.endpoint = endpoint;
       this.hello = hello;
@@ -54,26 +54,26 @@ final class Incoming extends Link {
       return hello.memberId().equals(memberId);
     }
 
-    private boolean isOn(Incoming connection) {
-      return Incoming.this == connection;
+    private boolean isOn(InboundConnection connection) {
+      return InboundConnection.this == connection;
     }
 
     /** The member here leaves the connection; others may go on with it. On the loop's thread. */
-    void leave() {
-      if (talks.size() == 1) {
-        close(new IOException(CLOSED));
+    void close() {
+      if (streams.size() == 1) {
+        InboundConnection.this.close(new IOException(CLOSED));
       } else {
         end(false);
-        say(Frame.endOfStream(number, CLOSED));
+        sendOrClose(Frame.endOfStream(number, CLOSED));
       }
     }
 
     private void end(boolean byOtherSide) {
-      talks.remove(number);
+      streams.remove(number);
       repeatedReplies.removeStream(number);
-      endpoint.talks.remove(this);
+      endpoint.serverStreams.remove(this);
       if (byOtherSide && !hello.isOperator()) {
-        endpoint.parted(hello);
+        endpoint.onInboundLost(hello);
       }
     }
   }
@@ -81,17 +81,17 @@ final class Incoming extends Link {
   /**
    * The first member or operator of the other side that has greeted; others may share its place.
    */
-  Optional<Hello> greeter = Optional.empty();
+  Optional<Hello> firstHello = Optional.empty();
 
-  private final RepeatedReplies repeatedReplies = new RepeatedReplies(this::say);
+  private final RepeatedReplies repeatedReplies = new RepeatedReplies(this::sendOrClose);
 
   /** Whether the first hello came from a caller that counts only what an echo confirms. */
   private boolean repeats;
 
-  /** By the numbers under which the other side has greeted, see {@link Trunk}. */
-  private final Map<Integer, Talk> talks = new HashMap<>();
+  /** By the numbers under which the other side has greeted, see {@link OutboundConnection}. */
+  private final Map<Integer, ServerStream> streams = new HashMap<>();
 
-  Incoming(Port port, SocketChannel channel) throws IOException {
+  InboundConnection(Port port, SocketChannel channel) throws IOException {
     super(port, channel, Optional.empty());
   }
 
@@ -103,100 +103,100 @@ final class Incoming extends Link {
   }
 
   @Override
-  void secured() throws ProtocolException {
+  void onReadyForHello() throws ProtocolException {
     port.requireProof(this);
   }
 
   @Override
-  void take(Frame frame) throws IOException {
+  void onFrame(Frame frame) throws IOException {
     if (frame.kind == Frame.Kind.BEAT && repeats) {
       requireReader(sendNow(repeatedReplies.echo(frame)));
       return;
     }
-    int number = isGreeting() ? 0 : CorrelationId.stream(frame.correlation);
-    Talk talk = talks.get(number);
-    if (isGreeting()) {
-      greet(frame, 0);
-    } else if (talk == null && frame.kind == Frame.Kind.HELLO) {
+    int number = awaitsHello() ? 0 : CorrelationId.stream(frame.correlation);
+    ServerStream stream = streams.get(number);
+    if (awaitsHello()) {
+      onHello(frame, 0);
+    } else if (stream == null && frame.kind == Frame.Kind.HELLO) {
       try {
-        greet(frame, number);
-      } catch (ProtocolException wrong) {
-        say(Frame.refused(frame.correlation, wrong.told));
+        onHello(frame, number);
+      } catch (ProtocolException violation) {
+        sendOrClose(Frame.refused(frame.correlation, violation.textForPeer));
       }
-    } else if (talk == null) {
+    } else if (stream == null) {
       // The other side has not learned that the member here has left.
       if (!frame.endsStream()) {
-        say(Frame.endOfStream(number, CLOSED));
+        sendOrClose(Frame.endOfStream(number, CLOSED));
       }
     } else if (frame.endsStream()) {
-      talk.end(true);
+      stream.end(true);
     } else if (frame.kind == Frame.Kind.REFUSED) {
       repeatedReplies.remove(frame.correlation);
     } else {
-      request(frame, talk);
+      onRequest(frame, stream);
     }
   }
 
-  private void greet(Frame frame, int number) throws IOException {
+  private void onHello(Frame frame, int number) throws IOException {
     Hello hello = Hello.read(frame);
     Endpoint endpoint = port.endpointOf(hello.group());
     Optional<Proof> proof = proof(endpoint.own.group());
     Hello.requireProof(proof, endpoint.own, Optional.empty());
-    hello.requireSpeaksWith(endpoint.own, proof);
+    hello.requireAcceptable(endpoint.own, proof);
     if (CorrelationId.expectsAnother(frame.correlation, endpoint.own.memberId())) {
       throw endpoint.own.notTheExpectedMember();
     }
     if (!endpoint.serves) {
-      endpoint.whenServing(() -> takeAgain(frame));
+      endpoint.whenServing(() -> onDeferredFrame(frame));
       return;
     }
     long answerId = CorrelationId.ofAnswerTo(frame.correlation);
-    if (isGreeting()) {
+    if (awaitsHello()) {
       boolean known = proof.isPresent() || endpoint.knows(hello.memberId());
-      Side claimed = known ? Side.MEMBER : Side.UNKNOWN_MEMBER;
-      port.admission.join(this, hello, hello.isOperator() ? Side.OPERATOR : claimed);
-      endpoint.refusals.accepted();
+      PeerKind claimed = known ? PeerKind.MEMBER : PeerKind.UNKNOWN_MEMBER;
+      port.admission.join(this, hello, hello.isOperator() ? PeerKind.OPERATOR : claimed);
+      endpoint.rejections.accepted();
       repeats = CorrelationId.agreesToRepeat(answerId);
     }
     // One conversation with each member here: a stranger can greet without end.
-    for (Talk former : List.copyOf(endpoint.talks)) {
+    for (ServerStream former : List.copyOf(endpoint.serverStreams)) {
       if (former.isOn(this)) {
         former.end(false);
-        say(Frame.endOfStream(former.number, "a later hello has replaced it"));
+        sendOrClose(Frame.endOfStream(former.number, "a later hello has replaced it"));
       }
     }
-    say(endpoint.answerTo(hello, proof.isPresent()).toFrame(answerId));
-    Talk talk = new Talk(number, endpoint, hello, proof);
-    talks.put(number, talk);
-    endpoint.talks.add(talk);
+    sendOrClose(endpoint.answerTo(hello, proof.isPresent()).toFrame(answerId));
+    ServerStream stream = new ServerStream(number, endpoint, hello, proof);
+    streams.put(number, stream);
+    endpoint.serverStreams.add(stream);
     if (!hello.isOperator()) {
-      endpoint.met(hello, proof.isPresent());
+      endpoint.onInboundHello(hello, proof.isPresent());
     }
   }
 
-  private void request(Frame frame, Talk with) throws IOException {
+  private void onRequest(Frame frame, ServerStream stream) throws IOException {
     if (frame.kind != Frame.Kind.REQUEST && frame.kind != Frame.Kind.REPEATED) {
       throw new ProtocolException("frame is %s; expected REQUEST".formatted(frame.kind));
     }
-    if (!(frame.message(with.endpoint.codec) instanceof Request request)) {
+    if (!(frame.message(stream.endpoint.codec) instanceof Request request)) {
       throw new ProtocolException("message is no request");
     }
     long length = frame.body.length;
     long size = REQUEST_BYTES + length + Math.min(8 * length, DECODED_BYTES);
-    Optional<Limit> exceeded = requests.take(1);
+    Optional<Limit> exceeded = requests.tryAcquire(1);
     if (exceeded.isEmpty()) {
-      exceeded = bytes.take(size);
+      exceeded = bytes.tryAcquire(size);
       if (exceeded.isPresent()) {
-        requests.giveBack(1);
+        requests.release(1);
       }
     }
     if (exceeded.isPresent()) {
       refuse(frame, exceeded.get());
       return;
     }
-    Pending answer = new Pending(frame, size, with);
+    PendingRequest answer = new PendingRequest(frame, size, stream);
     try {
-      with.endpoint.handler.orElseThrow().receive(request, with.origin, answer);
+      stream.endpoint.handler.orElseThrow().receive(request, stream.origin, answer);
     } catch (RuntimeException | Error failed) {
       answer.fail(failed);
     }
@@ -210,28 +210,28 @@ final class Incoming extends Link {
           case REQUESTS -> "too many requests are being worked on already";
           default -> "too much is waiting already";
         };
-    port.refusals.refusedRequest(exceeded, remoteHost(), reason);
-    say(Frame.refused(frame.correlation, reason + "; ask again later"));
+    port.rejections.refusedRequest(exceeded, remoteHost(), reason);
+    sendOrClose(Frame.refused(frame.correlation, reason + "; ask again later"));
   }
 
   /** A request that has no reply yet. */
-  private final class Pending implements RequestHandler.Answer {
+  private final class PendingRequest implements RequestHandler.Answer {
     private final long correlation;
     private final boolean repeated;
     private final long size;
-    private final Talk with;
-    private final AtomicBoolean given = new AtomicBoolean();
+    private final ServerStream stream;
+    private final AtomicBoolean answered = new AtomicBoolean();
 
-    Pending(Frame request, long size, Talk with) {
+    PendingRequest(Frame request, long size, ServerStream stream) {
       this.correlation = request.correlation;
       this.repeated = repeats && request.kind == Frame.Kind.REPEATED;
       this.size = size;
-      this.with = with;
+      this.stream = stream;
     }
 
     @Override
     public void reply(Reply reply) {
-      give(new Frame(Frame.Kind.REPLY, correlation, with.endpoint.codec.encode(reply)));
+      answer(new Frame(Frame.Kind.REPLY, correlation, stream.endpoint.codec.encode(reply)));
     }
 
     @Override
@@ -245,24 +245,25 @@ final class Incoming extends Link {
         reply(reply);
         return () -> {};
       }
-      Frame frame = new Frame(Frame.Kind.REPEATED, correlation, with.endpoint.codec.encode(reply));
+      Frame frame =
+          new Frame(Frame.Kind.REPEATED, correlation, stream.endpoint.codec.encode(reply));
       if (!complete()) {
         return () -> {};
       }
       // Before the reply leaves, so that the first beat finds the entry.
       Runnable end = repeatedReplies.add(correlation, again);
-      say(frame);
+      sendOrClose(frame);
       return end;
     }
 
     @Override
     public void refuse(String reason) {
-      give(Frame.refused(correlation, reason));
+      answer(Frame.refused(correlation, reason));
     }
 
     @Override
     public void workOut(RequestHandler.Work work) {
-      with.endpoint.work(() -> workedOut(work), () -> refuse(CLOSED));
+      stream.endpoint.work(() -> workedOut(work), () -> refuse(CLOSED));
     }
 
     private void workedOut(RequestHandler.Work work) {
@@ -276,28 +277,28 @@ final class Incoming extends Link {
     }
 
     void fail(Throwable failed) {
-      Log.SHARED.warning("The handler failed on a request from " + with.origin.address(), failed);
+      Log.SHARED.warning("The handler failed on a request from " + stream.origin.address(), failed);
       refuse("the member failed to work on it");
     }
 
-    private void give(Frame frame) {
+    private void answer(Frame frame) {
       if (complete()) {
-        say(frame);
+        sendOrClose(frame);
       }
     }
 
     /** Releases the quota of the request. Returns false if it has been answered already. */
     private boolean complete() {
-      boolean first = given.compareAndSet(false, true);
+      boolean first = answered.compareAndSet(false, true);
       if (first) {
-        bytes.giveBack(size);
-        requests.giveBack(1);
+        bytes.release(size);
+        requests.release(1);
       }
       return first;
     }
   }
 
-  private void say(Frame frame) {
+  private void sendOrClose(Frame frame) {
     requireReader(send(frame));
   }
 
@@ -311,21 +312,21 @@ final class Incoming extends Link {
   }
 
   @Override
-  void ended(IOException reason) {
+  void onClosed(IOException reason) {
     port.admission.leave(this);
-    if (reason instanceof ProtocolException wrong) {
-      port.refusals.turnedAway(remoteHost(), wrong);
-    } else if (talks.isEmpty()) {
+    if (reason instanceof ProtocolException violation) {
+      port.rejections.turnedAway(remoteHost(), violation);
+    } else if (streams.isEmpty()) {
       Log.SHARED.add(Level.DEBUG, "A connection ended before its handshake did: %s", reason);
     }
   }
 
   @Override
-  boolean tellNext(IOException reason, boolean byOtherSide) {
-    Iterator<Talk> left = talks.values().iterator();
+  boolean closeNextStream(IOException reason, boolean byOtherSide) {
+    Iterator<ServerStream> left = streams.values().iterator();
     if (left.hasNext()) {
       left.next().end(byOtherSide);
     }
-    return !talks.isEmpty();
+    return !streams.isEmpty();
   }
 }
