@@ -8,7 +8,17 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
-import io.github.election4j.transport.socket.Options.Limit;
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.Clock;
+import io.github.election4j.transport.socket.io.Deadline;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.limit.Rejections;
+import io.github.election4j.transport.socket.operator.OperatorCall;
+import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.PortRegistry;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
@@ -46,8 +56,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class SocketTransport implements TransportProvider {
 
-  private final Options options;
-  final Rejections rejections;
+  private final SocketProvider provider;
 
   /** A transport with the default options. */
   public SocketTransport() {
@@ -55,12 +64,15 @@ public final class SocketTransport implements TransportProvider {
   }
 
   SocketTransport(Options options) {
-    this(options, new Rejections());
+    this(SocketProvider.of(PortRegistry.DEFAULT, options));
   }
 
-  SocketTransport(Options options, Rejections rejections) {
-    this.options = options;
-    this.rejections = rejections;
+  SocketTransport(SocketProvider provider) {
+    this.provider = provider;
+  }
+
+  Rejections rejections() {
+    return provider.rejections();
   }
 
   /**
@@ -74,12 +86,12 @@ public final class SocketTransport implements TransportProvider {
 
   @Override
   public String name() {
-    return "socket";
+    return provider.name();
   }
 
   @Override
   public Optional<String> addressFault(String address) {
-    return Address.validate(address);
+    return provider.addressFault(address);
   }
 
   /**
@@ -91,7 +103,7 @@ public final class SocketTransport implements TransportProvider {
    */
   @Override
   public Map<String, Set<String>> destinations(Collection<String> addresses) {
-    return Address.destinations(addresses, Deadline.after(Duration.ofSeconds(1)));
+    return provider.destinations(addresses);
   }
 
   /**
@@ -105,7 +117,7 @@ public final class SocketTransport implements TransportProvider {
    */
   @Override
   public Transport open(TransportContext context) throws IOException {
-    return Port.open(context, options, rejections);
+    return provider.open(context);
   }
 
   /**
@@ -114,7 +126,8 @@ public final class SocketTransport implements TransportProvider {
    * @return the counts; never null
    */
   public Statistics statistics() {
-    return rejections.statistics();
+    Rejections counts = rejections();
+    return new Statistics(counts.accepted(), counts.turnedAway(), counts.refusedRequests());
   }
 
   /**
@@ -135,7 +148,7 @@ public final class SocketTransport implements TransportProvider {
       throws IOException, InterruptedException {
     Hello own = Hello.ofOperator(group);
     return new OperatorCall(
-            address, Optional.empty(), own, Optional.empty(), Deadline.after(timeout))
+            address, Optional.empty(), own, Optional.empty(), Deadline.after(Clock.SYSTEM, timeout))
         .await(request);
   }
 
@@ -163,8 +176,8 @@ public final class SocketTransport implements TransportProvider {
             member.address(),
             Optional.of(member.id()),
             own,
-            Optional.of(tls),
-            Deadline.after(timeout))
+            Optional.of(tls.config()),
+            Deadline.after(Clock.SYSTEM, timeout))
         .await(request);
   }
 
@@ -180,7 +193,7 @@ public final class SocketTransport implements TransportProvider {
    */
   public static void awaitReachable(String address, Duration timeout)
       throws TimeoutException, InterruptedException {
-    OperatorCall.awaitReachable(Address.parse(address), Deadline.after(timeout));
+    OperatorCall.awaitReachable(Address.parse(address), Deadline.after(Clock.SYSTEM, timeout));
   }
 
   /**
@@ -227,7 +240,7 @@ public final class SocketTransport implements TransportProvider {
      * @return this builder
      */
     public Builder tls(SocketTls tls) {
-      options = options.withTls(Objects.requireNonNull(tls, "tls"));
+      options = options.withTls(Objects.requireNonNull(tls, "tls").config());
       return this;
     }
 
@@ -308,10 +321,9 @@ public final class SocketTransport implements TransportProvider {
             "pauses are %s to %s; expected at least 1 ms, and the longest last"
                 .formatted(shortest, longest));
       }
-      Options.Timeouts usual = options.timeouts();
+      Timeouts usual = options.timeouts();
       options =
-          options.withTimeouts(
-              new Options.Timeouts(usual.connect(), shortest, longest, usual.silence()));
+          options.withTimeouts(new Timeouts(usual.connect(), shortest, longest, usual.silence()));
       return this;
     }
 

@@ -8,7 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.transport.socket.Options.Limit;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +44,7 @@ class AttackTest {
   }
 
   private static long over(Node node, Limit limit) {
-    return node.provider.rejections.overLimit(limit);
+    return node.provider.rejections().overLimit(limit);
   }
 
   private static byte[] heartbeat(long round) {
@@ -64,14 +68,14 @@ class AttackTest {
     for (int i = 0; i < 520; i++) {
       strangers.add(greet(a, i % 2 == 0 ? GHOST : OPERATOR));
     }
-    Node.awaitThat(
+    Await.until(
         "the rest is refused and counted", () -> over(a, Limit.CONNECTIONS_OF_HOST) == 520 - 64);
     assertEquals(1, b.call(a.member, 1));
     for (RawConnection stranger : strangers) {
       stranger.close();
     }
-    Node.awaitThat("the places are free", () -> Resources.sockets(a.transport) <= 3);
-    assertEquals(Frame.Kind.HELLO, greet(a, OPERATOR).read().kind);
+    Await.until("the places are free", () -> Resources.sockets(a.transport) <= 3);
+    assertEquals(Frame.Kind.HELLO, greet(a, OPERATOR).read().kind());
   }
 
   @Test
@@ -86,7 +90,7 @@ class AttackTest {
       RawConnection unused = greet(a, new Hello(Node.GROUP, "b", 1 + i));
       assertEquals(i, b.callUntilAnswered(a.member, i));
     }
-    Node.awaitThat("others had to go", () -> over(a, Limit.CONNECTIONS_OF_MEMBER) >= 36);
+    Await.until("others had to go", () -> over(a, Limit.CONNECTIONS_OF_MEMBER) >= 36);
     assertEquals(List.of(), List.copyOf(a.suspicions));
   }
 
@@ -95,11 +99,11 @@ class AttackTest {
   void manyGreetings() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     RawConnection ghost = greet(a, GHOST);
-    assertEquals(Frame.Kind.HELLO, ghost.read().kind);
+    assertEquals(Frame.Kind.HELLO, ghost.read().kind());
     for (long number = 1; number <= 100; number++) {
       assertTrue(ghost.send(GHOST.toFrame(number << 48)).read().endsStream());
-      assertEquals(number << 48, ghost.read().correlation);
-      assertTrue(a.transport.serverStreams.size() <= 1);
+      assertEquals(number << 48, ghost.read().correlation());
+      assertTrue(a.transport.serverStreamCount() <= 1);
     }
   }
 
@@ -120,21 +124,24 @@ class AttackTest {
   void halfFrames() throws Exception {
     Node a = serve("a", Options.DEFAULTS.with(Limit.FRAME_TIME, 100));
     RawConnection slow = greet(a, GHOST);
-    assertEquals(Frame.Kind.HELLO, slow.read().kind);
+    assertEquals(Frame.Kind.HELLO, slow.read().kind());
     slow.send(new byte[] {0, 1, 0, 0, 1});
     assertEquals(Optional.empty(), slow.readToTheEnd());
-    Node.awaitThat("it is counted", () -> over(a, Limit.FRAME_TIME) == 1);
-    Node.awaitThat("all is given back", () -> a.transport.port.bytes.held.get() == 0);
+    Await.until("it is counted", () -> over(a, Limit.FRAME_TIME) == 1);
+    Await.until(
+        "all is given back", () -> a.transport.port().connectionContext().bytes().held() == 0);
     // So many parts may take long on a busy machine.
     Node patient = serve("b", Options.DEFAULTS);
     RawConnection orderly = greet(patient, GHOST);
-    assertEquals(Frame.Kind.HELLO, orderly.read().kind);
+    assertEquals(Frame.Kind.HELLO, orderly.read().kind());
     byte[] request = new Frame(Frame.Kind.REQUEST, 1, heartbeat(1)).toBytes();
     for (byte one : request) {
       orderly.send(new byte[] {one});
     }
-    assertEquals(Frame.Kind.REPLY, orderly.read().kind);
-    Node.awaitThat("all is given back", () -> patient.transport.port.bytes.held.get() == 0);
+    assertEquals(Frame.Kind.REPLY, orderly.read().kind());
+    Await.until(
+        "all is given back",
+        () -> patient.transport.port().connectionContext().bytes().held() == 0);
   }
 
   @Test
@@ -145,12 +152,12 @@ class AttackTest {
     opened.add(waiting);
     // At once: on a busy machine it would have been idle between the two.
     waiting.send(GHOST.toFrame(0), new Frame(Frame.Kind.REQUEST, 7, heartbeat(Node.HELD_ROUND)));
-    assertEquals(Frame.Kind.HELLO, waiting.read().kind);
+    assertEquals(Frame.Kind.HELLO, waiting.read().kind());
     RawConnection idle = greet(a, OPERATOR);
     assertEquals(Optional.empty(), idle.readToTheEnd());
-    Node.awaitThat("it is counted", () -> over(a, Limit.IDLE_TIME) == 1);
+    Await.until("it is counted", () -> over(a, Limit.IDLE_TIME) == 1);
     a.gate.countDown();
-    assertEquals(7, waiting.read().correlation);
+    assertEquals(7, waiting.read().correlation());
     assertEquals(Optional.empty(), waiting.readToTheEnd());
     assertEquals(0, a.provider.statistics().turnedAway());
   }
@@ -160,16 +167,16 @@ class AttackTest {
   void operatorsRequests() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     RawConnection large = greet(a, OPERATOR);
-    assertEquals(Frame.Kind.HELLO, large.read().kind);
+    assertEquals(Frame.Kind.HELLO, large.read().kind());
     large.send(new byte[] {0, 1, 0, 64});
     assertEquals(Optional.empty(), large.readToTheEnd());
-    Node.awaitThat("it is counted", () -> over(a, Limit.FRAME_BYTES) == 1);
+    Await.until("it is counted", () -> over(a, Limit.FRAME_BYTES) == 1);
     RawConnection eager = greet(a, OPERATOR);
-    assertEquals(Frame.Kind.HELLO, eager.read().kind);
+    assertEquals(Frame.Kind.HELLO, eager.read().kind());
     for (int id = 1; id <= 17; id++) {
       eager.send(new Frame(Frame.Kind.REQUEST, id, heartbeat(Node.HELD_ROUND)));
     }
-    assertEquals(17, eager.read().correlation);
+    assertEquals(17, eager.read().correlation());
     assertEquals(1, over(a, Limit.REQUESTS_OF_CONNECTION));
   }
 
@@ -190,10 +197,11 @@ class AttackTest {
       each.join();
     }
     assertEquals(1, b.call(a.member, 1));
-    Node.awaitThat(
+    Await.until(
         "all are turned away: " + a.provider.statistics(),
         () -> a.provider.statistics().turnedAway() == 6);
-    Node.awaitThat("all is given back", () -> a.transport.port.bytes.held.get() == 0);
+    Await.until(
+        "all is given back", () -> a.transport.port().connectionContext().bytes().held() == 0);
   }
 
   private static void sendUntilTurnedAway(RawConnection stranger) {

@@ -11,6 +11,12 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.Backlog;
+import io.github.election4j.transport.socket.frame.CorrelationId;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -66,9 +72,10 @@ class BacklogTest {
 
     @Override
     public void receive(Request request, Origin origin, Answer answer) {
-      mostBytes.accumulateAndGet(endpoint.port.backlogBytes, Math::max);
+      mostBytes.accumulateAndGet(
+          endpoint.port().connectionContext().backlogBudget().usedBytes(), Math::max);
       if (answer.isRepeated()) {
-        var unused = answer.replyAgain(handle(request, origin), () -> order.add("beat"));
+        answer.replyAgain(handle(request, origin), () -> order.add("beat"));
       } else {
         work();
         answer.reply(handle(request, origin));
@@ -134,7 +141,7 @@ class BacklogTest {
   }
 
   private static Frame reply(Frame.Kind kind, Frame request) {
-    return new Frame(kind, request.correlation, CODEC.encode(Node.granted(Node.heartbeat(1))));
+    return new Frame(kind, request.correlation(), CODEC.encode(Node.granted(Node.heartbeat(1))));
   }
 
   private static Frame[] with(List<Frame> first, Frame... last) {
@@ -146,7 +153,7 @@ class BacklogTest {
   }
 
   private void awaitWork() throws TimeoutException {
-    Node.awaitThat("all is done", () -> Collections.frequency(order, "work") == SLOW);
+    Await.until("all is done", () -> Collections.frequency(order, "work") == SLOW);
   }
 
   private void assertBeatPassed() throws TimeoutException {
@@ -159,7 +166,7 @@ class BacklogTest {
     RawConnection leader = RawConnection.connect(endpoint);
     leader.send(new Hello(Node.GROUP, "b", 1).toFrame(CorrelationId.ofHello(0, "a"))).read();
     assertEquals(
-        Frame.Kind.REPEATED, leader.send(request(Frame.Kind.REPEATED, STANDS)).read().kind);
+        Frame.Kind.REPEATED, leader.send(request(Frame.Kind.REPEATED, STANDS)).read().kind());
     return leader;
   }
 
@@ -168,7 +175,7 @@ class BacklogTest {
     RawConnection follower = new RawConnection(played.accept());
     follower.send(
         new Hello(Node.GROUP, "b", 1)
-            .toFrame(CorrelationId.ofAnswerTo(follower.read().correlation)));
+            .toFrame(CorrelationId.ofAnswerTo(follower.read().correlation())));
     endpoint.send(peer, Node.heartbeat(1), Node.TIMEOUT, new Beating());
     return follower.send(reply(Frame.Kind.REPEATED, follower.read()));
   }
@@ -183,12 +190,12 @@ class BacklogTest {
     }
     while (frames.size() < SLOW) {
       Frame next = follower.read();
-      if (next.kind == Frame.Kind.REQUEST) {
+      if (next.kind() == Frame.Kind.REQUEST) {
         frames.add(reply(Frame.Kind.REPLY, next));
       }
     }
     frames.addAll(List.of(between));
-    follower.send(with(frames, Frame.echo(beat.correlation, confirmed)));
+    follower.send(with(frames, Frame.echo(beat.correlation(), confirmed)));
   }
 
   @Test
@@ -214,17 +221,20 @@ class BacklogTest {
   void passesTimeouts() throws Exception {
     try (RawConnection follower = follower()) {
       Frame beat = follower.read();
-      endpoint.port.loop.execute(
-          () -> {
-            for (int call = 0; call < SLOW; call++) {
-              endpoint.send(peer, Node.heartbeat(1), Duration.ofNanos(1), new Slow());
-            }
-            try {
-              follower.send(Frame.echo(beat.correlation, FIRST));
-            } catch (IOException broken) {
-              order.add(broken.toString());
-            }
-          });
+      endpoint
+          .port()
+          .loop()
+          .execute(
+              () -> {
+                for (int call = 0; call < SLOW; call++) {
+                  endpoint.send(peer, Node.heartbeat(1), Duration.ofNanos(1), new Slow());
+                }
+                try {
+                  follower.send(Frame.echo(beat.correlation(), FIRST));
+                } catch (IOException broken) {
+                  order.add(broken.toString());
+                }
+              });
       assertBeatPassed();
     }
   }
@@ -235,7 +245,7 @@ class BacklogTest {
     try (RawConnection follower = follower()) {
       answerBehindReplies(follower, new BitSet(), Frame.refused(STANDS, "ended"));
       awaitWork();
-      Node.awaitThat("it is told", () -> order.contains("no more"));
+      Await.until("it is told", () -> order.contains("no more"));
       assertEquals(0, Collections.frequency(order, "beat"), order::toString);
     }
   }
@@ -259,10 +269,10 @@ class BacklogTest {
     }
     try (RawConnection leader = leader()) {
       leader.send(with(flood, request(Frame.Kind.REPEATED, 3)));
-      while (leader.read().correlation != 3) {
-        assertTrue(mostBytes.get() < Backlog.MAX_BYTES * 5 / 4, mostBytes::toString);
+      while (leader.read().correlation() != 3) {
+        assertTrue(mostBytes.get() < Backlog.Budget.MAX_BYTES * 5 / 4, mostBytes::toString);
       }
-      assertEquals(0, endpoint.port.backlogBytes);
+      assertEquals(0, endpoint.port().connectionContext().backlogBudget().usedBytes());
     }
   }
 }

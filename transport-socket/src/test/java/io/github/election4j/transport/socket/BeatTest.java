@@ -12,6 +12,8 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.ConnectionInternals;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -81,7 +83,7 @@ class BeatTest {
 
   private static void awaitRepetitions(RepeatingReceiver receiver, int count)
       throws TimeoutException {
-    Node.awaitThat("%d repetitions".formatted(count), () -> receiver.sentNanos.size() >= count);
+    Await.until("%d repetitions".formatted(count), () -> receiver.sentNanos.size() >= count);
   }
 
   @Test
@@ -107,7 +109,7 @@ class BeatTest {
     ends.getFirst().run();
     ends.getFirst().run();
 
-    Node.awaitThat("it is told", () -> receiver.news.contains("no more"));
+    Await.until("it is told", () -> receiver.news.contains("no more"));
     int count = receiver.sentNanos.size();
     awaitRepetitions(send(2), 3);
     assertEquals(count, receiver.sentNanos.size());
@@ -141,12 +143,12 @@ class BeatTest {
 
     ends.getFirst().run();
 
-    Node.awaitThat("it is told", () -> first.news.contains("no more"));
+    Await.until("it is told", () -> first.news.contains("no more"));
     int count = heard.getLast().get();
     awaitRepetitions(second, second.sentNanos.size() + 3);
     assertEquals(List.of("repeated"), second.news);
     // An answer that was under way belongs to a beat that was heard before the count.
-    Node.awaitThat("it is still heard", () -> heard.getLast().get() - count >= 3);
+    Await.until("it is still heard", () -> heard.getLast().get() - count >= 3);
   }
 
   @Test
@@ -157,7 +159,7 @@ class BeatTest {
 
     serving.close();
 
-    Node.awaitThat("it is told", () -> receiver.news.contains("no more"));
+    Await.until("it is told", () -> receiver.news.contains("no more"));
   }
 
   @Test
@@ -174,7 +176,7 @@ class BeatTest {
 
       assertTrue(first.sentNanos.containsAll(second.sentNanos.subList(0, 2)));
       otherServing.close();
-      Node.awaitThat("it is told", () -> second.news.contains("no more"));
+      Await.until("it is told", () -> second.news.contains("no more"));
       int count = first.sentNanos.size();
       awaitRepetitions(first, count + 2);
     }
@@ -202,7 +204,7 @@ class BeatTest {
   void shorterInterval() throws Exception {
     RepeatingReceiver slow = new RepeatingReceiver(Duration.ofDays(36_500));
     client.transport.send(server, Node.heartbeat(1), Node.TIMEOUT, slow);
-    Node.awaitThat("its beat is scheduled", () -> slow.news.contains("repeated"));
+    Await.until("its beat is scheduled", () -> slow.news.contains("repeated"));
 
     awaitRepetitions(send(2), 2);
   }
@@ -211,7 +213,7 @@ class BeatTest {
   @DisplayName("is confirmed also if there are more than one beat can name")
   void severalBeats() throws Exception {
     List<RepeatingReceiver> all = new ArrayList<>();
-    for (int round = 0; round <= RepeatedCalls.MAX_CALLS_PER_BEAT; round++) {
+    for (int round = 0; round <= ConnectionInternals.MAX_CALLS_PER_BEAT; round++) {
       all.add(send(round));
     }
 

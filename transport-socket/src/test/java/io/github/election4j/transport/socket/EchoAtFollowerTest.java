@@ -11,6 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.transport.socket.frame.CorrelationId;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.WireCodec;
@@ -69,7 +74,7 @@ class EchoAtFollowerTest {
 
   private void greet() throws IOException {
     Frame answer = leader.send(LEADER.toFrame(CorrelationId.ofHello(0, "b"))).read();
-    assertTrue(CorrelationId.agreesToRepeat(answer.correlation));
+    assertTrue(CorrelationId.agreesToRepeat(answer.correlation()));
   }
 
   private RequestHandler.Answer offer(long correlation) throws Exception {
@@ -84,10 +89,10 @@ class EchoAtFollowerTest {
   /** Sends a beat, and returns the positions that its echo confirms. */
   private List<Integer> beat(long... calls) throws IOException {
     Frame frame = leader.send(Frame.beat(7, calls)).read();
-    while (frame.kind != Frame.Kind.ECHO) {
+    while (frame.kind() != Frame.Kind.ECHO) {
       frame = leader.read();
     }
-    assertEquals(7, frame.correlation);
+    assertEquals(7, frame.correlation());
     return frame.confirmedPositions().stream().boxed().toList();
   }
 
@@ -121,7 +126,7 @@ class EchoAtFollowerTest {
     repeat(1);
 
     leader.send(LEADER.toFrame(CorrelationId.ofHello(1, "b")));
-    while (leader.read().kind != Frame.Kind.HELLO) {
+    while (leader.read().kind() != Frame.Kind.HELLO) {
       assertEquals(List.of(), heard);
     }
 
@@ -157,11 +162,11 @@ class EchoAtFollowerTest {
   @Test
   @DisplayName("gives an earlier release plain replies, and answers none of its beats")
   void earlierRelease() throws Exception {
-    assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation);
+    assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation());
 
     repeat(1);
 
-    assertEquals(Frame.Kind.REPLY, leader.read().kind);
+    assertEquals(Frame.Kind.REPLY, leader.read().kind());
     leader.send(Frame.beat(7));
     assertThrows(IOException.class, leader::read);
     assertEquals(List.of(), heard);

@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.frame.CorrelationId;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -53,21 +57,21 @@ class EchoAtLeaderTest {
   private void connect(LongUnaryOperator answerToHello) throws IOException {
     leader.transport.peersChanged(List.of(peer));
     follower = new RawConnection(played.accept());
-    long hello = follower.read().correlation;
+    long hello = follower.read().correlation();
     follower.send(new Hello(Node.GROUP, "b", 1).toFrame(answerToHello.applyAsLong(hello)));
   }
 
   private Frame next(Frame.Kind kind) throws IOException {
     Frame frame = follower.read();
-    return frame.kind == kind ? frame : next(kind);
+    return frame.kind() == kind ? frame : next(kind);
   }
 
   /** Sends a request whose reply is repeated, and returns its correlation id. */
   private long repeat(RepeatingReceiver receiver) throws IOException, TimeoutException {
     leader.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, receiver);
-    long correlation = next(Frame.Kind.REPEATED).correlation;
+    long correlation = next(Frame.Kind.REPEATED).correlation();
     follower.send(new Frame(Frame.Kind.REPEATED, correlation, GRANTED));
-    Node.awaitThat("it is repeated", () -> receiver.news.contains("repeated"));
+    Await.until("it is repeated", () -> receiver.news.contains("repeated"));
     return correlation;
   }
 
@@ -77,14 +81,14 @@ class EchoAtLeaderTest {
   }
 
   private void echo(Frame beat, long bits) throws IOException {
-    follower.send(Frame.echo(beat.correlation, BitSet.valueOf(new long[] {bits})));
+    follower.send(Frame.echo(beat.correlation(), BitSet.valueOf(new long[] {bits})));
   }
 
   /** Returns when the leader has processed all that the follower has sent. */
   private void awaitProcessed() throws Exception {
     ReplyFuture reply = new ReplyFuture();
     leader.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, reply);
-    follower.send(new Frame(Frame.Kind.REPLY, next(Frame.Kind.REQUEST).correlation, GRANTED));
+    follower.send(new Frame(Frame.Kind.REPLY, next(Frame.Kind.REQUEST).correlation(), GRANTED));
     assertEquals(Node.granted(Node.heartbeat(1)), reply.await());
   }
 
@@ -147,7 +151,7 @@ class EchoAtLeaderTest {
 
     follower.send(nextBeatOf(repeat(receiver)));
 
-    Node.awaitThat("the connection ends", () -> receiver.news.contains("no more"));
+    Await.until("the connection ends", () -> receiver.news.contains("no more"));
     assertEquals(List.of(), receiver.sentNanos);
   }
 
@@ -159,7 +163,7 @@ class EchoAtLeaderTest {
 
     repeat(receiver);
 
-    Node.awaitThat("it ends", () -> receiver.news.contains("no more"));
+    Await.until("it ends", () -> receiver.news.contains("no more"));
     assertEquals(List.of(), receiver.sentNanos);
   }
 
@@ -171,10 +175,10 @@ class EchoAtLeaderTest {
 
     leader.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, receiver);
     Frame request = follower.read();
-    follower.send(new Frame(Frame.Kind.REPEATED, request.correlation, GRANTED));
+    follower.send(new Frame(Frame.Kind.REPEATED, request.correlation(), GRANTED));
 
-    assertEquals(Frame.Kind.REQUEST, request.kind);
-    Node.awaitThat("the call has ended", () -> !receiver.news.isEmpty());
+    assertEquals(Frame.Kind.REQUEST, request.kind());
+    Await.until("the call has ended", () -> !receiver.news.isEmpty());
     assertEquals(List.of("failed"), receiver.news);
   }
 }

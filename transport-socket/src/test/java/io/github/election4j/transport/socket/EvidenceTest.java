@@ -10,6 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.wire.WireCodec;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -39,16 +43,16 @@ class EvidenceTest {
       try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
         assertEquals("serving", out.readLine());
         assertEquals(1, a.callUntilAnswered(b, 1));
-        Node.awaitThat("b is connected too", () -> a.provider.statistics().accepted() == 1);
+        Await.until("b is connected too", () -> a.provider.statistics().accepted() == 1);
         a.suspicions.clear();
         long start = System.nanoTime();
         process.destroyForcibly();
-        Node.awaitThat(
+        Await.until(
             "the end was reported: " + a.suspicions,
             () -> a.suspicions.contains("b CONNECTION_ENDED"));
         reporter.publishEntry(
             "microseconds from kill to evidence", "" + (System.nanoTime() - start) / 1_000);
-        Node.awaitThat(
+        Await.until(
             "the refusal was reported: " + a.suspicions,
             () -> a.suspicions.contains("b CONNECT_REFUSED"));
         for (int call = 0; call < 20; call++) {
@@ -69,9 +73,9 @@ class EvidenceTest {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
       RawConnection b = RawConnection.greet(a, B);
-      assertEquals(Frame.Kind.HELLO, b.read().kind);
+      assertEquals(Frame.Kind.HELLO, b.read().kind());
       b.close();
-      Node.awaitThat("the end was reported", () -> a.suspicions.contains("b CONNECTION_ENDED"));
+      Await.until("the end was reported", () -> a.suspicions.contains("b CONNECTION_ENDED"));
     }
   }
 
@@ -81,11 +85,11 @@ class EvidenceTest {
     Member b = Member.of("b", Ports.freeAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(b));
-      Node.awaitThat("it refuses", () -> a.suspicions.contains("b CONNECT_REFUSED"));
+      Await.until("it refuses", () -> a.suspicions.contains("b CONNECT_REFUSED"));
       assertEquals(List.of(), List.copyOf(a.acquittals));
 
       try (Node back = Node.serve(new SocketTransport(), Node.GROUP, b, 1)) {
-        Node.awaitThat("it is acquitted", () -> a.acquittals.contains(back.member.id()));
+        Await.until("it is acquitted", () -> a.acquittals.contains(back.member.id()));
       }
     }
   }
@@ -99,10 +103,10 @@ class EvidenceTest {
       assertEquals(1, a.callUntilAnswered(b.member, 1));
       int sockets = Resources.sockets(a.transport);
       RawConnection incoming = RawConnection.greet(a, B);
-      assertEquals(Frame.Kind.HELLO, incoming.read().kind);
+      assertEquals(Frame.Kind.HELLO, incoming.read().kind());
       awaitServed(a, incoming);
       incoming.close();
-      Node.awaitThat("its end was seen", () -> Resources.sockets(a.transport) == sockets);
+      Await.until("its end was seen", () -> Resources.sockets(a.transport) == sockets);
       assertEquals(List.of(), List.copyOf(a.suspicions));
     }
   }
@@ -113,7 +117,7 @@ class EvidenceTest {
     try (Node a = Node.serve("a")) {
       Member refusing = Member.of("b", Ports.freeAddress());
       RawConnection incoming = RawConnection.greet(a, B);
-      assertEquals(Frame.Kind.HELLO, incoming.read().kind);
+      assertEquals(Frame.Kind.HELLO, incoming.read().kind());
       awaitServed(a, incoming);
       a.transport.peersChanged(List.of(refusing));
       for (int call = 0; call < 20; call++) {
@@ -121,7 +125,7 @@ class EvidenceTest {
       }
       assertEquals(List.of(), List.copyOf(a.suspicions));
       incoming.close();
-      Node.awaitThat(
+      Await.until(
           "both were reported: " + a.suspicions,
           () -> a.suspicions.containsAll(List.of("b CONNECTION_ENDED", "b CONNECT_REFUSED")));
     }
@@ -141,7 +145,7 @@ class EvidenceTest {
       assertEquals(List.of(), List.copyOf(a.suspicions));
       // Somebody accepts, as a proxy would, and the peer is not there.
       b.accept().close();
-      Node.awaitThat("the end was reported", () -> a.suspicions.contains("b CONNECTION_ENDED"));
+      Await.until("the end was reported", () -> a.suspicions.contains("b CONNECTION_ENDED"));
       assertEquals(1, a.suspicions.size());
     }
   }
@@ -155,14 +159,14 @@ class EvidenceTest {
       a.transport.peersChanged(List.of(refusing));
       try (RawConnection first = RawConnection.greet(a, B)) {
         RawConnection second = greetWhenServed(a, first);
-        assertEquals(Frame.Kind.HELLO, second.read().kind);
+        assertEquals(Frame.Kind.HELLO, second.read().kind());
         awaitServed(a, second);
         awaitServed(a, second);
         assertThrows(IOException.class, () -> a.call(refusing, 1));
         assertFalse(a.suspicions.contains("b CONNECTION_ENDED"));
         second.close();
         assertEquals(Optional.empty(), first.readToTheEnd());
-        Node.awaitThat("the end was reported", () -> a.suspicions.contains("b CONNECTION_ENDED"));
+        Await.until("the end was reported", () -> a.suspicions.contains("b CONNECTION_ENDED"));
       }
     }
   }
@@ -174,11 +178,11 @@ class EvidenceTest {
       a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
       try (RawConnection first = RawConnection.greet(a, B)) {
         RawConnection second = greetWhenServed(a, first);
-        assertEquals(Frame.Kind.HELLO, second.read().kind);
+        assertEquals(Frame.Kind.HELLO, second.read().kind());
         awaitServed(a, second);
         awaitServed(a, first);
         second.close();
-        Node.awaitThat("its end was seen", () -> Resources.sockets(a.transport) == 2);
+        Await.until("its end was seen", () -> Resources.sockets(a.transport) == 2);
         awaitServed(a, first);
         assertFalse(a.suspicions.contains("b CONNECTION_ENDED"));
       }
@@ -186,7 +190,7 @@ class EvidenceTest {
   }
 
   private static RawConnection greetWhenServed(Node a, RawConnection first) throws IOException {
-    assertEquals(Frame.Kind.HELLO, first.read().kind);
+    assertEquals(Frame.Kind.HELLO, first.read().kind());
     awaitServed(a, first);
     return RawConnection.greet(a, B);
   }
@@ -200,12 +204,12 @@ class EvidenceTest {
       }
       try (RawConnection last = RawConnection.greet(stopped, B)) {
         stopped.transport.serve(stopped);
-        assertEquals(Frame.Kind.HELLO, last.read().kind);
+        assertEquals(Frame.Kind.HELLO, last.read().kind());
         for (int i = 0; i < 20; i++) {
           awaitServed(stopped, last);
         }
       }
-      Node.awaitThat("only the port is left", () -> Resources.sockets(stopped.transport) == 1);
+      Await.until("only the port is left", () -> Resources.sockets(stopped.transport) == 1);
     }
   }
 
@@ -213,7 +217,7 @@ class EvidenceTest {
   private static void awaitServed(Node a, RawConnection stranger) throws IOException {
     byte[] request = new WireCodec(Node.GROUP).encode(Node.heartbeat(1));
     assertEquals(
-        Frame.Kind.REPLY, stranger.send(new Frame(Frame.Kind.REQUEST, 1, request)).read().kind);
+        Frame.Kind.REPLY, stranger.send(new Frame(Frame.Kind.REQUEST, 1, request)).read().kind());
     assertTrue(a.origins.size() > 0);
   }
 
@@ -227,14 +231,14 @@ class EvidenceTest {
       assertEquals(1, a.callUntilAnswered(b, 1));
       try (RawConnection later =
           RawConnection.greet(a, new Hello(Node.GROUP, "b", Long.MAX_VALUE))) {
-        assertEquals(Frame.Kind.HELLO, later.read().kind);
+        assertEquals(Frame.Kind.HELLO, later.read().kind());
         awaitServed(a, later);
         assertEquals(2, a.call(b, 2));
         assertEquals(List.of(), List.copyOf(a.suspicions));
       }
       before.close();
       try (Node after = Node.serve(new SocketTransport(), b, 2)) {
-        Node.awaitThat("it was reported", () -> a.suspicions.contains("b NEW_INCARNATION"));
+        Await.until("it was reported", () -> a.suspicions.contains("b NEW_INCARNATION"));
         assertEquals(3, after.call(a.member, 3));
       }
     }
@@ -248,13 +252,13 @@ class EvidenceTest {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
       RawConnection unknown = RawConnection.greet(a, new Hello(Node.GROUP, "unknown", 1));
-      assertEquals(Frame.Kind.HELLO, unknown.read().kind);
+      assertEquals(Frame.Kind.HELLO, unknown.read().kind());
       unknown.close();
       RawConnection operator = RawConnection.greet(a, Hello.ofOperator(Node.GROUP));
-      assertEquals(Frame.Kind.HELLO, operator.read().kind);
+      assertEquals(Frame.Kind.HELLO, operator.read().kind());
       operator.close();
       a.close();
-      Node.awaitThat("all has ended", () -> Resources.threads(a.transport).isEmpty());
+      Await.until("all has ended", () -> Resources.threads(a.transport).isEmpty());
       assertEquals(List.of(), List.copyOf(a.suspicions));
     }
   }

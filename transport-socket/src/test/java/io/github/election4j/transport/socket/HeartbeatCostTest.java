@@ -12,6 +12,8 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.Turn;
+import io.github.election4j.transport.socket.io.NioInternals;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
@@ -77,15 +79,15 @@ class HeartbeatCostTest {
       for (int round = 0; round < 100; round++) {
         beat(leader, to, round);
       }
-      long leaderBefore = leader.port.loop.turns.get();
-      long followerBefore = follower.port.loop.turns.get();
+      long leaderBefore = NioInternals.turns(leader.port().loop());
+      long followerBefore = NioInternals.turns(follower.port().loop());
 
       for (int round = 0; round < HEARTBEATS; round++) {
         beat(leader, to, round);
       }
 
-      long atLeader = leader.port.loop.turns.get() - leaderBefore;
-      long atFollower = follower.port.loop.turns.get() - followerBefore;
+      long atLeader = NioInternals.turns(leader.port().loop()) - leaderBefore;
+      long atFollower = NioInternals.turns(follower.port().loop()) - followerBefore;
       reporter.publishEntry(
           "turns for %d heartbeats".formatted(HEARTBEATS),
           "leader %d, follower %d".formatted(atLeader, atFollower));
@@ -113,7 +115,8 @@ class HeartbeatCostTest {
         beat(leaders.getLast(), to, 0);
       }
       long before =
-          followers.getFirst().port.loop.turns.get() + leaders.getFirst().port.loop.turns.get();
+          NioInternals.turns(followers.getFirst().port().loop())
+              + NioInternals.turns(leaders.getFirst().port().loop());
       for (int round = 0; round < ROUNDS; round++) {
         List<ReplyFuture> replies = new ArrayList<>();
         Turn.take(
@@ -128,7 +131,8 @@ class HeartbeatCostTest {
         }
       }
       long turns =
-          followers.getFirst().port.loop.turns.get() + leaders.getFirst().port.loop.turns.get();
+          NioInternals.turns(followers.getFirst().port().loop())
+              + NioInternals.turns(leaders.getFirst().port().loop());
       // One by one, each group would wake both sides; a busy machine may split some writes.
       assertTrue(
           turns - before <= (long) groups * ROUNDS,

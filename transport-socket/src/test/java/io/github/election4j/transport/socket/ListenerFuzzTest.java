@@ -7,6 +7,10 @@ package io.github.election4j.transport.socket;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.log.Log;
 import io.github.election4j.wire.ControlRequest;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.WireCodec;
@@ -64,19 +68,21 @@ class ListenerFuzzTest {
       List<String> threads = Resources.threads(a.transport);
       int sockets = Resources.sockets(a.transport);
       long descriptors = descriptors();
-      long faults = Log.SHARED.faults.sum();
+      long faults = Log.SHARED.faults();
 
       long conversations = fuzz(a);
 
       reporter.publishEntry("conversations", conversations + " from seed " + SEED);
       assertEquals(2, b.callUntilAnswered(a.member, 2));
-      Node.awaitThat("all have ended", () -> Resources.sockets(a.transport) == sockets);
-      Node.awaitThat("nothing is held for them", () -> a.transport.port.bytes.held.get() == 0);
-      Node.awaitThat(
+      Await.until("all have ended", () -> Resources.sockets(a.transport) == sockets);
+      Await.until(
+          "nothing is held for them",
+          () -> a.transport.port().connectionContext().bytes().held() == 0);
+      Await.until(
           "no thread is left: " + Resources.threads(a.transport),
           () -> Resources.threads(a.transport).equals(threads));
       assertTrue(descriptors() <= descriptors + 1, () -> "of seed " + SEED);
-      assertEquals(faults, Log.SHARED.faults.sum(), () -> "faults were logged; seed " + SEED);
+      assertEquals(faults, Log.SHARED.faults(), () -> "faults were logged; seed " + SEED);
       assertEquals(List.of(), List.copyOf(a.suspicions));
     }
   }

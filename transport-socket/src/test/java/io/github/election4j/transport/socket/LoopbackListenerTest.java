@@ -9,6 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.Clock;
+import io.github.election4j.transport.socket.limit.Rejections;
+import io.github.election4j.transport.socket.log.LineLogger;
+import io.github.election4j.transport.socket.log.Log;
+import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.PortRegistry;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -25,9 +33,12 @@ class LoopbackListenerTest {
   private final List<String> lines = new CopyOnWriteArrayList<>();
 
   private Node serve(Options options) throws IOException {
-    Rejections rejections = new Rejections(new Log(new LineLogger(lines), Runnable::run));
+    Rejections rejections =
+        new Rejections(new Log(new LineLogger(lines), Runnable::run), Clock.SYSTEM);
     return Node.serve(
-        new SocketTransport(options, rejections), Member.of("a", Ports.freeAddress()), 1);
+        new SocketTransport(new SocketProvider(PortRegistry.DEFAULT, options, rejections)),
+        Member.of("a", Ports.freeAddress()),
+        1);
   }
 
   private static InetSocketAddress place(String host) {
@@ -40,7 +51,7 @@ class LoopbackListenerTest {
     try (Node node = serve(Options.DEFAULTS)) {
       Member far = Member.of("b", FAR + ":7400");
       assertThrows(IOException.class, () -> node.call(far, 1));
-      node.transport.warnIfUnreachable(List.of(place(FAR)));
+      node.transport.peers().onResolved(List.of(place(FAR)));
       assertEquals(1, lines.size(), lines::toString);
       String own = node.member.address();
       String start = "member 'a' listens at %s, where %s leads to on this".formatted(own, own);
@@ -54,11 +65,11 @@ class LoopbackListenerTest {
   @DisplayName("is told nothing while all are on its machine, or if it was told to listen there")
   void meant() throws Exception {
     try (Node node = serve(Options.DEFAULTS)) {
-      node.transport.warnIfUnreachable(List.of(place("127.0.0.1"), place("::1")));
+      node.transport.peers().onResolved(List.of(place("127.0.0.1"), place("::1")));
     }
     Options bound = Options.DEFAULTS.withBind(Address.parse("127.0.0.1:0"));
     try (Node node = serve(bound)) {
-      node.transport.warnIfUnreachable(List.of(place(FAR)));
+      node.transport.peers().onResolved(List.of(place(FAR)));
     }
     assertEquals(List.of(), lines);
   }

@@ -8,13 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.wiring.Options;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -39,11 +42,7 @@ class NameLookupTest {
   @Test
   @DisplayName("serves all members at a port that wait for it")
   void shared() throws Exception {
-    Options patient = TlsMember.PATIENT;
-    SocketTransport provider =
-        new SocketTransport(
-            new Options(
-                patient.bind(), patient.tls(), patient.limits(), patient.timeouts(), this::make));
+    SocketTransport provider = Node.provider(TlsMember.PATIENT, this::make);
     Member a = Member.of("a", Ports.freeAddress());
     Member b = Member.of("b", Ports.freeAddress());
     Member named = Member.of("b", "localhost:" + Address.parse(b.address()).port());
@@ -54,26 +53,25 @@ class NameLookupTest {
       x.transport.send(named, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
       y.transport.send(named, Node.heartbeat(2), Node.TIMEOUT, new ReplyFuture());
       CompletableFuture<Integer> asked = new CompletableFuture<>();
-      y.transport.port.loop.execute(() -> asked.complete(questions.size()));
+      y.transport.port().loop().execute(() -> asked.complete(questions.size()));
       assertEquals(1, asked.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
 
       questions.remove().run();
 
-      Node.awaitThat("both are heard", () -> !ofX.origins.isEmpty() && !ofY.origins.isEmpty());
+      Await.until("both are heard", () -> !ofX.origins.isEmpty() && !ofY.origins.isEmpty());
     }
   }
 
   @Test
   @DisplayName("that is not answered is not put again; the attempt that waits at last is told")
   void oneAtATime() throws Exception {
-    ThreadFactory threads = this::make;
-    Options usual = Options.DEFAULTS;
-    Options.Timeouts impatient =
-        new Options.Timeouts(
+
+    Timeouts impatient =
+        new Timeouts(
             Duration.ofMillis(20), Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofHours(1));
-    Options options = new Options(usual.bind(), usual.tls(), usual.limits(), impatient, threads);
+    SocketTransport provider = Node.provider(Options.DEFAULTS.withTimeouts(impatient), this::make);
     try (Node b = Node.serve("b");
-        Node a = Node.serve(new SocketTransport(options), Member.of("a", Ports.freeAddress()), 1)) {
+        Node a = Node.serve(provider, Member.of("a", Ports.freeAddress()), 1)) {
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());
       for (int attempt = 0; attempt < 3; attempt++) {
         assertThrows(IOException.class, () -> a.call(named, 1));
@@ -81,7 +79,7 @@ class NameLookupTest {
       assertEquals(1, questions.size());
       a.transport.peersChanged(List.of(named));
       questions.remove().run();
-      Node.awaitThat(
+      Await.until(
           "b is connected",
           () -> {
             for (Runnable next = questions.poll(); next != null; next = questions.poll()) {

@@ -9,6 +9,12 @@ import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.io.NioPlatform;
+import io.github.election4j.transport.socket.wiring.Endpoint;
+import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.PortRegistry;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.Outcome;
@@ -29,10 +35,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A member under test: its transport, and a handler that grants heartbeats and says what it saw.
@@ -81,12 +87,18 @@ final class Node implements RequestHandler, AutoCloseable {
     Node node = new Node(provider, group, member, incarnation);
     node.transport.serve(node);
     // With TLS their certificates would have to name each group: see SharedPortTlsTest.
-    if (group.equals(GROUP) && node.transport.port.tls.isEmpty()) {
+    if (group.equals(GROUP) && node.transport.port().tls().isEmpty()) {
       for (int other = 0; other < NEIGHBOURS; other++) {
         node.neighbours.add(serve(provider, "neighbour-" + other, member, incarnation));
       }
     }
     return node;
+  }
+
+  /** A provider with ports of its own, whose platform takes its threads from a factory. */
+  static SocketTransport provider(Options options, ThreadFactory threads) {
+    return new SocketTransport(
+        SocketProvider.of(new PortRegistry(new NioPlatform(threads)), options));
   }
 
   static Node openOnly(Member member) throws IOException {
@@ -110,7 +122,7 @@ final class Node implements RequestHandler, AutoCloseable {
 
   private void awaitGate() {
     try {
-      boolean unused = gate.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      gate.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException closing) {
       Thread.currentThread().interrupt();
     }
@@ -147,18 +159,24 @@ final class Node implements RequestHandler, AutoCloseable {
   }
 
   /** Calls until it is answered. */
-  long callUntilAnswered(Member to, long round) throws InterruptedException {
-    long start = System.nanoTime();
-    while (true) {
-      try {
-        return call(to, round, Duration.ofSeconds(1));
-      } catch (IOException failed) {
-        if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-          throw new AssertionError("no answer for " + TIMEOUT, failed);
-        }
-        LockSupport.parkNanos(1_000_000);
-      }
-    }
+  long callUntilAnswered(Member to, long round) {
+    AtomicLong answered = new AtomicLong();
+    AtomicReference<Exception> failure = new AtomicReference<>();
+    Await.until(
+        to.id() + " answers",
+        () -> {
+          try {
+            answered.set(call(to, round, Duration.ofSeconds(1)));
+            return true;
+          } catch (IOException failed) {
+            failure.set(failed);
+            return false;
+          } catch (InterruptedException interrupted) {
+            throw new AssertionError(interrupted);
+          }
+        },
+        failure::get);
+    return answered.get();
   }
 
   @Override
@@ -187,15 +205,5 @@ final class Node implements RequestHandler, AutoCloseable {
             Verdict.GRANTED,
             ReplyHeader.Hints.NONE);
     return new HeartbeatReply(header, ConfigurationId.FIRST);
-  }
-
-  static void awaitThat(String what, BooleanSupplier condition) throws TimeoutException {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-        throw new TimeoutException("still not so after %s: %s".formatted(TIMEOUT, what));
-      }
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 }

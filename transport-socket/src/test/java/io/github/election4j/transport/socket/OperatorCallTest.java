@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class OperatorCallTest {
                     a.member.address(), Node.GROUP, new StatusRequest(), Node.TIMEOUT);
         assertEquals("done", reply.detail());
       }
-      Node.awaitThat("only the port is left", () -> Resources.sockets(a.transport) == 1);
+      Await.until("only the port is left", () -> Resources.sockets(a.transport) == 1);
       assertTrue(a.suspicions.isEmpty());
     }
   }
@@ -99,9 +100,9 @@ class OperatorCallTest {
                       () ->
                           SocketTransport.ask(
                               address, Node.GROUP, new StatusRequest(), Node.TIMEOUT)));
-      Node.awaitThat("it asks", () -> isAsked(address));
+      Await.until("it asks", () -> isAsked(address));
       caller.interrupt();
-      Node.awaitThat("it has ended", () -> !isAsked(address));
+      Await.until("it has ended", () -> !isAsked(address));
       caller.join();
     }
   }

@@ -4,6 +4,10 @@
  */
 package io.github.election4j.transport.socket;
 
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,7 +34,7 @@ final class RawConnection implements AutoCloseable {
   }
 
   static RawConnection connect(Endpoint endpoint) throws IOException {
-    int port = endpoint.port.socketAddress.getPort();
+    int port = endpoint.port().localAddress().getPort();
     return new RawConnection(new Socket(InetAddress.getLoopbackAddress(), port));
   }
 
@@ -71,7 +75,7 @@ final class RawConnection implements AutoCloseable {
                     // That is what is waited for.
                   }
                 });
-    Optional<String> unused = readToTheEnd();
+    readToTheEnd();
     socket.close();
     dripping.join();
   }
@@ -90,7 +94,8 @@ final class RawConnection implements AutoCloseable {
     try {
       while (true) {
         Frame frame = read();
-        reason = frame.kind == Frame.Kind.REFUSED ? Optional.of(frame.reason()) : Optional.empty();
+        reason =
+            frame.kind() == Frame.Kind.REFUSED ? Optional.of(frame.reason()) : Optional.empty();
       }
     } catch (SocketTimeoutException open) {
       throw open;

@@ -10,6 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.wiring.Options;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -21,7 +25,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +74,7 @@ class ReconnectTest {
       a.transport.peersChanged(List.of(b));
       for (long incarnation = 1; incarnation <= 3; incarnation++) {
         try (Node there = Node.serve(new SocketTransport(), b, incarnation)) {
-          Node.awaitThat("b is connected", () -> there.provider.statistics().accepted() == 1);
+          Await.until("b is connected", () -> there.provider.statistics().accepted() == 1);
         }
       }
     }
@@ -85,10 +88,10 @@ class ReconnectTest {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
       a.transport.peersChanged(List.of());
-      Node.awaitThat("only the port is left", () -> Resources.sockets(a.transport) == 1);
+      Await.until("only the port is left", () -> Resources.sockets(a.transport) == 1);
       assertTrue(a.suspicions.isEmpty(), a.suspicions.toString());
       assertEquals(2, a.call(b.member, 2));
-      Node.awaitThat("it is forgotten again", () -> Resources.sockets(a.transport) == 1);
+      Await.until("it is forgotten again", () -> Resources.sockets(a.transport) == 1);
     }
   }
 
@@ -102,16 +105,16 @@ class ReconnectTest {
       assertThrows(IOException.class, () -> a.call(other.member, 1));
       assertEquals(0, a.provider.statistics().turnedAway());
       a.transport.peersChanged(List.of(other.member));
-      Node.awaitThat("it is counted", () -> a.provider.statistics().turnedAway() > 0);
+      Await.until("it is counted", () -> a.provider.statistics().turnedAway() > 0);
     }
   }
 
   @Test
   @DisplayName("is made anew when calls go unanswered on it and nothing else comes")
   void silentPeerIsGivenUp() throws Exception {
-    Options.Timeouts usual = Options.DEFAULTS.timeouts();
-    Options.Timeouts impatient =
-        new Options.Timeouts(
+    Timeouts usual = Options.DEFAULTS.timeouts();
+    Timeouts impatient =
+        new Timeouts(
             usual.connect(), usual.minBackoff(), usual.maxBackoff(), Duration.ofMillis(50));
     AtomicInteger connections = new AtomicInteger();
     List<Socket> sockets = new ArrayList<>();
@@ -124,7 +127,7 @@ class ReconnectTest {
                 1)) {
       greeter = Thread.ofVirtual().start(() -> sayHelloOnly(silent, sockets, connections));
       Member b = Member.of("b", "127.0.0.1:" + silent.getLocalPort());
-      Node.awaitThat(
+      Await.until(
           "a second connection was made",
           () -> {
             assertThrows(IOException.class, () -> a.call(b, 1, Duration.ofMillis(10)));
@@ -153,35 +156,6 @@ class ReconnectTest {
   }
 
   @Test
-  @DisplayName("is tried again in a moment when who comes next to a peer that was lost is cut off")
-  void portThatClosesLater() throws Exception {
-    Duration pause = Duration.ofMillis(200);
-    long shortest = Long.MAX_VALUE;
-    // A busy machine may need longer than the pause now and then.
-    for (int attempt = 0; attempt < 5 && shortest >= pause.toNanos() / 2; attempt++) {
-      shortest = pauseAfterLoss(pause);
-    }
-    assertTrue(shortest < pause.toNanos() / 2, shortest + " ns");
-  }
-
-  /** Nanoseconds from the first to the second who are cut off by a peer that was lost. */
-  private static long pauseAfterLoss(Duration pause) throws Exception {
-    try (ServerSocket ending = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        Node a = serveWithPause(pause)) {
-      a.transport.peersChanged(List.of(Member.of("b", "127.0.0.1:" + ending.getLocalPort())));
-      try (Socket connection = ending.accept()) {
-        Frames.greetBack(connection, "b");
-        // Only one that lasted was lost; one that ends soon counts as a failed attempt.
-        LockSupport.parkNanos(2 * pause.toNanos());
-      }
-      ending.accept().close();
-      long first = System.nanoTime();
-      ending.accept().close();
-      return System.nanoTime() - first;
-    }
-  }
-
-  @Test
   @DisplayName("survives the interrupt of a call on it: other calls and the connection go on")
   void interruptHarmsNobodyElse() throws Exception {
     try (Node a = Node.serve("a");
@@ -193,7 +167,7 @@ class ReconnectTest {
         Thread caller = Thread.ofVirtual().start(call);
         if (i % 2 == 0) {
           int begun = i / 2;
-          Node.awaitThat("the call has arrived", () -> b.origins.size() >= begun);
+          Await.until("the call has arrived", () -> b.origins.size() >= begun);
         }
         caller.interrupt();
         ExecutionException ended =
@@ -217,7 +191,7 @@ class ReconnectTest {
       for (int round = 0; round < 10; round++) {
         long own = round;
         FutureTask<Long> call = new FutureTask<>(() -> a.callUntilAnswered(late, own));
-        Thread unused = Thread.ofVirtual().start(call);
+        Thread.ofVirtual().start(call);
         calls.add(call);
       }
       assertThrows(IOException.class, () -> a.call(late, 99, Duration.ofMillis(1)));

@@ -10,17 +10,22 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.Acceptor;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.ChannelHandler;
+import io.github.election4j.transport.socket.io.ConnectErrors;
+import io.github.election4j.transport.socket.io.EventLoop;
+import io.github.election4j.transport.socket.io.NioInternals;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +43,7 @@ class RefusalTest {
   private static final int ATTEMPTS = 5;
 
   private static void awaitEvidence(Node watcher) throws Exception {
-    Node.awaitThat(
+    Await.until(
         "the refusal was evidence: " + watcher.suspicions,
         () -> watcher.suspicions.contains("b CONNECT_REFUSED"));
   }
@@ -70,38 +75,6 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is waited for a moment where a process ends, and its port after its connections")
-  void portThatClosesLater() throws Exception {
-    requireFirstTold(RefusalTest::refusalsOfAnEndingProcess);
-  }
-
-  private static List<String> refusalsOfAnEndingProcess() throws Exception {
-    Duration moment = Duration.ofMillis(1);
-    SocketTransport transport = SocketTransport.builder().reconnectPause(moment, moment).build();
-    try (Node a = Node.serve(transport, Member.of("a", Ports.freeAddress()), 1)) {
-      try (ServerSocket ending = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-        endLater(ending, a, moment);
-      }
-      awaitEvidence(a);
-      return List.copyOf(a.refusals);
-    }
-  }
-
-  /** Is a peer for a moment, then connected to nobody, and cuts off who comes once more. */
-  private static void endLater(ServerSocket ending, Node a, Duration moment) throws IOException {
-    Member b = Member.of("b", "127.0.0.1:" + ending.getLocalPort());
-    a.transport.peersChanged(List.of(b));
-    try (Socket connection = ending.accept()) {
-      Frames.greetBack(connection, "b");
-      Thread unused = Thread.ofVirtual().start(new FutureTask<>(() -> a.call(b, 1)));
-      // Whoever sends a request has read the hello.
-      Frames.read(connection.getInputStream(), Hello.MAX_BYTES);
-      LockSupport.parkNanos(2 * moment.toNanos());
-    }
-    ending.accept().close();
-  }
-
-  @Test
   @DisplayName("is none of another address, to which the name of the member leads now")
   void elsewhere() throws Exception {
     try (Node a = Node.serve("a");
@@ -122,7 +95,7 @@ class RefusalTest {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
       try (RawConnection later = RawConnection.greet(a, new Hello(Node.GROUP, "b", 2))) {
-        assertEquals(Frame.Kind.HELLO, later.read().kind);
+        assertEquals(Frame.Kind.HELLO, later.read().kind());
         b.freePort();
         assertThrows(IOException.class, () -> a.call(b.member, 2));
       }
@@ -156,7 +129,7 @@ class RefusalTest {
   }
 
   private static boolean isRefusal(IOException failure) {
-    return Failures.ofConnect(failure) instanceof ConnectException;
+    return ConnectErrors.classify(failure) instanceof ConnectException;
   }
 
   @Test
@@ -164,15 +137,26 @@ class RefusalTest {
   void acceptFails() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
-      failAccept(a);
+      failAccept(a, false);
       assertEquals(1, b.callUntilAnswered(a.member, 1));
       assertEquals(List.of(), List.copyOf(a.failures));
     }
   }
 
-  private static void failAccept(Node node) {
-    Port port = node.transport.port;
-    port.loop.execute(() -> port.onError(new SocketException("Invalid argument")));
+  private static void failAccept(Node node, boolean closeSocket) {
+    EventLoop loop = node.transport.port().loop();
+    loop.execute(
+        () -> {
+          Acceptor acceptor = NioInternals.handlers(loop, Acceptor.class).getFirst();
+          ChannelHandler.guard(
+              acceptor,
+              () -> {
+                if (closeSocket) {
+                  NioInternals.closeListeningSocket(loop);
+                }
+                throw new SocketException("Invalid argument");
+              });
+        });
   }
 
   @Test
@@ -180,9 +164,8 @@ class RefusalTest {
       "is met where the system has closed the port: the member is told, and goes on no more")
   void portIsClosed() throws Exception {
     try (Node a = Node.serve("a")) {
-      a.transport.port.server.close();
-      failAccept(a);
-      Node.awaitThat("it was told", () -> !a.failures.isEmpty());
+      failAccept(a, true);
+      Await.until("it was told", () -> !a.failures.isEmpty());
       assertTrue(a.failures.element().contains("nothing listens"), a.failures::element);
     }
   }

@@ -11,6 +11,10 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -95,7 +99,7 @@ class ReleasedPeerTest {
                 throw new RequestRefusedException("it is closed");
               }
               try {
-                return (Reply) CODEC.decode(frame(CALLED.get(1)).body);
+                return (Reply) CODEC.decode(frame(CALLED.get(1)).body());
               } catch (IOException impossible) {
                 throw new IllegalStateException(impossible);
               }
@@ -116,11 +120,11 @@ class ReleasedPeerTest {
       Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());
       FutureTask<List<String>> answering = new FutureTask<>(() -> answer(older));
       Thread.ofVirtual().start(answering);
-      Request granted = (Request) CODEC.decode(frame(CALLER.get(1)).body);
-      Request refused = (Request) CODEC.decode(frame(CALLER.get(2)).body);
+      Request granted = (Request) CODEC.decode(frame(CALLER.get(1)).body());
+      Request refused = (Request) CODEC.decode(frame(CALLER.get(2)).body());
       member.peersChanged(List.of(peer));
       assertEquals(
-          CODEC.decode(frame(CALLED.get(1)).body), member.call(peer, granted, Node.TIMEOUT));
+          CODEC.decode(frame(CALLED.get(1)).body()), member.call(peer, granted, Node.TIMEOUT));
       IOException told =
           assertThrows(IOException.class, () -> member.call(peer, refused, Node.TIMEOUT));
       assertEquals(true, told.getMessage().endsWith("it gives no reply: it is closed"));

@@ -5,6 +5,7 @@
 package io.github.election4j.transport.socket;
 
 import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.transport.socket.log.Failures;
 import io.github.election4j.wire.Reply;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;

@@ -4,31 +4,26 @@
  */
 package io.github.election4j.transport.socket;
 
-import java.nio.channels.ClosedSelectorException;
+import io.github.election4j.transport.socket.io.NioInternals;
+import io.github.election4j.transport.socket.tls.TlsInternals;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a member's transport holds of the system. */
+/** The sockets and threads that a member's transport holds. */
 final class Resources {
 
   private Resources() {}
 
-  /** The sockets of its port, the one that listens among them. */
+  /** The sockets of its port, including the one that listens. */
   static int sockets(Endpoint endpoint) {
-    try {
-      return endpoint.port.loop.selector.keys().size();
-    } catch (ClosedSelectorException closed) {
-      return 0;
-    }
+    return NioInternals.sockets(endpoint.port().loop());
   }
 
   static List<String> threads(Endpoint endpoint) {
-    List<String> names = new ArrayList<>();
-    if (endpoint.port.loop.ended.getCount() > 0) {
-      names.add(endpoint.port.loop.thread.getName());
-    }
-    endpoint.working.forEach(thread -> names.add(thread.getName()));
-    if (endpoint.port.tls.filter(tls -> tls.handshakes.getPoolSize() > 0).isPresent()) {
+    List<String> names =
+        new ArrayList<>(NioInternals.threads(endpoint.port().loop(), endpoint.workers()));
+    if (endpoint.port().tls().filter(TlsInternals::hasHandshakeThread).isPresent()) {
       names.add("handshakes");
     }
     return names;

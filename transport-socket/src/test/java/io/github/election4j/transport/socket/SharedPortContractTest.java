@@ -10,6 +10,7 @@ import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.time.Duration;

@@ -11,10 +11,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.ConnectionInternals;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.Clock;
+import io.github.election4j.transport.socket.io.Deadline;
+import io.github.election4j.transport.socket.io.EventLoop;
+import io.github.election4j.transport.socket.io.NioInternals;
+import io.github.election4j.transport.socket.limit.Admission;
+import io.github.election4j.transport.socket.peer.PeerConnector;
+import io.github.election4j.transport.socket.peer.Probers;
+import io.github.election4j.transport.socket.wiring.Endpoint;
+import io.github.election4j.transport.socket.wiring.Port;
 import io.github.election4j.wire.WireCodec;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -24,6 +38,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +80,7 @@ class SharedPortTest {
     for (int group = 0; group < GROUPS; group++) {
       assertEquals(group, here.get(group).call(second, group));
       assertEquals(1, there.get(group).origins.size());
-      assertSame(here.get(0).transport.port, here.get(group).transport.port);
+      assertSame(here.get(0).transport.port(), here.get(group).transport.port());
     }
     assertEquals(List.of("election-socket-a"), Resources.threads(here.getFirst().transport));
     IOException taken =
@@ -86,7 +101,7 @@ class SharedPortTest {
               .build();
       try (Node one = Node.serve(provider, "x", member, 1);
           Node other = Node.serve(provider, "y", member, 1)) {
-        assertSame(one.transport.port, other.transport.port);
+        assertSame(one.transport.port(), other.transport.port());
       }
     }
   }
@@ -104,12 +119,12 @@ class SharedPortTest {
       assertEquals(1, here.get(group).callUntilAnswered(second, 1));
       assertEquals(1, there.get(group).callUntilAnswered(first, 1));
     }
-    Node.awaitThat(
+    Await.until(
         "the port and two connections are there",
         () -> Resources.sockets(here.getFirst().transport) == 3);
-    there.get(0).transport.port.loop.selector.close();
+    NioInternals.closeSelector(there.get(0).transport.port().loop());
     for (Node node : here) {
-      Node.awaitThat(
+      Await.until(
           "each is told of the end: " + node.suspicions,
           () -> node.suspicions.contains("b CONNECTION_ENDED"));
     }
@@ -128,7 +143,7 @@ class SharedPortTest {
       opened.add(Node.serve(new SocketTransport(), "group-" + group, second, 1));
       assertEquals(2, opened.get(group + 1).callUntilAnswered(second, 2));
     }
-    Node.awaitThat(
+    Await.until(
         "the port and one connection are there",
         () -> Resources.sockets(opened.getLast().transport) == 2);
   }
@@ -166,7 +181,7 @@ class SharedPortTest {
     for (int group = 0; group < GROUPS; group++) {
       here.get(group).close();
       Node peer = there.get(group);
-      Node.awaitThat("it is told", () -> peer.suspicions.contains("a CONNECTION_ENDED"));
+      Await.until("it is told", () -> peer.suspicions.contains("a CONNECTION_ENDED"));
       for (int other = group + 1; other < GROUPS; other++) {
         assertEquals(2, there.get(other).call(first, 2));
         assertEquals(List.of(), List.copyOf(there.get(other).suspicions));
@@ -185,16 +200,15 @@ class SharedPortTest {
       assertEquals(1, node.callUntilAnswered(second, 1));
     }
     there.forEach(Node::close);
-    Port port = here.getFirst().transport.port;
+    Probers probers = here.getFirst().transport.port().peerContext().probers();
     for (Node node : here) {
-      Node.awaitThat(
-          "it is told of the refusal", () -> node.suspicions.contains("b CONNECT_REFUSED"));
+      Await.until("it is told of the refusal", () -> node.suspicions.contains("b CONNECT_REFUSED"));
     }
     for (int left = GROUPS; left > 1; left--) {
-      PeerConnector trying = port.probers.get(second.address());
+      Probers.Candidate trying = probers.proberOf(second.address()).orElseThrow();
       Node lucky =
           here.stream()
-              .filter(node -> node.transport.peers.contains(trying))
+              .filter(node -> node.transport.peers().at(second.address()).anyMatch(trying::equals))
               .findFirst()
               .orElseThrow();
       lucky.close();
@@ -203,7 +217,7 @@ class SharedPortTest {
     // It hears the others, and calls nobody by itself.
     serve(second);
     assertEquals(2, here.getFirst().callUntilAnswered(second, 2));
-    assertEquals(Map.of(), port.probers);
+    assertEquals(Optional.empty(), probers.proberOf(second.address()));
   }
 
   @Test
@@ -212,21 +226,23 @@ class SharedPortTest {
     List<Node> here = serve(first);
     for (Node node : here) {
       node.transport.peersChanged(List.of(second));
-      Node.awaitThat("it is refused", () -> node.suspicions.contains("b CONNECT_REFUSED"));
+      Await.until("it is refused", () -> node.suspicions.contains("b CONNECT_REFUSED"));
     }
-    Port port = here.getFirst().transport.port;
+    Port port = here.getFirst().transport.port();
+    Probers probers = port.peerContext().probers();
     CompletableFuture<Boolean> triedByOne = new CompletableFuture<>();
-    port.loop.execute(
-        () -> {
-          PeerConnector trying = port.probers.get(second.address());
-          here.stream()
-              .flatMap(node -> node.transport.peers.stream())
-              .filter(peer -> !peer.equals(trying))
-              .findFirst()
-              .orElseThrow()
-              .onConnectFailed(new EOFException("it was cut off"), Set.of());
-          triedByOne.complete(trying.equals(port.probers.get(second.address())));
-        });
+    port.loop()
+        .execute(
+            () -> {
+              Probers.Candidate trying = probers.proberOf(second.address()).orElseThrow();
+              here.stream()
+                  .flatMap(node -> node.transport.peers().at(second.address()))
+                  .filter(peer -> !peer.equals(trying))
+                  .findFirst()
+                  .orElseThrow()
+                  .onConnectFailed(new EOFException("it was cut off"), Set.of());
+              triedByOne.complete(probers.proberOf(second.address()).equals(Optional.of(trying)));
+            });
     assertTrue(triedByOne.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
 
@@ -239,17 +255,21 @@ class SharedPortTest {
     Node here = Node.serve(patient, "y", first, 1);
     opened.addAll(List.of(there, here));
     here.transport.peersChanged(List.of(second));
-    Node.awaitThat("it is refused", () -> there.provider.statistics().turnedAway() > 0);
+    Await.until("it is refused", () -> there.provider.statistics().turnedAway() > 0);
     CountDownLatch later = new CountDownLatch(1);
-    var unused =
-        here.transport.port.loop.schedule(Deadline.after(Duration.ofMillis(50)), later::countDown);
+    here.transport
+        .port()
+        .loop()
+        .schedule(Deadline.after(Clock.SYSTEM, Duration.ofMillis(50)), later::countDown);
     assertTrue(later.await(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     assertEquals(1, there.provider.statistics().turnedAway());
 
     Node started = Node.serve(new SocketTransport(), "y", second, 1);
     opened.add(started);
     started.transport.peersChanged(List.of(first));
-    Node.awaitThat("its greeting ends the pause", here.transport.peers.getFirst()::isConnected);
+    Await.until(
+        "its greeting ends the pause",
+        () -> here.transport.peers().at(second.address()).anyMatch(PeerConnector::isConnected));
   }
 
   @Test
@@ -267,7 +287,7 @@ class SharedPortTest {
 
     there.get(1).close();
 
-    Node.awaitThat("it is told", () -> here.suspicions.contains("b CONNECTION_ENDED"));
+    Await.until("it is told", () -> here.suspicions.contains("b CONNECTION_ENDED"));
     IOException failed = assertThrows(IOException.class, () -> here.call(second, 2));
     assertTrue(failed.getMessage().contains("it has left"), failed::getMessage);
   }
@@ -276,25 +296,23 @@ class SharedPortTest {
   @DisplayName("share an attempt to connect that has failed and has not said so yet")
   void failedAttempt() throws Exception {
     List<Node> here = serve(first);
-    Port port = here.getFirst().transport.port;
-    CompletableFuture<Set<OutboundConnection>> attempts = new CompletableFuture<>();
+    Port port = here.getFirst().transport.port();
+    CompletableFuture<Integer> attempts = new CompletableFuture<>();
 
-    port.loop.execute(
-        () -> {
-          Set<OutboundConnection> seen = new HashSet<>();
-          for (Node node : here) {
-            new PeerConnector(
-                    node.transport, second, new PeerConnector.FailureDetector(node.transport, "b"))
-                .keep(true);
-            seen.addAll(port.outbound.values());
-            seen.forEach(trunk -> trunk.close(new ConnectException("Connection refused")));
-          }
-          attempts.complete(seen);
-        });
+    port.loop()
+        .execute(
+            () -> {
+              int seen = 0;
+              for (Node node : here) {
+                node.transport.peers().setPeers(List.of(second));
+                seen = ConnectionInternals.refuseConnects(port.loop());
+              }
+              attempts.complete(seen);
+            });
 
-    assertEquals(1, attempts.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS).size());
+    assertEquals(1, attempts.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     for (Node node : here) {
-      Node.awaitThat("each is told", () -> node.suspicions.contains("b CONNECT_REFUSED"));
+      Await.until("each is told", () -> node.suspicions.contains("b CONNECT_REFUSED"));
     }
   }
 
@@ -306,7 +324,7 @@ class SharedPortTest {
     opened.add(Node.serve(new SocketTransport(), "y", second, 1));
     ReplyFuture reply = new ReplyFuture();
     opened.getLast().transport.send(first, Node.heartbeat(1), Node.TIMEOUT, reply);
-    Node.awaitThat("it has connected", () -> Resources.sockets(silent) == 2);
+    Await.until("it has connected", () -> Resources.sockets(silent) == 2);
     silent.close();
     IOException refused = assertThrows(IOException.class, reply::await);
     assertTrue(refused.getMessage().contains("group is 'y'"), refused::getMessage);
@@ -319,7 +337,7 @@ class SharedPortTest {
     opened.add(busy);
     Endpoint next = (Endpoint) new SocketTransport().open(new TransportContext("y", first, 1));
     try (RawConnection peer = RawConnection.connect(busy)) {
-      EventLoop loop = busy.transport.port.loop;
+      EventLoop loop = busy.transport.port().loop();
       loop.execute(
           () -> {
             for (int work = 0; work < 5; work++) {
@@ -329,11 +347,10 @@ class SharedPortTest {
             next.serve(busy);
           });
       Frame answer = peer.send(new Hello("y", "b", 1).toFrame(Frames.SHARES)).read();
-      assertEquals(Frame.Kind.HELLO, answer.kind);
+      assertEquals(Frame.Kind.HELLO, answer.kind());
       assertTrue(
-          loop.selector.keys().stream()
-              .anyMatch(
-                  key -> key.attachment() instanceof InboundConnection known && known.isMember()));
+          NioInternals.handlers(loop, Admission.Candidate.class).stream()
+              .anyMatch(Admission.Candidate::isMember));
     } finally {
       next.close();
     }
@@ -348,16 +365,16 @@ class SharedPortTest {
     opened.add(Node.serve(new SocketTransport(), "y", first, 1));
     try (RawConnection peer = RawConnection.connect(node)) {
       peer.send(new Hello("y", "b", 1).toFrame(Frames.SHARES), Frame.endOfStream(0, "it left"));
-      assertEquals(Frames.SHARES, peer.read().correlation);
+      assertEquals(Frames.SHARES, peer.read().correlation());
       for (String group : List.of("x", "y")) {
         long number = (long) group.charAt(0) << 48;
         assertEquals(
-            number, peer.send(new Hello(group, "b", 1).toFrame(number)).read().correlation);
+            number, peer.send(new Hello(group, "b", 1).toFrame(number)).read().correlation());
       }
       byte[] heartbeat = codec.encode(Node.heartbeat(1));
       long call = (long) 'x' << 48 | 1;
       peer.send(new Frame(Frame.Kind.REQUEST, call, heartbeat));
-      assertEquals(Frame.Kind.REPLY, peer.read().kind);
+      assertEquals(Frame.Kind.REPLY, peer.read().kind());
     }
   }
 
@@ -385,7 +402,7 @@ class SharedPortTest {
       Node peer = running.get("b group-" + group);
       peer.suspicions.clear();
       running.get("a group-" + group).close();
-      Node.awaitThat("it is told", () -> peer.suspicions.contains("a CONNECTION_ENDED"));
+      Await.until("it is told", () -> peer.suspicions.contains("a CONNECTION_ENDED"));
     }
   }
 

@@ -12,7 +12,8 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.Speaker;
 import io.github.election4j.testkit.Allocation;
 import io.github.election4j.testkit.TestAuthority;
-import io.github.election4j.transport.socket.CertificateNames.Proof;
+import io.github.election4j.transport.socket.tls.CertificateNames;
+import io.github.election4j.transport.socket.tls.Proof;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class SharedPortTlsTest {
     Path pair = certificate(member.id(), groups).write(folder.resolve(member.id() + ".pem"));
     Path trusted = TestAuthority.trust(folder.resolve(member.id() + "-ca.pem"), authority);
     SocketTransport provider =
-        new SocketTransport(TlsMember.PATIENT.withTls(TlsMember.tls(pair, trusted)));
+        new SocketTransport(TlsMember.PATIENT.withTls(TlsMember.tls(pair, trusted).config()));
     List<Node> nodes = new ArrayList<>();
     for (int group = 0; group < groups; group++) {
       nodes.add(Node.serve(provider, "group-" + group, member, 1));

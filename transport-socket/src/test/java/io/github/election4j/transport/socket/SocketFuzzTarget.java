@@ -4,6 +4,12 @@
  */
 package io.github.election4j.transport.socket;
 
+import io.github.election4j.transport.socket.connection.Handshake;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.FrameReader;
+import io.github.election4j.transport.socket.frame.Frames;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.limit.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,7 +45,7 @@ public final class SocketFuzzTarget {
   /** What is read of the bytes, until there is a fault. */
   private static List<String> frames(byte[] bytes, int size) {
     List<String> frames = new ArrayList<>();
-    Frame.Reader reader = Frames.reader(LONGEST_BODY);
+    FrameReader reader = Frames.reader(LONGEST_BODY);
     try {
       for (int from = 0; from < bytes.length; from += size) {
         ByteBuffer part = ByteBuffer.wrap(bytes, from, Math.min(size, bytes.length - from));
@@ -54,23 +60,23 @@ public final class SocketFuzzTarget {
   }
 
   private static String describe(Frame frame) {
-    if (frame.body.length > LONGEST_BODY) {
-      throw new AssertionError("a body of %d bytes".formatted(frame.body.length));
+    if (frame.body().length > LONGEST_BODY) {
+      throw new AssertionError("a body of %d bytes".formatted(frame.body().length));
     }
     hello(frame);
-    String reason = frame.kind == Frame.Kind.REFUSED ? frame.reason() : "";
+    String reason = frame.kind() == Frame.Kind.REFUSED ? frame.reason() : "";
     return "%s %d %s %s"
-        .formatted(frame.kind, frame.correlation, Arrays.hashCode(frame.body), reason);
+        .formatted(frame.kind(), frame.correlation(), Arrays.hashCode(frame.body()), reason);
   }
 
   private static void hello(Frame frame) {
     try {
-      Hello hello = Hello.read(frame);
+      Hello hello = Handshake.read(frame);
       Hello again = Hello.read(hello.toFrame(0));
-      if (!hello.equals(again) || !Arrays.equals(frame.body, hello.toFrame(0).body)) {
+      if (!hello.equals(again) || !Arrays.equals(frame.body(), hello.toFrame(0).body())) {
         throw new AssertionError(hello + " is written as " + again);
       }
-      hello.requireAcceptable(new Hello("orders", "a", 1), Optional.empty());
+      Handshake.requireAcceptable(hello, new Hello("orders", "a", 1), Optional.empty());
     } catch (ProtocolException refused) {
       if (refused.getMessage().chars().anyMatch(Character::isISOControl)) {
         throw new AssertionError("a control character in: " + refused.getMessage());

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.transport.socket;
 
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
 import java.io.ByteArrayOutputStream;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
@@ -34,7 +36,7 @@ class SocketFuzzTest {
   @DisplayName("are a hello or none, when a hello was changed")
   void hellos() {
     Random random = new Random(9);
-    byte[] hello = new Hello("orders", "b", 7).toFrame(0).body;
+    byte[] hello = new Hello("orders", "b", 7).toFrame(0).body();
     for (int round = 0; round < 1_500; round++) {
       byte[] input = new byte[1 + hello.length];
       System.arraycopy(hello, 0, input, 1, hello.length);

@@ -9,6 +9,7 @@ import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.testkit.NonBlockingTransportContract;
+import io.github.election4j.transport.socket.wiring.Endpoint;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.EnumSet;

@@ -8,7 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.transport.socket.Options.Limit;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.Clock;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.limit.ProtocolException;
+import io.github.election4j.transport.socket.limit.Rejections;
+import io.github.election4j.transport.socket.log.LineLogger;
+import io.github.election4j.transport.socket.log.Log;
+import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -58,7 +67,7 @@ class StrangersTest {
   }
 
   private static void expectTurnedAway(Node node, long count) throws Exception {
-    Node.awaitThat(
+    Await.until(
         count + " are counted: " + node.provider.statistics(),
         () -> node.provider.statistics().turnedAway() == count);
   }
@@ -66,7 +75,7 @@ class StrangersTest {
   /** One was turned away for this, and nobody for anything else. */
   private static void expectFault(Node node, ProtocolException.Fault fault) throws Exception {
     expectTurnedAway(node, 1);
-    Map<String, Long> counts = node.provider.rejections.counters();
+    Map<String, Long> counts = node.provider.rejections().counters();
     for (ProtocolException.Fault each : ProtocolException.Fault.values()) {
       String counter = "connections-turned-away-" + each.counter();
       assertEquals(each == fault ? 1 : 0, counts.get(counter), counter);
@@ -75,12 +84,12 @@ class StrangersTest {
 
   /** One limit was met so often, and no other. */
   private static void expectOverLimit(Node node, Limit limit, long count) throws Exception {
-    Node.awaitThat(
-        "%d are counted: %s".formatted(count, node.provider.rejections.counters()),
-        () -> node.provider.rejections.overLimit(limit) == count);
+    Await.until(
+        "%d are counted: %s".formatted(count, node.provider.rejections().counters()),
+        () -> node.provider.rejections().overLimit(limit) == count);
     for (Limit other : Limit.values()) {
       assertEquals(
-          other == limit ? count : 0, node.provider.rejections.overLimit(other), other.counter());
+          other == limit ? count : 0, node.provider.rejections().overLimit(other), other.counter());
     }
   }
 
@@ -159,7 +168,7 @@ class StrangersTest {
   void oversizedFrame() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, PEER));
-    assertEquals(Frame.Kind.HELLO, stranger.read().kind);
+    assertEquals(Frame.Kind.HELLO, stranger.read().kind());
     stranger.send(new byte[] {0, 16, 0, 0});
     assertEquals(Optional.empty(), stranger.readToTheEnd());
     expectTurnedAway(node, 1);
@@ -206,7 +215,7 @@ class StrangersTest {
     List<RawConnection> inside = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
       RawConnection peer = keep(RawConnection.greet(node, new Hello(Node.GROUP, "x" + i, 1)));
-      assertEquals(Frame.Kind.HELLO, peer.read().kind);
+      assertEquals(Frame.Kind.HELLO, peer.read().kind());
       inside.add(peer);
     }
     RawConnection outside = keep(RawConnection.greet(node, PEER));
@@ -219,7 +228,7 @@ class StrangersTest {
     byte[] request = new WireCodec(Node.GROUP).encode(Node.heartbeat(1));
     for (RawConnection peer : inside) {
       assertEquals(
-          Frame.Kind.REPLY, peer.send(new Frame(Frame.Kind.REQUEST, 5, request)).read().kind);
+          Frame.Kind.REPLY, peer.send(new Frame(Frame.Kind.REQUEST, 5, request)).read().kind());
     }
     assertEquals(3, node.provider.statistics().accepted());
   }
@@ -243,16 +252,16 @@ class StrangersTest {
   void tooManyRequests() throws Exception {
     Node node = serve(SocketTransport.builder().maxRequestsInFlight(2));
     RawConnection eager = keep(RawConnection.greet(node, PEER));
-    assertEquals(Frame.Kind.HELLO, eager.read().kind);
+    assertEquals(Frame.Kind.HELLO, eager.read().kind());
     byte[] held = new WireCodec(Node.GROUP).encode(Node.heartbeat(Node.HELD_ROUND));
     for (long id = 1; id <= 3; id++) {
       eager.send(new Frame(Frame.Kind.REQUEST, id, held));
     }
     Frame refused = eager.read();
-    assertEquals(3, refused.correlation);
+    assertEquals(3, refused.correlation());
     assertTrue(refused.reason().startsWith("too many requests of this"), refused.reason());
     node.gate.countDown();
-    assertEquals(3, eager.read().correlation + eager.read().correlation);
+    assertEquals(3, eager.read().correlation() + eager.read().correlation());
     assertEquals(1, node.provider.statistics().refusedRequests());
     assertEquals(0, node.provider.statistics().turnedAway());
   }
@@ -270,26 +279,26 @@ class StrangersTest {
   @DisplayName("each host is logged once as a warning, and in detail only for those who debug")
   void loggedOnce() {
     LineLogger logger = new LineLogger(new ArrayList<>());
-    Rejections rejections = new Rejections(new Log(logger, Runnable::run));
-    rejections.turnedAway("10.0.0.1", new ProtocolException("no hello"));
-    rejections.turnedAway("10.0.0.1", new ProtocolException("no hello"));
-    rejections.turnedAway("10.0.0.2", new ProtocolException("no hello"));
+    Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);
+    rejections.onTurnedAway("10.0.0.1", new ProtocolException("no hello"));
+    rejections.onTurnedAway("10.0.0.1", new ProtocolException("no hello"));
+    rejections.onTurnedAway("10.0.0.2", new ProtocolException("no hello"));
     assertEquals(
         List.of(Logger.Level.WARNING, Logger.Level.DEBUG, Logger.Level.WARNING), logger.levels);
-    assertEquals(3, rejections.statistics().turnedAway());
+    assertEquals(3, rejections.turnedAway());
   }
 
   @Test
   @DisplayName("each limit is logged once a minute with a count, and no more than a few hosts are")
   void loggedInBounds() {
     LineLogger logger = new LineLogger(new ArrayList<>());
-    Rejections rejections = new Rejections(new Log(logger, Runnable::run));
+    Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);
     for (int i = 0; i < 100; i++) {
-      rejections.turnedAway("10.0.0.1", new ProtocolException(Limit.HANDSHAKES, "too many"));
-      rejections.turnedAway("10.0.0.1", new ProtocolException(Limit.IDLE_TIME, "idle"));
-      rejections.turnedAway("10.0.1." + i, new ProtocolException("no hello"));
+      rejections.onTurnedAway("10.0.0.1", new ProtocolException(Limit.HANDSHAKES, "too many"));
+      rejections.onTurnedAway("10.0.0.1", new ProtocolException(Limit.IDLE_TIME, "idle"));
+      rejections.onTurnedAway("10.0.1." + i, new ProtocolException("no hello"));
     }
-    rejections.refusedRequest(Limit.BYTES, "10.0.0.1", "too much");
+    rejections.onRequestRefused(Limit.BYTES, "10.0.0.1", "too much");
     rejections.warnOnce("listener", "other machines can connect");
     rejections.warnOnce("listener", "other machines can connect");
     assertEquals(

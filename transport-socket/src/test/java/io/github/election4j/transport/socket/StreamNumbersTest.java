@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.Member;
+import io.github.election4j.transport.socket.frame.CorrelationId;
+import io.github.election4j.transport.socket.frame.Hello;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -64,11 +66,11 @@ class StreamNumbersTest {
       Member peer = Member.of("b", "127.0.0.1:" + played.getLocalPort());
       first.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
       try (RawConnection called = new RawConnection(played.accept())) {
-        called.send(new Hello(Node.GROUP, "b", 1).toFrame(called.read().correlation));
-        long firstCall = called.read().correlation;
+        called.send(new Hello(Node.GROUP, "b", 1).toFrame(called.read().correlation()));
+        long firstCall = called.read().correlation();
         second.transport.send(peer, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
-        called.send(new Hello("second", "b", 1).toFrame(called.read().correlation));
-        long secondCall = called.read().correlation;
+        called.send(new Hello("second", "b", 1).toFrame(called.read().correlation()));
+        long secondCall = called.read().correlation();
 
         assertNotEquals(CorrelationId.stream(firstCall), CorrelationId.stream(secondCall));
         assertNotEquals(CorrelationId.call(firstCall), CorrelationId.call(secondCall));

@@ -5,6 +5,7 @@
 package io.github.election4j.transport.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,17 +13,25 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.ConnectionInternals;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.NioInternals;
+import io.github.election4j.transport.socket.wiring.Endpoint;
+import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.Port;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.channels.SocketChannel;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
@@ -48,15 +57,7 @@ class SurvivalTest {
           }
           return Thread.ofPlatform().daemon().unstarted(body);
         };
-    try (Node a =
-            serve(
-                new SocketTransport(
-                    new Options(
-                        Optional.empty(),
-                        Optional.empty(),
-                        Options.DEFAULTS.limits(),
-                        Options.DEFAULTS.timeouts(),
-                        threads)));
+    try (Node a = serve(Node.provider(Options.DEFAULTS, threads));
         Node b = Node.serve("b")) {
       // A name, for which a thread is needed that asks what it stands for.
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());
@@ -64,44 +65,11 @@ class SurvivalTest {
       a.transport.peersChanged(List.of(named));
       IOException failed = assertThrows(IOException.class, () -> a.call(named, 1));
       assertTrue(failed.getMessage().contains("native thread"), failed.getMessage());
-      Node.awaitThat("it was tried again by itself", () -> refused.get() >= 3);
+      Await.until("it was tried again by itself", () -> refused.get() >= 3);
       exhausted.set(false);
-      Node.awaitThat("it is connected", () -> b.provider.statistics().accepted() == 1);
+      Await.until("it is connected", () -> b.provider.statistics().accepted() == 1);
       assertEquals(2, a.callUntilAnswered(named, 2));
       assertEquals(List.of(), List.copyOf(a.suspicions));
-    }
-  }
-
-  /** Throws an Error at one of the steps of its connection. */
-  private static final class Broken extends Connection {
-    private final boolean whenSecured;
-    private final AtomicInteger ended = new AtomicInteger();
-
-    Broken(Port port, Address there, boolean whenSecured) throws IOException {
-      super(port, SocketChannel.open(), Optional.of(there));
-      this.whenSecured = whenSecured;
-    }
-
-    @Override
-    void onReadyForHello() {
-      if (whenSecured) {
-        throw new StackOverflowError("for the test");
-      }
-    }
-
-    @Override
-    void onFrame(Frame frame) {
-      throw new StackOverflowError("for the test");
-    }
-
-    @Override
-    void onClosed(IOException reason) {
-      ended.incrementAndGet();
-    }
-
-    @Override
-    boolean closeNextStream(IOException reason, boolean byOtherSide) {
-      return false;
     }
   }
 
@@ -112,17 +80,17 @@ class SurvivalTest {
         Node b = Node.serve("b")) {
       assertEquals(1, a.callUntilAnswered(b.member, 1));
       a.transport.peersChanged(List.of(b.member));
-      Port port = a.transport.port;
-      Address there = Address.parse(b.member.address());
-      for (boolean whenSecured : new boolean[] {true, false}) {
-        Broken link = new Broken(port, there, whenSecured);
-        port.loop.execute(
-            () -> link.dial(b.transport.port.socketAddress, Deadline.after(Node.TIMEOUT)));
-        if (!whenSecured) {
-          Node.awaitThat("it greets", link::awaitsHello);
-          assertTrue(link.send(new Hello(Node.GROUP, "c", 1).toFrame(0)));
-        }
-        Node.awaitThat("it has ended", () -> link.ended.get() == 1);
+      Port port = a.transport.port();
+      for (boolean beforeHello : new boolean[] {true, false}) {
+        CompletableFuture<IOException> closed =
+            ConnectionInternals.dialBroken(
+                port.connectionContext(),
+                b.transport.port().localAddress(),
+                new Hello(Node.GROUP, "c", 1),
+                beforeHello);
+        assertInstanceOf(
+            StackOverflowError.class,
+            closed.get(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS).getCause());
       }
       assertEquals(2, a.callUntilAnswered(b.member, 2));
       assertEquals(3, b.callUntilAnswered(a.member, 3));
@@ -173,7 +141,7 @@ class SurvivalTest {
         assertThrows(IOException.class, () -> b.call(member, even));
         assertEquals(round + 1, b.call(member, round + 1));
       }
-      Node.awaitThat("the missing peer was reported", () -> evidence.get() >= 1);
+      Await.until("the missing peer was reported", () -> evidence.get() >= 1);
       assertEquals(21, b.call(member, 21));
     }
   }
@@ -206,16 +174,16 @@ class SurvivalTest {
       assertEquals(1, b.callUntilAnswered(member, 1));
       ReplyFuture pending = new ReplyFuture();
       endpoint.send(b.member, Node.heartbeat(Node.HELD_ROUND), Node.TIMEOUT, pending);
-      Node.awaitThat("the request has arrived", () -> b.origins.size() == 1);
+      Await.until("the request has arrived", () -> b.origins.size() == 1);
 
-      endpoint.port.loop.selector.close();
+      NioInternals.closeSelector(endpoint.port().loop());
 
       assertThrows(IOException.class, pending::await);
-      Node.awaitThat("the handler was told: " + reasons, () -> reasons.size() == 1);
+      Await.until("the handler was told: " + reasons, () -> reasons.size() == 1);
       assertThrows(
           IOException.class, () -> endpoint.call(b.member, Node.heartbeat(2), Node.TIMEOUT));
       assertThrows(IOException.class, () -> b.call(member, 2));
-      Node.awaitThat("the port is free", () -> !isListening(member));
+      Await.until("the port is free", () -> !isListening(member));
       Node.serve(new SocketTransport(), member, 2).close();
     }
     assertEquals(1, reasons.size());

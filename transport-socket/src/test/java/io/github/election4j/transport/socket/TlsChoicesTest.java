@@ -9,9 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.testkit.TestAuthority.Issued;
-import io.github.election4j.transport.socket.SocketTls.PeerCheck;
+import io.github.election4j.transport.socket.tls.CertificateNames;
+import io.github.election4j.transport.socket.tls.KeyPairFile;
+import io.github.election4j.transport.socket.tls.OwnKey;
+import io.github.election4j.transport.socket.tls.PeerCheck;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -73,7 +77,7 @@ class TlsChoicesTest {
 
   private Node pinning(String id, Issued own, Issued other) throws Exception {
     SocketTls tls = tls(own).pin(pin(other)).build();
-    return serve(id, new SocketTransport(TlsMember.PATIENT.withTls(tls)));
+    return serve(id, new SocketTransport(TlsMember.PATIENT.withTls(tls.config())));
   }
 
   @Test
@@ -108,10 +112,9 @@ class TlsChoicesTest {
   private static String shakeHands(Node node, Issued issued) throws Exception {
     SSLContext context = SSLContext.getInstance("TLS");
     KeyManager key =
-        new KeyPairFile.OwnKey(
-            new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())));
+        new OwnKey(new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())));
     context.init(new KeyManager[] {key}, new TrustManager[] {new TrustsAll()}, null);
-    int port = node.transport.port.socketAddress.getPort();
+    int port = node.transport.port().localAddress().getPort();
     try (SSLSocket socket =
         (SSLSocket)
             context.getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), port)) {
@@ -135,7 +138,7 @@ class TlsChoicesTest {
     try (RawConnection slow = RawConnection.connect(node)) {
       slow.drip(beginningOfHandshake());
     }
-    Node.awaitThat("it is counted", () -> node.provider.statistics().turnedAway() == 1);
+    Await.until("it is counted", () -> node.provider.statistics().turnedAway() == 1);
     assertTrue(node.origins.isEmpty());
   }
 

@@ -7,6 +7,10 @@ package io.github.election4j.transport.socket;
 import io.github.election4j.spi.Speaker;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.TestAuthority;
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.tls.CertificateNames;
+import io.github.election4j.transport.socket.wiring.Options;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class TlsContractTest extends SocketTransportContractTest {
 
   /** On a busy machine a handshake may take seconds. */
-  private static final Options.Timeouts BUSY =
-      new Options.Timeouts(
+  private static final Timeouts BUSY =
+      new Timeouts(
           Duration.ofSeconds(20),
           Duration.ofMillis(20),
           Duration.ofMillis(500),
@@ -65,8 +69,8 @@ class TlsContractTest extends SocketTransportContractTest {
     String name = CertificateNames.uri(context.group(), context.self().id());
     return new SocketTransport(
         Options.DEFAULTS
-            .withTls(MADE.computeIfAbsent(name, TlsContractTest::make))
+            .withTls(MADE.computeIfAbsent(name, TlsContractTest::make).config())
             .withTimeouts(BUSY)
-            .with(Options.Limit.HANDSHAKE_TIME, BUSY.connect().toMillis()));
+            .with(Limit.HANDSHAKE_TIME, BUSY.connect().toMillis()));
   }
 }

@@ -5,7 +5,16 @@
 package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
-import io.github.election4j.transport.socket.Options.Limit;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.io.Clock;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.limit.Rejections;
+import io.github.election4j.transport.socket.log.LineLogger;
+import io.github.election4j.transport.socket.log.Log;
+import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.PortRegistry;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +28,7 @@ final class TlsMember implements AutoCloseable {
       Options.DEFAULTS
           .with(Limit.HANDSHAKE_TIME, Node.TIMEOUT.toMillis())
           .withTimeouts(
-              new Options.Timeouts(
+              new Timeouts(
                   Node.TIMEOUT,
                   Options.DEFAULTS.timeouts().minBackoff(),
                   Options.DEFAULTS.timeouts().maxBackoff(),
@@ -32,7 +41,9 @@ final class TlsMember implements AutoCloseable {
     Log log = new Log(new LineLogger(lines), Runnable::run);
     this.node =
         Node.serve(
-            new SocketTransport(options, new Rejections(log)),
+            new SocketTransport(
+                new SocketProvider(
+                    PortRegistry.DEFAULT, options, new Rejections(log, Clock.SYSTEM))),
             Member.of(id, Ports.freeAddress()),
             1);
   }
@@ -42,7 +53,7 @@ final class TlsMember implements AutoCloseable {
   }
 
   static TlsMember with(String id, SocketTls tls) throws IOException {
-    return new TlsMember(id, PATIENT.withTls(tls));
+    return new TlsMember(id, PATIENT.withTls(tls.config()));
   }
 
   /** TLS whose certificate and key are in one file. */
@@ -56,7 +67,7 @@ final class TlsMember implements AutoCloseable {
 
   /** Waits until it has logged a line with these words. */
   void expectLine(String words) throws Exception {
-    Node.awaitThat(
+    Await.until(
         "'%s' in %s".formatted(words, lines),
         () -> lines.stream().anyMatch(line -> line.contains(words)));
   }

@@ -7,8 +7,14 @@ package io.github.election4j.transport.socket;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.testkit.TestAuthority.Issued;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.tls.CertificateNames;
+import io.github.election4j.transport.socket.tls.KeyPairFile;
+import io.github.election4j.transport.socket.tls.OwnKey;
 import io.github.election4j.wire.ControlRequest.ResignRequest;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.WireCodec;
@@ -69,7 +75,8 @@ class TlsStrangersTest {
   private Socket connect() throws IOException {
     Socket socket =
         new Socket(
-            InetAddress.getLoopbackAddress(), member.node.transport.port.socketAddress.getPort());
+            InetAddress.getLoopbackAddress(),
+            member.node.transport.port().localAddress().getPort());
     socket.setSoTimeout((int) Node.TIMEOUT.toMillis());
     return socket;
   }
@@ -94,7 +101,7 @@ class TlsStrangersTest {
             .map(
                 issued ->
                     new KeyManager[] {
-                      new KeyPairFile.OwnKey(
+                      new OwnKey(
                           new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())))
                     })
             .orElse(new KeyManager[0]);
@@ -116,8 +123,7 @@ class TlsStrangersTest {
   }
 
   private void expectNothing() throws Exception {
-    Node.awaitThat(
-        "both were turned away", () -> member.node.provider.statistics().turnedAway() >= 2);
+    Await.until("both were turned away", () -> member.node.provider.statistics().turnedAway() >= 2);
     assertEquals(0, member.node.provider.statistics().accepted());
     assertTrue(member.node.origins.isEmpty());
     assertTrue(member.node.suspicions.isEmpty());

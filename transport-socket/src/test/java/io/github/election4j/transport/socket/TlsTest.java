@@ -15,7 +15,12 @@ import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.Speaker;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.testkit.TestAuthority.Validity;
-import io.github.election4j.transport.socket.SocketTls.PeerCheck;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.tls.CertificateNames;
+import io.github.election4j.transport.socket.tls.KeyPairFile;
+import io.github.election4j.transport.socket.tls.Keys;
+import io.github.election4j.transport.socket.tls.OwnKey;
+import io.github.election4j.transport.socket.tls.PeerCheck;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
@@ -141,7 +146,7 @@ class TlsTest {
     Address address = Address.parse(member.address());
     try (Socket second = door.accept();
         Socket inner = new Socket(InetAddress.getLoopbackAddress(), address.port())) {
-      Thread unused = Thread.startVirtualThread(new FutureTask<>(() -> passOn(second, inner)));
+      Thread.startVirtualThread(new FutureTask<>(() -> passOn(second, inner)));
       return inner.getInputStream().transferTo(second.getOutputStream());
     }
   }
@@ -174,8 +179,7 @@ class TlsTest {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(
         new KeyManager[] {
-          new KeyPairFile.OwnKey(
-              new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())))
+          new OwnKey(new KeyPairFile.KeyPair(issued.key(), List.of(issued.certificate())))
         },
         new TrustManager[] {PeerCheck.authorities(KeyPairFile.certificates(trusted))},
         null);
@@ -287,7 +291,7 @@ class TlsTest {
     TlsMember a = keep(TlsMember.with("a", tls("a", uri("a"), CertificateNames.uri("other", "a"))));
     Node other = Node.serve(a.node.provider, "other", a.member(), 1);
     opened.add(other);
-    assertSame(a.node.transport.port, other.transport.port);
+    assertSame(a.node.transport.port(), other.transport.port());
     SocketTls operator =
         SocketTls.builder()
             .context(contextOf(authority.issue(CertificateNames.operatorUri(Node.GROUP))))
@@ -305,8 +309,7 @@ class TlsTest {
   void end() throws Exception {
     Validity validity = new Validity(-(5 << 20), 40 * 86_400);
     TestAuthority.Issued issued = authority.issue(validity, uri("a"));
-    SocketTls.Keys context =
-        new SocketTls.Keys(contextOf(issued), Optional.of(issued.certificate()));
+    Keys context = new Keys(contextOf(issued), Optional.of(issued.certificate()));
     Instant end = issued.certificate().getNotAfter().toInstant();
     Instant now = end.minus(Duration.ofDays(40));
     Map<Integer, String> told = new TreeMap<>();

@@ -1,0 +1,288 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.operator;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.spi.RequestRefusedException;
+import io.github.election4j.transport.socket.connection.Handshake;
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.Blocking;
+import io.github.election4j.transport.socket.io.ConnectErrors;
+import io.github.election4j.transport.socket.io.Deadline;
+import io.github.election4j.transport.socket.io.NioPlatform;
+import io.github.election4j.transport.socket.limit.ProtocolException;
+import io.github.election4j.transport.socket.log.Failures;
+import io.github.election4j.transport.socket.tls.Keys;
+import io.github.election4j.transport.socket.tls.Proof;
+import io.github.election4j.transport.socket.tls.TlsConfig;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import io.github.election4j.wire.WireCodec;
+import io.github.election4j.wire.WireLimits;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * One request of an operator, over a connection that is made for it. Its thread blocks. The
+ * connection ends with the caller's wait, by the deadline or an interrupt.
+ *
+ * @param expectedId the member that must prove to be there, with TLS
+ */
+public record OperatorCall(
+    String address,
+    Optional<String> expectedId,
+    Hello own,
+    Optional<TlsConfig> tls,
+    Deadline deadline) {
+
+  /** The first handshake of a process loads most classes of TLS; the next is quicker. */
+  private static final int MAX_TLS_ATTEMPTS = 4;
+
+  /** Between two looks whether a port is reachable. */
+  private static final Duration PROBE_PAUSE = Duration.ofMillis(20);
+
+  /** A look that gets no answer is given up for a new one, which may get one. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+  /** Finds out whether a new connection leads to the right member. */
+  private interface Verifier {
+    Socket verify(Socket socket) throws IOException;
+  }
+
+  /** Sends the request, and waits for the reply. */
+  public Reply await(Request request) throws IOException, InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    AtomicReference<Socket> opened = new AtomicReference<>(new Socket());
+    try {
+      // Not a virtual one: the JDK ends 300 ms later once such a thread has waited for a socket.
+      return Blocking.callOnPlatformThread(
+          "election-socket-ask-" + address, deadline, () -> ask(request, opened::set));
+    } catch (TimeoutException | ExecutionException failed) {
+      boolean late =
+          failed instanceof TimeoutException || failed.getCause() instanceof SocketTimeoutException;
+      throw late
+          ? new SocketTimeoutException("%s did not answer in time".formatted(address))
+          : Failures.of(failed);
+    } finally {
+      close(requireNonNull(opened.get()));
+    }
+  }
+
+  private static void close(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException broken) {
+      // It is of no use to anybody.
+      return;
+    }
+  }
+
+  private Reply ask(Request request, Consumer<Socket> opened)
+      throws IOException, InterruptedException {
+    try (Socket socket = handshake(opened)) {
+      WireCodec codec = new WireCodec(own.group());
+      socket
+          .getOutputStream()
+          .write(new Frame(Frame.Kind.REQUEST, 1, codec.encode(request)).toBytes());
+      Frame frame = read(socket, WireLimits.MAX_MESSAGE_BYTES);
+      if (frame.kind() == Frame.Kind.REFUSED) {
+        throw new IOException(
+            "it gives no reply: " + frame.reason(), new RequestRefusedException(frame.reason()));
+      }
+      return frame.replyTo(request, codec);
+    }
+  }
+
+  /** A connection on which both sides have said who they are. */
+  private Socket handshake(Consumer<Socket> opened) throws IOException, InterruptedException {
+    Address where = Address.read(address);
+    Optional<Keys> keys =
+        tls.isPresent() ? Optional.of(tls.get().read(List.of(own))) : Optional.empty();
+    for (int attempt = 1; true; attempt++) {
+      try {
+        return connect(where, deadline, socket -> handshake(socket, keys), opened);
+      } catch (ProtocolException | ConnectException | SocketTimeoutException conclusive) {
+        throw conclusive;
+      } catch (IOException cutOff) {
+        if (keys.isEmpty() || attempt == MAX_TLS_ATTEMPTS) {
+          throw cutOff;
+        }
+      }
+    }
+  }
+
+  /** Tries the places of the name in turn; any other failure says more than a refusal. */
+  private static Socket connect(
+      Address address, Deadline deadline, Verifier verifier, Consumer<Socket> opened)
+      throws IOException, InterruptedException {
+    List<InetSocketAddress> candidates = NioPlatform.DEFAULT.resolver().resolve(address, deadline);
+    IOException failure = new IOException("no address stands behind " + address);
+    for (int at = 0; at < candidates.size(); at++) {
+      Deadline limit = deadline.share(candidates.size() - at);
+      Socket socket = new LenientSocket();
+      opened.accept(socket);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      try {
+        connect(socket, candidates.get(at), limit);
+        socket.setSoTimeout(limit.remainingMillis());
+        return verifier.verify(socket);
+      } catch (IOException failed) {
+        socket.close();
+        failure = at > 0 && !(failure instanceof ConnectException) ? failure : failed;
+      }
+    }
+    throw failure;
+  }
+
+  private static void connect(Socket socket, InetSocketAddress socketAddress, Deadline limit)
+      throws IOException {
+    try {
+      socket.connect(socketAddress, limit.remainingMillis());
+    } catch (IOException failed) {
+      throw ConnectErrors.classify(failed);
+    }
+    if (socket.getLocalSocketAddress().equals(socket.getRemoteSocketAddress())) {
+      throw new ConnectException("nobody listens there: the connect met itself");
+    }
+    socket.setTcpNoDelay(true);
+  }
+
+  /** Goes on when the other side has gone: its last words, the reason, can still be read. */
+  private static final class LenientSocket extends Socket {
+
+    @Override
+    public OutputStream getOutputStream() throws IOException {
+      return new FilterOutputStream(super.getOutputStream()) {
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+          try {
+            out.write(bytes, from, length);
+          } catch (SocketException gone) {
+            // The next read tells of it.
+            return;
+          }
+        }
+      };
+    }
+  }
+
+  private Socket handshake(Socket plain, Optional<Keys> keys) throws IOException {
+    Socket socket = plain;
+    try {
+      Optional<Proof> proof = Optional.empty();
+      if (keys.isPresent()) {
+        SSLSocket secured = secured(plain, keys.get());
+        socket = secured;
+        secured.startHandshake();
+        proof = Optional.of(tls.orElseThrow().proofsOf(secured.getSession()).apply(own.group()));
+        // No later connection is to take this session up: each proves anew.
+        secured.getSession().invalidate();
+      }
+      Handshake.requireProof(proof, own, expectedId);
+      socket.getOutputStream().write(own.toFrame(0).toBytes());
+      Handshake.readAnswer(read(socket, Hello.MAX_BYTES), own, expectedId, proof);
+      socket.setSoTimeout(0);
+      return socket;
+    } catch (SSLException broken) {
+      boolean cutOff =
+          broken.getCause() instanceof EOFException || broken.getCause() instanceof SocketException;
+      throw cutOff ? broken : markAsRefusal(keys.orElseThrow().explain(broken));
+    } catch (ProtocolException violation) {
+      sendRefusal(socket, Failures.describe(violation));
+      throw markAsRefusal(violation);
+    }
+  }
+
+  private SSLSocket secured(Socket plain, Keys keys) throws IOException {
+    String host = plain.getInetAddress().getHostAddress();
+    SSLSocket socket =
+        (SSLSocket)
+            keys.context().getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+    socket.setEnabledProtocols(tls.orElseThrow().protocols());
+    return socket;
+  }
+
+  private static void sendRefusal(Socket socket, String reason) {
+    try {
+      socket.getOutputStream().write(Frame.refused(0, reason).toBytes());
+    } catch (IOException gone) {
+      // Nobody is there to be conclusive.
+      return;
+    }
+  }
+
+  /** Lets the caller tell a refusal, which only a process can give, from silence. */
+  private static ProtocolException markAsRefusal(ProtocolException violation) {
+    if (violation.getCause() == null && violation.fault() != ProtocolException.Fault.PROTOCOL) {
+      violation.initCause(new RequestRefusedException(Failures.describe(violation)));
+    }
+    return violation;
+  }
+
+  private static Frame read(Socket socket, int maxBodyBytes) throws IOException {
+    DataInputStream input = new DataInputStream(socket.getInputStream());
+    byte[] start = ByteBuffer.allocate(Integer.BYTES).putInt(input.readInt()).array();
+    // Refuses a wrong length before anything is kept for it.
+    Frame.read(ByteBuffer.wrap(start), maxBodyBytes);
+    int length = ByteBuffer.wrap(start).getInt();
+    byte[] whole = Arrays.copyOf(start, Integer.BYTES + length);
+    input.readFully(whole, Integer.BYTES, length);
+    return Frame.read(ByteBuffer.wrap(whole), maxBodyBytes).orElseThrow();
+  }
+
+  /** As {@code SocketTransport.awaitReachable}. */
+  public static void awaitReachable(Address address, Deadline deadline)
+      throws TimeoutException, InterruptedException {
+    Throwable last = new SocketTimeoutException("no answer");
+    while (deadline.remainingNanos() > 0) {
+      Deadline probe = deadline.atMost(PROBE_TIMEOUT);
+      try {
+        Blocking.callOnVirtualThread(
+                "election-socket-wait-" + address,
+                probe,
+                () -> connect(address, probe, socket -> socket, socket -> {}))
+            .close();
+        return;
+      } catch (IOException | ExecutionException | TimeoutException failed) {
+        Throwable cause = Failures.cause(failed);
+        // The last look is cut short; an earlier failure says more.
+        boolean cutShort =
+            cause instanceof TimeoutException || cause instanceof SocketTimeoutException;
+        last = cutShort ? last : cause;
+      }
+      Blocking.pause(PROBE_PAUSE);
+    }
+    TimeoutException failure =
+        new TimeoutException("nothing accepts connections at %s: %s".formatted(address, last));
+    failure.initCause(last);
+    throw failure;
+  }
+}

@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.tls;
+
+import io.github.election4j.wire.PlainText;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The names in a certificate. A member: {@code election://GROUP/ID} among the subject's alternative
+ * names that are URIs; an operator: {@code election://GROUP?role=operator}. DNS names count if a
+ * pattern says how.
+ */
+public record CertificateNames(Optional<String> memberPattern, Optional<String> operatorPattern) {
+
+  public static final CertificateNames URIS =
+      new CertificateNames(Optional.empty(), Optional.empty());
+
+  private static final String SCHEME = "election://";
+
+  /** With the id of a member, or the role of an operator. */
+  private static final Pattern NAME =
+      Pattern.compile(SCHEME + "([^/?#]*)(?:/([^?#]+)|/?\\?role=operator)");
+
+  /** The kinds of alternative names, as {@link X509Certificate} numbers them. */
+  private static final int DNS_NAME = 2;
+
+  private static final int URI = 6;
+
+  /** So many of a certificate's names are shown to a person. */
+  private static final int MAX_SHOWN = 8;
+
+  private record Name(int kind, String text) {}
+
+  /** What a certificate proves in each group. It is read once, since it may name a thousand. */
+  public Function<String, Proof> proofsOf(X509Certificate certificate) {
+    Map<String, Set<String>> members = new HashMap<>();
+    Set<String> operated = new HashSet<>();
+    Set<String> hosts = new HashSet<>();
+    for (Name name : names(certificate)) {
+      Matcher uri = NAME.matcher(name.text());
+      if (name.kind() == DNS_NAME) {
+        hosts.add(lowerCase(name.text()));
+      } else if (uri.matches() && uri.group(2) == null) {
+        decode(uri.group(1)).ifPresent(operated::add);
+      } else if (uri.matches()) {
+        decode(uri.group(1))
+            .map(group -> members.computeIfAbsent(group, absent -> new HashSet<>()))
+            .ifPresent(ids -> decode(uri.group(2)).ifPresent(ids::add));
+      }
+    }
+    String described = describe(certificate);
+    return group -> {
+      Set<String> ids = new HashSet<>(members.getOrDefault(group, Set.of()));
+      memberPattern.ifPresent(pattern -> ids.addAll(idsIn(hosts, withGroup(pattern, group))));
+      boolean operator =
+          operated.contains(group)
+              || operatorPattern.filter(each -> hosts.contains(withGroup(each, group))).isPresent();
+      return new Proof(Set.copyOf(ids), operator, described);
+    };
+  }
+
+  /** DNS does not tell upper from lower case, so that the ids it can name are in lower case. */
+  private static List<String> idsIn(Set<String> hosts, String pattern) {
+    String[] around = pattern.split(Pattern.quote("{id}"), 2);
+    Pattern host =
+        Pattern.compile(Pattern.quote(around[0]) + "([a-z0-9_-]+)" + Pattern.quote(around[1]));
+    return hosts.stream()
+        .map(host::matcher)
+        .filter(Matcher::matches)
+        .map(found -> found.group(1))
+        .toList();
+  }
+
+  private static String withGroup(String pattern, String group) {
+    return lowerCase(pattern.replace("{group}", group));
+  }
+
+  private static String lowerCase(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+
+  /** {@code %XX} stands for a byte of UTF-8, as in any URI. */
+  private static Optional<String> decode(String part) {
+    try {
+      return Optional.of(URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8));
+    } catch (IllegalArgumentException malformed) {
+      return Optional.empty();
+    }
+  }
+
+  private static List<Name> names(X509Certificate certificate) {
+    try {
+      return Stream.ofNullable(certificate.getSubjectAlternativeNames())
+          .flatMap(Collection::stream)
+          .map(each -> new Name((Integer) each.get(0), each.get(1).toString()))
+          .filter(name -> name.kind() == URI || name.kind() == DNS_NAME)
+          .toList();
+    } catch (CertificateParsingException unreadable) {
+      return List.of();
+    }
+  }
+
+  static String describe(X509Certificate certificate) {
+    List<String> texts = names(certificate).stream().map(Name::text).toList();
+    if (texts.isEmpty()) {
+      return "nobody";
+    }
+    String shown = String.join(", ", texts.subList(0, Math.min(MAX_SHOWN, texts.size())));
+    return PlainText.line(texts.size() > MAX_SHOWN ? shown + ", ..." : shown);
+  }
+
+  /** How a member is named, for a person who makes a certificate. */
+  public static String uri(String group, String memberId) {
+    return SCHEME + encode(group) + "/" + encode(memberId);
+  }
+
+  public static String operatorUri(String group) {
+    return SCHEME + encode(group) + "?role=operator";
+  }
+
+  /**
+   * Of the characters of names, only the colon has a meaning in a URI; and the JDK reads no
+   * certificate with a host that ends with a dot.
+   */
+  private static String encode(String name) {
+    String encoded = name.replace(":", "%3A");
+    return encoded.endsWith(".") ? encoded.substring(0, encoded.length() - 1) + "%2E" : encoded;
+  }
+}

@@ -1,0 +1,280 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.tls;
+
+import io.github.election4j.transport.socket.log.Failures;
+import io.github.election4j.wire.PlainText;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.NoSuchAlgorithmException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Reads keys and certificates of files. Blocks; the message of a failure says what to do. */
+public final class KeyPairFile {
+
+  private static final Map<String, String> SIGNATURES =
+      Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
+
+  /** RFC 7468, section 5.1: tools wrote the second one before, and it means the same. */
+  private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE");
+
+  /** A user with one of these in a file expects that it counts. */
+  private static final Pattern OTHER_CERTIFICATES = Pattern.compile("CERTIFICATE|PKCS7|CMS");
+
+  private static final String KEY = "PRIVATE KEY";
+
+  /**
+   * Also a damaged one, whose last dashes are missing. Files that were joined may have two a line.
+   */
+  private static final Pattern BOUNDARY =
+      Pattern.compile("-----(BEGIN|END)\\b([^\\r\\n-]*)(-{0,5})");
+
+  /** Far above a chain of certificates and a key; a file that was meant for something else. */
+  private static final long MAX_BYTES = 1 << 20;
+
+  /** A key and the certificates that go with it. */
+  public record KeyPair(PrivateKey key, List<X509Certificate> chain) {
+
+    public X509Certificate own() {
+      return chain.getFirst();
+    }
+  }
+
+  /** A part of a file in PEM (RFC 7468). */
+  private record Block(String label, String text, String place) {
+
+    byte[] bytes() {
+      return Base64.getMimeDecoder().decode(text);
+    }
+
+    /** The block as a message names it. */
+    @Override
+    public String toString() {
+      return "the block '%s' in %s".formatted(PlainText.line(label), place);
+    }
+  }
+
+  private KeyPairFile() {}
+
+  /** The certificates of a file in PEM, in their order. */
+  public static List<X509Certificate> certificates(Path file) throws IOException {
+    List<X509Certificate> certificates = new ArrayList<>();
+    for (Block block : blocks(file)) {
+      if (CERTIFICATES.contains(block.label())) {
+        certificates.add(certificate(block));
+      } else if (OTHER_CERTIFICATES.matcher(block.label()).find()) {
+        throw new IOException(
+            "%s is not of a kind that is read; expected 'CERTIFICATE': openssl x509 -in OLD -out NEW makes it"
+                .formatted(block));
+      }
+    }
+    if (certificates.isEmpty()) {
+      throw new IOException(
+          "no certificate is in %s; expected a block CERTIFICATE".formatted(file));
+    }
+    return certificates;
+  }
+
+  private static X509Certificate certificate(Block block) throws IOException {
+    try {
+      return (X509Certificate)
+          CertificateFactory.getInstance("X.509")
+              .generateCertificate(new ByteArrayInputStream(block.bytes()));
+    } catch (CertificateException | IllegalArgumentException unreadable) {
+      throw Failures.of(
+          unreadable, "%s is no certificate that can be read (%s); make the file again", block);
+    }
+  }
+
+  /** A chain and its key, in PEM; both may be in one file. */
+  public static KeyPair pem(Path chainFile, Path keyFile) throws IOException {
+    List<X509Certificate> chain = certificates(chainFile);
+    PrivateKey key = key(keyFile, chain.getFirst().getPublicKey().getAlgorithm());
+    if (!belongTogether(key, chain.getFirst(), keyFile)) {
+      throw new IOException(
+          "the key in %s does not belong to the first certificate in %s; expected that certificate's key"
+              .formatted(keyFile, chainFile));
+    }
+    return new KeyPair(key, chain);
+  }
+
+  private static PrivateKey key(Path file, String algorithm) throws IOException {
+    for (Block block : blocks(file)) {
+      if (block.label().equals(KEY)) {
+        return key(block, algorithm);
+      }
+      if (block.label().endsWith(KEY)) {
+        throw new IOException(
+            "the key in %s is a block '%s'; expected 'PRIVATE KEY', which is PKCS#8 without a passphrase; convert it: openssl pkey -in %s -out NEW"
+                .formatted(file, block.label(), file));
+      }
+    }
+    throw new IOException("no key is in %s; expected a block PRIVATE KEY".formatted(file));
+  }
+
+  private static PrivateKey key(Block block, String algorithm) throws IOException {
+    try {
+      return KeyFactory.getInstance(algorithm)
+          .generatePrivate(new PKCS8EncodedKeySpec(block.bytes()));
+    } catch (NoSuchAlgorithmException missing) {
+      throw Failures.of(
+          missing,
+          "this Java runtime has no keys as its certificate has one (%s); link its image with the"
+              + " module jdk.crypto.ec, or use RSA");
+    } catch (GeneralSecurityException | IllegalArgumentException otherKind) {
+      throw Failures.of(
+          otherKind,
+          "%s is no key of the kind %s, which its certificate has (%s); expected the certificate's"
+              + " own key",
+          block,
+          algorithm);
+    }
+  }
+
+  /** Whether the certificate confirms the key's signature; else every handshake would fail. */
+  private static boolean belongTogether(PrivateKey key, X509Certificate certificate, Path keyFile)
+      throws IOException {
+    String algorithm = SIGNATURES.get(key.getAlgorithm());
+    if (algorithm == null) {
+      return true;
+    }
+    byte[] signed;
+    try {
+      Signature signing = Signature.getInstance(algorithm);
+      signing.initSign(key);
+      signed = signing.sign();
+    } catch (GeneralSecurityException unusable) {
+      throw Failures.of(
+          unusable,
+          "the key in %s cannot be used (%s); expected one that this Java runtime can sign with,"
+              + " such as one of the curve P-256",
+          keyFile);
+    }
+    try {
+      Signature confirming = Signature.getInstance(algorithm);
+      confirming.initVerify(certificate.getPublicKey());
+      return confirming.verify(signed);
+    } catch (GeneralSecurityException mismatch) {
+      return false;
+    }
+  }
+
+  /** The only key with a certificate in a PKCS12 file. */
+  public static KeyPair keyStore(Path file, char[] password) throws IOException {
+    requireFile(file);
+    List<String> keys = new ArrayList<>();
+    try {
+      KeyStore store = KeyStore.getInstance(file.toFile(), password);
+      for (String alias : Collections.list(store.aliases())) {
+        if (store.isKeyEntry(alias)) {
+          keys.add(alias);
+        }
+      }
+      if (keys.size() == 1) {
+        return new KeyPair(
+            (PrivateKey) store.getKey(keys.getFirst(), password),
+            Arrays.stream(store.getCertificateChain(keys.getFirst()))
+                .map(X509Certificate.class::cast)
+                .toList());
+      }
+    } catch (GeneralSecurityException | IOException unreadable) {
+      throw Failures.of(
+          unreadable,
+          "the key store %s cannot be read (%s); expected PKCS12 with this password, and its key"
+              + " with the same",
+          file);
+    }
+    throw new IOException(
+        "%s holds the keys %s; expected one: copy it to a file of its own with keytool -importkeystore -srcalias"
+            .formatted(file, keys));
+  }
+
+  private static List<Block> blocks(Path file) throws IOException {
+    byte[] bytes = bytes(file);
+    String text = new String(bytes, StandardCharsets.ISO_8859_1);
+    List<MatchResult> boundaries = BOUNDARY.matcher(text).results().toList();
+    if (boundaries.isEmpty()) {
+      throw new IOException(
+          "no certificate or key is in %s; expected PEM, text with a line such as '-----BEGIN CERTIFICATE-----' and its end%s"
+              .formatted(file, bytes.length > 0 && bytes[0] == 0x30 ? remedy(file) : ""));
+    }
+    List<Block> blocks = new ArrayList<>();
+    for (int at = 0; at < boundaries.size(); at += 2) {
+      MatchResult begin = boundaries.get(at);
+      String label = begin.group(2).strip();
+      long line = text.substring(0, begin.start()).lines().count() + 1;
+      String place = "line %d of %s".formatted(line, file);
+      if (!isWhole(begin, "BEGIN", label)) {
+        throw new IOException(
+            "%s is '%s'; expected the beginning of a block, such as '-----BEGIN CERTIFICATE-----'"
+                .formatted(place, PlainText.line(begin.group())));
+      }
+      MatchResult end = boundaries.get(Math.min(at + 1, boundaries.size() - 1));
+      if (!isWhole(end, "END", label)) {
+        throw new IOException(
+            "%s has no end; expected a line '-----END %s-----' before the next block; copy the file again"
+                .formatted(new Block(label, "", place), PlainText.line(label)));
+      }
+      blocks.add(new Block(label, text.substring(begin.end(), end.start()), place));
+    }
+    return blocks;
+  }
+
+  private static boolean isWhole(MatchResult boundary, String word, String label) {
+    return boundary.group(1).equals(word)
+        && boundary.group(2).strip().equals(label)
+        && boundary.group(3).length() == 5;
+  }
+
+  /** How to make PEM of a binary file: whatever it is, it begins with the same byte. */
+  private static String remedy(Path file) {
+    return "; openssl x509 -inform der -in %1$s turns a binary certificate into it, and openssl pkey -inform der -in %1$s a binary key; a key store in PKCS12 needs its password (--tls-password, or keyStore of the builder), and openssl pkcs12 -nokeys -in %1$s takes certificates out of it"
+        .formatted(file);
+  }
+
+  private static void requireFile(Path file) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      throw new IOException("%s is no file; expected one that can be read".formatted(file));
+    }
+  }
+
+  private static byte[] bytes(Path file) throws IOException {
+    requireFile(file);
+    long size = Files.size(file);
+    if (size > MAX_BYTES) {
+      throw new IOException(
+          "%s has %d bytes; expected a file of certificates or keys, of at most %d"
+              .formatted(file, size, MAX_BYTES));
+    }
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException unreadable) {
+      throw new IOException(
+          "%s cannot be read (%s); expected a file that this process may read"
+              .formatted(file, unreadable),
+          unreadable);
+    }
+  }
+}

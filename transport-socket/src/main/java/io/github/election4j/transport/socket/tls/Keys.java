@@ -1,0 +1,154 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.tls;
+
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.limit.ProtocolException;
+import io.github.election4j.transport.socket.limit.ProtocolException.Fault;
+import io.github.election4j.transport.socket.log.Failures;
+import io.github.election4j.wire.PlainText;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.TrustManager;
+
+/** The key and the certificates that handshakes are made with. */
+public record Keys(SSLContext context, Optional<X509Certificate> own) {
+
+  static final String PLAIN_PEER =
+      "it speaks plain TCP; expected TLS: give a certificate to all members and operators, or to"
+          + " none";
+
+  private static final String ALERT = "Received fatal alert: ";
+
+  private static final String ANY_USE = "2.5.29.37.0";
+
+  /** Those of a server and of a client. */
+  private static final List<String> BOTH_USES = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
+
+  /** How many days before the end a person is warned, the last first. */
+  private static final List<Integer> WARNINGS = List.of(0, 1, 7, 30);
+
+  /** A certificate with a shorter life is renewed by a program, and always ends soon. */
+  private static final Duration SHORT_LIFE = Duration.ofDays(2);
+
+  public static Keys create(KeyPairFile.KeyPair pair, PeerCheck check)
+      throws GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(new KeyManager[] {new OwnKey(pair)}, new TrustManager[] {check}, null);
+    return new Keys(context, Optional.of(pair.own()));
+  }
+
+  /** A warning of the certificate's end, if that is near; the same text until a day ends. */
+  public Optional<String> expiryWarning(Instant now) {
+    if (own.isEmpty()) {
+      return Optional.empty();
+    }
+    Instant end = own.get().getNotAfter().toInstant();
+    boolean brief = own.get().getNotBefore().toInstant().plus(SHORT_LIFE).isAfter(end);
+    return WARNINGS.stream()
+        .filter(days -> (days == 0 || !brief) && !end.isAfter(now.plus(Duration.ofDays(days))))
+        .findFirst()
+        .map(
+            days ->
+                "the own certificate %s at %s: no connection can be made from then on; replace its file, which is read again"
+                    .formatted(
+                        days == 0 ? "has expired" : "expires within %d days,".formatted(days),
+                        end));
+  }
+
+  /** Takes what the own certificate proves in the group of the speaker. */
+  void requireUsable(Hello speaker, Proof proof) throws IOException {
+    if (!proof.isOf(speaker)) {
+      throw new IOException(
+          "the certificate names %s; expected %s among its subject's alternative names"
+              .formatted(
+                  proof.names(),
+                  speaker.isOperator()
+                      ? CertificateNames.operatorUri(speaker.group())
+                      : CertificateNames.uri(speaker.group(), speaker.memberId())));
+    }
+    // An operator learns from the member's refusal that the member lives.
+    Instant end = own.orElseThrow().getNotAfter().toInstant();
+    if (!speaker.isOperator() && end.isBefore(Instant.now())) {
+      throw new IOException(
+          "the certificate expired at %s; expected one that is valid: make a new one, or see whether the clock is right"
+              .formatted(end));
+    }
+  }
+
+  /** A member calls and is called. */
+  public void requireBothUses() throws IOException {
+    try {
+      List<String> uses = own.isPresent() ? own.get().getExtendedKeyUsage() : null;
+      if (uses != null && !uses.contains(ANY_USE) && !uses.containsAll(BOTH_USES)) {
+        throw new IOException(
+            "the certificate has the extended key usage %s; expected both serverAuth and clientAuth, or none: a member calls and is called"
+                .formatted(uses.contains(BOTH_USES.getFirst()) ? "serverAuth alone" : uses));
+      }
+    } catch (CertificateParsingException unreadable) {
+      throw new IOException("the certificate's extended key usage cannot be read", unreadable);
+    }
+  }
+
+  /** This side's certificate, for a person that finds out why it is not accepted. */
+  String describeOwn() {
+    return own.map(
+            certificate ->
+                "it names %s, is valid from %s to %s, and was issued by '%s'"
+                    .formatted(
+                        CertificateNames.describe(certificate),
+                        certificate.getNotBefore().toInstant(),
+                        certificate.getNotAfter().toInstant(),
+                        PlainText.line(certificate.getIssuerX500Principal().getName())))
+        .orElse("it is one of the context that was handed in");
+  }
+
+  /**
+   * Explains a failed handshake to the person that puts it right: the other side's fault, or this
+   * side's in the words of the other one. The JDK's own messages are for those who know its source.
+   */
+  public ProtocolException explain(SSLException fault) {
+    String message = PlainText.line(Failures.describe(fault));
+    String text;
+    if (message.contains(ALERT)) {
+      text = explainAlert(message.substring(message.indexOf(ALERT) + ALERT.length()));
+    } else if (message.contains("Empty") && message.contains("certificate chain")) {
+      text = "it shows no certificate; expected one that names a member or an operator";
+    } else if (message.contains("unrecognized SSL message")) {
+      text = PLAIN_PEER;
+    } else {
+      // The JDK wraps the result of the certificate's check once or twice.
+      text =
+          Failures.causes(fault)
+              .filter(CertificateException.class::isInstance)
+              .findFirst()
+              .map(Failures::describe)
+              .orElse("its handshake of TLS failed: " + message);
+    }
+    return new ProtocolException(Fault.TLS, text);
+  }
+
+  private String explainAlert(String alert) {
+    if (alert.contains("certificate") || alert.contains("unknown_ca")) {
+      return "it does not accept this side's certificate (%s): %s; its own log says more"
+          .formatted(alert, describeOwn());
+    }
+    return switch (alert) {
+      case "handshake_failure", "protocol_version", "insufficient_security" ->
+          "it and this side have no version or algorithm of TLS in common (%s)".formatted(alert);
+      default -> "it ended TLS (%s)".formatted(alert);
+    };
+  }
+}

@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.tls;
+
+import io.github.election4j.transport.socket.log.Failures;
+import io.github.election4j.wire.PlainText;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.MessageDigest;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertPathValidatorException.BasicReason;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * Whether a certificate is one to trust: by its authority, or because it is pinned. Its names are
+ * another question, which {@link CertificateNames} answers. People on this side read what this
+ * throws; the other side gets an alert without words.
+ */
+public final class PeerCheck implements X509TrustManager {
+
+  /** Empty where certificates are pinned. */
+  private final Optional<X509TrustManager> authorities;
+
+  private final Set<String> pins;
+
+  private PeerCheck(Optional<X509TrustManager> authorities, Set<String> pins) {
+    this.authorities = authorities;
+    this.pins = pins;
+  }
+
+  /** Trusts whom these authorities have given a certificate. */
+  public static PeerCheck authorities(List<X509Certificate> authorities)
+      throws GeneralSecurityException, IOException {
+    KeyStore anchors = KeyStore.getInstance("PKCS12");
+    anchors.load(null, null);
+    for (X509Certificate authority : authorities) {
+      anchors.setCertificateEntry(fingerprint(authority), authority);
+    }
+    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+    factory.init(anchors);
+    return new PeerCheck(Optional.of((X509TrustManager) factory.getTrustManagers()[0]), Set.of());
+  }
+
+  /** Trusts these certificates and no other. */
+  public static PeerCheck pins(Set<String> pins) {
+    return new PeerCheck(Optional.empty(), pins);
+  }
+
+  private void check(X509Certificate[] chain, String kind, boolean ofClient)
+      throws CertificateException {
+    // Pinned certificates end as others do.
+    Instant now = Instant.now();
+    Instant begin = chain[0].getNotBefore().toInstant();
+    Instant end = chain[0].getNotAfter().toInstant();
+    if (now.isAfter(end)) {
+      throw dated("its certificate expired at %s".formatted(end));
+    }
+    if (now.isBefore(begin)) {
+      throw dated("its certificate is not valid before %s; is a clock wrong?".formatted(begin));
+    }
+    if (authorities.isEmpty() && !pins.contains(fingerprint(chain[0]))) {
+      throw new CertificateException(
+          "its certificate has the fingerprint %s; expected one of those that are pinned"
+              .formatted(fingerprint(chain[0])));
+    }
+    try {
+      if (authorities.isPresent() && ofClient) {
+        authorities.get().checkClientTrusted(chain, kind);
+      } else if (authorities.isPresent()) {
+        authorities.get().checkServerTrusted(chain, kind);
+      }
+    } catch (CertificateException untrusted) {
+      throw new CertificateException(
+          "its certificate, issued by '%s', is not one that an authority of this side's has given (%s)"
+              .formatted(
+                  PlainText.line(chain[0].getIssuerX500Principal().getName()),
+                  PlainText.line(Failures.describe(Failures.causes(untrusted).toList().getLast()))),
+          untrusted.getCause());
+    }
+  }
+
+  /** The reason becomes the alert that is sent, which stands for both ends of a certificate. */
+  private static CertificateException dated(String text) {
+    return new CertificateException(
+        text, new CertPathValidatorException(text, null, null, -1, BasicReason.EXPIRED));
+  }
+
+  @Override
+  public void checkClientTrusted(X509Certificate[] chain, String kind) throws CertificateException {
+    check(chain, kind, true);
+  }
+
+  @Override
+  public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
+    check(chain, kind, false);
+  }
+
+  /** Nobody is told whom this side trusts. */
+  @Override
+  public X509Certificate[] getAcceptedIssuers() {
+    return new X509Certificate[0];
+  }
+
+  /**
+   * Reads what {@code openssl x509 -fingerprint -sha256} or {@code keytool -printcert} prints, and
+   * gives it as {@link #fingerprint} does.
+   */
+  public static String pin(String text) {
+    String digits = text.replace(":", "").toLowerCase(Locale.ROOT);
+    if (!digits.matches("[0-9a-f]{64}")) {
+      throw new IllegalArgumentException(
+          "pin is '%s'; expected the SHA-256 of a certificate: 64 hexadecimal digits, perhaps with colons between them"
+              .formatted(text));
+    }
+    return digits;
+  }
+
+  public static String fingerprint(X509Certificate certificate) {
+    try {
+      byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
+      return HexFormat.of().formatHex(digest);
+    } catch (GeneralSecurityException broken) {
+      throw new IllegalStateException("every Java runtime has SHA-256", broken);
+    }
+  }
+}

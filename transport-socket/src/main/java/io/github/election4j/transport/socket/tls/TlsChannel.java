@@ -1,0 +1,311 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.tls;
+
+import io.github.election4j.transport.socket.frame.Frame;
+import io.github.election4j.transport.socket.io.Channel;
+import io.github.election4j.transport.socket.limit.ProtocolException;
+import io.github.election4j.transport.socket.limit.ProtocolException.Fault;
+import io.github.election4j.transport.socket.log.Failures;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * TLS over one connection. The thread of the handshakes makes its engine, and checks and makes
+ * signatures; the loop's thread never does. Until the handshake is over, nothing else is written.
+ *
+ * <p>The end of the connection is the end of the socket: no {@code close_notify} is sent or waited
+ * for, since every frame says how long it is and nothing can be cut off unnoticed.
+ */
+public final class TlsChannel {
+
+  private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+  /** The longest record of TLS 1.2, with its header. */
+  private static final int MAX_RECORD_BYTES = 5 + (1 << 14) + 2_048;
+
+  private final Channel channel;
+  private final boolean client;
+  private final Runnable resume;
+  private final TlsConfig config;
+  private final Executor handshakes;
+  private final Supplier<Keys> currentKeys;
+
+  /** The task on the handshake thread. Until it is done, the loop leaves the engine alone. */
+  private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
+
+  private volatile Optional<Keys> keys = Optional.empty();
+  private volatile Optional<SSLEngine> engine = Optional.empty();
+
+  /** The proofs of the other side by group, once the handshake is over. */
+  private volatile Optional<Function<String, Proof>> peer = Optional.empty();
+
+  /** Bytes that have come and are not unwrapped, up to its position. */
+  private ByteBuffer incoming = EMPTY;
+
+  private boolean closedByOtherSide;
+
+  /** That of the connection: held while bytes are wrapped, so that records keep their order. */
+  private final ReentrantLock writeLock;
+
+  /** Wrapped and not written yet, from its position to its limit. Guarded by the lock. */
+  private ByteBuffer outgoing = EMPTY;
+
+  /**
+   * Begins the handshake. On the event loop.
+   *
+   * @param resume runs on any thread when {@link #read} can go on without new bytes
+   * @param currentKeys may block briefly, and so runs on {@code handshakes}
+   */
+  TlsChannel(
+      Channel channel,
+      boolean client,
+      ReentrantLock writeLock,
+      Runnable resume,
+      TlsConfig config,
+      Executor handshakes,
+      Supplier<Keys> currentKeys) {
+    this.channel = channel;
+    this.client = client;
+    this.writeLock = writeLock;
+    this.resume = resume;
+    this.config = config;
+    this.handshakes = handshakes;
+    this.currentKeys = currentKeys;
+    if (client) {
+      offload(this::makeEngine);
+    }
+  }
+
+  public boolean isSecured() {
+    return peer.isPresent();
+  }
+
+  /** Whether it can use new bytes now. Asked until it is secured. */
+  public boolean awaitsReadable() {
+    return work.isDone();
+  }
+
+  /** Whether it holds bytes that the socket has not taken. Called with the lock held. */
+  public boolean holdsBytes() {
+    return outgoing.hasRemaining();
+  }
+
+  public Proof proof(String group) {
+    return peer.orElseThrow().apply(group);
+  }
+
+  /** A connection that has ended meanwhile is not worked for. */
+  private void offload(Runnable task) {
+    work = CompletableFuture.runAsync(() -> runIfOpen(task), handshakes);
+    Future<Void> unused = work.whenComplete((nothing, failed) -> resume.run());
+  }
+
+  private void runIfOpen(Runnable task) {
+    if (channel.isOpen()) {
+      task.run();
+    }
+  }
+
+  private void makeEngine() {
+    keys = Optional.of(currentKeys.get());
+    // Without the other side's name no session is taken up again: each connection proves anew.
+    SSLEngine made = keys.get().context().createSSLEngine();
+    made.setUseClientMode(client);
+    SSLParameters parameters = made.getSSLParameters();
+    parameters.setProtocols(config.protocols());
+    parameters.setNeedClientAuth(true);
+    made.setSSLParameters(parameters);
+    try {
+      made.beginHandshake();
+    } catch (SSLException unusable) {
+      throw new IllegalStateException("TLS cannot begin: " + unusable.getMessage(), unusable);
+    }
+    outgoing = ByteBuffer.allocate(made.getSession().getPacketBufferSize()).limit(0);
+    engine = Optional.of(made);
+  }
+
+  private void runTasks() {
+    Runnable task = engine.orElseThrow().getDelegatedTask();
+    while (task != null) {
+      task.run();
+      task = engine.orElseThrow().getDelegatedTask();
+    }
+  }
+
+  /** Reads into the target; as {@link Channel#read(ByteBuffer)}. On the loop's thread. */
+  public int read(ByteBuffer target) throws IOException {
+    if (!work.isDone()) {
+      return 0;
+    }
+    if (work.isCompletedExceptionally()) {
+      throw Failures.of(work.exceptionNow());
+    }
+    if (incoming.capacity() == 0) {
+      incoming = ByteBuffer.allocate(MAX_RECORD_BYTES);
+    }
+    boolean ended = channel.read(incoming) < 0;
+    requireTls();
+    if (engine.isPresent()) {
+      try {
+        advance(engine.get(), target);
+      } catch (SSLException broken) {
+        sendAlert(engine.get());
+        throw keys.orElseThrow().explain(broken);
+      }
+    } else if (incoming.position() > 0) {
+      // A stranger that sends nothing costs no engine.
+      offload(this::makeEngine);
+    }
+    int count = target.position();
+    if (count > 0 || !work.isDone() || !(ended || closedByOtherSide)) {
+      return count;
+    }
+    if (isSecured()) {
+      return -1;
+    }
+    throw new EOFException("the other side ended the connection during the handshake of TLS");
+  }
+
+  /** Kinds 20 to 23 are all records that there are. */
+  private void requireTls() throws IOException {
+    if (isSecured()
+        || incoming.position() == 0
+        || (incoming.get(0) >= 20 && incoming.get(0) <= 23)) {
+      return;
+    }
+    if (!client) {
+      String reason =
+          "this member speaks TLS and nothing else: give a certificate to all members and"
+              + " operators";
+      channel.write(ByteBuffer.wrap(Frame.refused(0, reason).toBytes()));
+    }
+    throw new ProtocolException(Fault.TLS, Keys.PLAIN_PEER);
+  }
+
+  private void advance(SSLEngine running, ByteBuffer target) throws IOException {
+    boolean progress = true;
+    while (progress && work.isDone()) {
+      HandshakeStatus status = running.getHandshakeStatus();
+      if (status == HandshakeStatus.NEED_WRAP) {
+        progress = wrapHandshake(running);
+      } else if (isSecured() && status != HandshakeStatus.NOT_HANDSHAKING) {
+        // What was proved stays as it is.
+        throw new ProtocolException(
+            Fault.TLS, "it began another handshake of TLS; expected one a connection");
+      } else if (status == HandshakeStatus.NEED_TASK) {
+        offload(this::runTasks);
+      } else {
+        progress = unwrap(running, target);
+      }
+    }
+  }
+
+  /** False if nothing more can be done with the bytes that have come. */
+  private boolean unwrap(SSLEngine running, ByteBuffer target) throws SSLException {
+    incoming.flip();
+    try {
+      if (!incoming.hasRemaining()) {
+        return false;
+      }
+      SSLEngineResult result = running.unwrap(incoming, target);
+      recordProofs(running, result);
+      closedByOtherSide |= result.getStatus() == SSLEngineResult.Status.CLOSED;
+      return result.getStatus() == SSLEngineResult.Status.OK;
+    } finally {
+      incoming.compact();
+    }
+  }
+
+  /** Sends the handshake's own bytes; false if the socket does not take them now. */
+  private boolean wrapHandshake(SSLEngine running) throws SSLException {
+    writeLock.lock();
+    try {
+      if (!drainOrDrop()) {
+        return false;
+      }
+      SSLEngineResult result = wrap(running, EMPTY.duplicate());
+      recordProofs(running, result);
+      return drainOrDrop() && result.getStatus() != SSLEngineResult.Status.CLOSED;
+    } finally {
+      writeLock.unlock();
+    }
+  }
+
+  /** Called with the lock held, when all has been written. */
+  private SSLEngineResult wrap(SSLEngine running, ByteBuffer source) throws SSLException {
+    outgoing.clear();
+    try {
+      return running.wrap(source, outgoing);
+    } finally {
+      outgoing.flip();
+    }
+  }
+
+  /** Writes as much as the socket takes now; whether that is all. Called with the lock held. */
+  public boolean drain() throws IOException {
+    if (outgoing.hasRemaining()) {
+      channel.write(outgoing);
+    }
+    return !outgoing.hasRemaining();
+  }
+
+  /** A side that has gone may have said why just before: a read tells. With the lock held. */
+  private boolean drainOrDrop() {
+    try {
+      return drain();
+    } catch (IOException gone) {
+      outgoing.limit(0);
+      return true;
+    }
+  }
+
+  private void recordProofs(SSLEngine running, SSLEngineResult result) throws SSLException {
+    if (result.getHandshakeStatus() == HandshakeStatus.FINISHED && !isSecured()) {
+      peer = Optional.of(config.proofsOf(running.getSession()));
+    }
+  }
+
+  /**
+   * Takes as much as it can now; as {@link Channel#write(ByteBuffer)}, but it may hold some of it
+   * back. Called with the lock held, perhaps while another thread reads.
+   */
+  public void write(ByteBuffer source) throws IOException {
+    // When the other side has ended TLS nothing is taken, and a read tells of the end.
+    while (source.hasRemaining()
+        && drain()
+        && wrap(engine.orElseThrow(), source).getStatus() != SSLEngineResult.Status.CLOSED) {
+      drain();
+    }
+  }
+
+  /** The other side is told of the fault if it listens; nobody waits for it. */
+  private void sendAlert(SSLEngine running) {
+    writeLock.lock();
+    try {
+      if (running.getHandshakeStatus() == HandshakeStatus.NEED_WRAP && drain()) {
+        wrap(running, EMPTY.duplicate());
+        drain();
+      }
+    } catch (IOException gone) {
+      // A side that does not listen learns of the end from the end.
+    } finally {
+      writeLock.unlock();
+    }
+  }
+}

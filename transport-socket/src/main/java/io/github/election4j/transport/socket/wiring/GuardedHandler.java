@@ -1,0 +1,77 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.wiring;
+
+import io.github.election4j.spi.Evidence;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.transport.socket.log.Log;
+import io.github.election4j.transport.socket.peer.EvidenceListener;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Holds a member's {@link RequestHandler}, and passes notifications to it. They are dropped until
+ * there is a handler, and whatever the handler throws is logged.
+ */
+final class GuardedHandler implements EvidenceListener {
+
+  private final BooleanSupplier closing;
+  private volatile Optional<RequestHandler> handler = Optional.empty();
+
+  GuardedHandler(BooleanSupplier closing) {
+    this.closing = closing;
+  }
+
+  void set(RequestHandler first) {
+    if (handler.isPresent()) {
+      throw new IllegalStateException("serve was called already; it is called once");
+    }
+    handler = Optional.of(first);
+  }
+
+  RequestHandler get() {
+    return handler.orElseThrow();
+  }
+
+  @Override
+  public void suspect(String memberId, Evidence evidence) {
+    reportEvidence(to -> to.suspect(memberId, evidence));
+  }
+
+  @Override
+  public void refused(String memberId, long incarnation) {
+    reportEvidence(to -> to.refused(memberId, incarnation));
+  }
+
+  /** A member that closes ends its own connections, and must not suspect its peers for that. */
+  private void reportEvidence(Consumer<RequestHandler> report) {
+    try {
+      if (!closing.getAsBoolean()) {
+        handler.ifPresent(report);
+      }
+    } catch (RuntimeException | Error failed) {
+      Log.SHARED.warning("The handler failed on evidence", failed);
+    }
+  }
+
+  @Override
+  public void acquit(String memberId) {
+    try {
+      handler.ifPresent(to -> to.acquit(memberId));
+    } catch (RuntimeException | Error failed) {
+      Log.SHARED.warning("The handler failed on the end of evidence", failed);
+    }
+  }
+
+  /** Lets an {@link OutOfMemoryError} escape, after which the event loop calls again. */
+  void failed(String reason) {
+    try {
+      handler.ifPresent(to -> to.failed(reason));
+    } catch (RuntimeException broken) {
+      Log.SHARED.warning("The handler failed when it was told that it is deaf", broken);
+    }
+  }
+}

@@ -1,0 +1,44 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.wiring;
+
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.limit.Limits;
+import io.github.election4j.transport.socket.tls.TlsConfig;
+import java.util.Optional;
+
+/**
+ * The settings of a socket transport. Only members with equal options share a port.
+ *
+ * @param bind where to listen, if not at the member's own address
+ */
+public record Options(
+    Optional<Address> bind, Optional<TlsConfig> tls, Limits limits, Timeouts timeouts) {
+
+  public static final Options DEFAULTS =
+      new Options(
+          Optional.empty(),
+          Optional.empty(),
+          Limits.forHeap(Runtime.getRuntime().maxMemory()),
+          Timeouts.DEFAULTS);
+
+  public Options withBind(Address address) {
+    return new Options(Optional.of(address), tls, limits, timeouts);
+  }
+
+  public Options withTls(TlsConfig changed) {
+    return new Options(bind, Optional.of(changed), limits, timeouts);
+  }
+
+  public Options withTimeouts(Timeouts changed) {
+    return new Options(bind, tls, limits, changed);
+  }
+
+  public Options with(Limit limit, long value) {
+    return new Options(bind, tls, limits.with(limit, value), timeouts);
+  }
+}

@@ -1,0 +1,187 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.wiring;
+
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.transport.socket.connection.LocalMember;
+import io.github.election4j.transport.socket.frame.Hello;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.Deadline;
+import io.github.election4j.transport.socket.io.EventLoop;
+import io.github.election4j.transport.socket.io.NioPlatform;
+import io.github.election4j.transport.socket.io.ServerChannel;
+import io.github.election4j.transport.socket.io.SocketPlatform;
+import io.github.election4j.transport.socket.limit.Rejections;
+import io.github.election4j.wire.WireCodec;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The open ports of one process. It binds a port for the first member at an address, lets members
+ * of other groups share it, and shuts it down with the last. For any thread.
+ */
+public final class PortRegistry {
+
+  /** The registry of this JVM. */
+  public static final PortRegistry DEFAULT = new PortRegistry(NioPlatform.DEFAULT);
+
+  private static final Duration RESOLVE_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * A bind is retried for this long after a port was closed. A child process that is being started
+   * holds copies of all sockets for a moment, and keeps their addresses in use.
+   */
+  private static final Duration REBIND_TIMEOUT = Duration.ofSeconds(1);
+
+  private final SocketPlatform platform;
+
+  /** Guards {@link #ports}, their members, and {@link #rebindDeadline}. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final Map<InetSocketAddress, Port> ports = new HashMap<>();
+
+  /**
+   * The resolved addresses of the open ports, so that further members need no lookup. The keys are
+   * texts, because the first hash of a record slows a cold start.
+   */
+  private final Map<String, InetSocketAddress> resolved = new ConcurrentHashMap<>();
+
+  private Deadline rebindDeadline;
+
+  public PortRegistry(SocketPlatform platform) {
+    this.platform = platform;
+    this.rebindDeadline = Deadline.after(platform, Duration.ZERO);
+  }
+
+  SocketPlatform platform() {
+    return platform;
+  }
+
+  Endpoint open(TransportContext context, Options options, Rejections rejections)
+      throws IOException {
+    Hello own = new Hello(context.group(), context.self().id(), context.incarnation());
+    LocalMember local = new LocalMember(own, new WireCodec(own.group()), rejections);
+    Address address =
+        options.bind().isPresent() ? options.bind().get() : Address.read(context.self().address());
+    InetSocketAddress cached = resolved.get(address.toString());
+    InetSocketAddress wanted = cached != null ? cached : resolve(address);
+    lock.lock();
+    try {
+      Port port = findOrBind(address, wanted, options, local);
+      Endpoint endpoint =
+          new Endpoint(platform, port, context.self(), local, member -> leave(port, member));
+      port.add(endpoint.registration());
+      return endpoint;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private InetSocketAddress resolve(Address address) throws IOException {
+    try {
+      return platform
+          .resolver()
+          .resolve(address, Deadline.after(platform, RESOLVE_TIMEOUT))
+          .getFirst();
+    } catch (UnknownHostException unknown) {
+      throw new IOException(
+          "cannot listen at %s: %s; give an address of this machine, or bind elsewhere"
+              .formatted(address, unknown.getMessage()),
+          unknown);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException(
+          "interrupted while the name of the own address was resolved");
+    }
+  }
+
+  /** A port that cannot be shared is bound again, so that the system reports it as in use. */
+  private Port findOrBind(
+      Address address, InetSocketAddress wanted, Options options, LocalMember local)
+      throws IOException {
+    Port port = ports.get(wanted);
+    if (port != null && port.options().equals(options) && !port.hasMember(local.hello().group())) {
+      if (port.tls().isPresent()) {
+        port.tls().get().addMember(local.hello());
+      }
+      return port;
+    }
+    port = bind(address, wanted, options, local);
+    InetSocketAddress bound = port.localAddress();
+    if (options.tls().isEmpty() && !bound.getAddress().isLoopbackAddress()) {
+      warnOfOpenPort(bound, local.rejections());
+    }
+    // The host is the wanted one, because a socket that is bound to 0.0.0.0 reports [::].
+    ports.put(new InetSocketAddress(wanted.getAddress(), bound.getPort()), port);
+    resolved.put(address.toString(), wanted);
+    return port;
+  }
+
+  private Port bind(Address address, InetSocketAddress wanted, Options options, LocalMember first)
+      throws IOException {
+    EventLoop loop = platform.newEventLoop("election-socket-" + first.hello().memberId());
+    Optional<ServerChannel> server = Optional.empty();
+    boolean started = false;
+    try {
+      server = Optional.of(loop.bind(wanted, rebindDeadline));
+      Port port = new Port(platform, loop, server.get(), options, first);
+      port.start();
+      started = true;
+      return port;
+    } catch (BindException failed) {
+      throw new IOException(explain(address, wanted, failed), failed);
+    } finally {
+      if (!started) {
+        server.ifPresent(ServerChannel::close);
+        loop.shutdown();
+      }
+    }
+  }
+
+  private String explain(Address address, InetSocketAddress wanted, BindException failed) {
+    return platform.isLocal(wanted.getAddress())
+        ? ("address %s is in use by another process, or may not be taken (%s); stop that process,"
+                + " or choose another port")
+            .formatted(address, failed.getMessage())
+        : ("cannot listen at %s: it is no address of this machine (%s); give the member an address"
+                + " of this machine, or listen elsewhere with the option bind, for example"
+                + " 0.0.0.0:%d")
+            .formatted(address, failed.getMessage(), address.port());
+  }
+
+  private static void warnOfOpenPort(InetSocketAddress bound, Rejections rejections) {
+    rejections.warnOnce(
+        "listener",
+        ("other machines can connect to %s, and there nobody has to prove who it is: a stranger"
+                + " can say that it is a member, and so depose a leader or keep the members from"
+                + " electing one; use TLS (--tls-cert, or tls of the transport's builder), let"
+                + " only members and operators connect (a firewall, a private network), or listen"
+                + " on loopback")
+            .formatted(Address.text(bound)));
+  }
+
+  private void leave(Port port, RequestServer member) {
+    lock.lock();
+    try {
+      if (port.remove(member) && port.isEmpty()) {
+        ports.values().remove(port);
+        resolved.values().retainAll(ports.keySet());
+        rebindDeadline = Deadline.after(platform, REBIND_TIMEOUT);
+        port.shutdown();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

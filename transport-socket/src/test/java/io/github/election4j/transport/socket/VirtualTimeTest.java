@@ -1,0 +1,151 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.Evidence;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.io.VirtualNetwork;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("On one thread and in virtual time, the transport")
+class VirtualTimeTest {
+
+  private static final Member A = Member.of("a", "127.0.0.1:1");
+  private static final Member B = Member.of("b", "host-b:2");
+  private static final InetSocketAddress PORT_OF_B =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 2);
+  private static final Duration INTERVAL = Duration.ofMillis(50);
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  /** Repeats its replies, and records its evidence. */
+  private record Handler(List<String> events) implements RequestHandler {
+
+    @Override
+    public Reply handle(Request request, Origin origin) {
+      return Node.granted((Heartbeat) request);
+    }
+
+    @Override
+    public void receive(Request request, Origin origin, Answer answer) {
+      answer.replyAgain(handle(request, origin), () -> {});
+    }
+
+    @Override
+    public void suspect(String memberId, Evidence evidence) {
+      events.add(memberId + " " + evidence);
+    }
+
+    @Override
+    public void refused(String memberId, long incarnation) {
+      events.add(memberId + " " + incarnation + " refused");
+    }
+  }
+
+  private final List<String> events = new ArrayList<>();
+
+  private NonBlockingTransport serve(
+      SocketProvider process, String group, Member self, Member... peers) throws IOException {
+    NonBlockingTransport transport = process.open(new TransportContext(group, self, 1));
+    if (peers.length > 0) {
+      transport.peersChanged(List.of(peers));
+    }
+    transport.serve(new Handler(self.equals(A) ? events : new ArrayList<>()));
+    return transport;
+  }
+
+  /** Repeats the heartbeats of three groups, ends the follower, and returns all that was seen. */
+  private List<String> runThreeGroups(long seed) throws IOException {
+    events.clear();
+    VirtualNetwork network = new VirtualNetwork(seed);
+    SocketProvider first = SocketProvider.on(network);
+    SocketProvider second = SocketProvider.on(network);
+    List<Transport> followers = new ArrayList<>();
+    List<RepeatingReceiver> receivers = new ArrayList<>();
+    for (String group : List.of("x", "y", "z")) {
+      followers.add(serve(second, group, B, A));
+      receivers.add(new RepeatingReceiver(INTERVAL));
+      serve(first, group, A, B).send(B, Node.heartbeat(1), SECOND, receivers.getLast());
+    }
+    network.advance(SECOND.plus(INTERVAL.dividedBy(2)));
+    for (Transport follower : followers) {
+      follower.close();
+    }
+    network.advance(SECOND);
+
+    for (RepeatingReceiver receiver : receivers) {
+      assertEquals(List.of("repeated", "no more"), receiver.news);
+      assertEquals(20, receiver.sentNanos.size());
+    }
+    assertEquals(3, Collections.frequency(events, "b CONNECTION_ENDED"), events::toString);
+    events.add("next random number " + network.nextRandom(Long.MAX_VALUE));
+    return List.copyOf(events);
+  }
+
+  @Test
+  @DisplayName("repeats heartbeats over partial reads and writes, and does the same for a seed")
+  void isDeterministic() throws IOException {
+    for (long seed = 0; seed < 10; seed++) {
+      assertEquals(runThreeGroups(seed), runThreeGroups(seed));
+    }
+  }
+
+  @Test
+  @DisplayName("retries within milliseconds when a lost peer resets the next connection")
+  void retriesFastAfterLoss() throws IOException {
+    VirtualNetwork network = new VirtualNetwork(1);
+    serve(SocketProvider.on(network), Node.GROUP, B);
+    serve(SocketProvider.on(network), Node.GROUP, A, B);
+    network.advance(SECOND);
+    List<Long> connects = new ArrayList<>();
+
+    network.resetNewConnections(PORT_OF_B, connects::add);
+    network.reset(PORT_OF_B);
+    network.advance(SECOND);
+
+    assertTrue(
+        connects.get(1) - connects.get(0) < Timeouts.DEFAULTS.minBackoff().toNanos() / 2,
+        connects::toString);
+  }
+
+  /** Design, section 6 rule 7, Proof of death. */
+  @Test
+  @DisplayName("reports the refusal before any evidence if a port closes after its connections")
+  void waitsForThePortToClose() throws IOException {
+    VirtualNetwork network = new VirtualNetwork(1);
+    Transport dying = serve(SocketProvider.on(network), Node.GROUP, B);
+    serve(SocketProvider.on(network), Node.GROUP, A, B);
+    network.advance(SECOND);
+    List<Long> connects = new ArrayList<>();
+
+    network.resetNewConnections(PORT_OF_B, connects::add);
+    network.reset(PORT_OF_B);
+    network.advance(Duration.ofMillis(1));
+    assertEquals(1, connects.size());
+    dying.close();
+    network.advance(SECOND);
+
+    assertEquals(List.of("b 1 refused", "b CONNECTION_ENDED", "b CONNECT_REFUSED"), events);
+  }
+}

@@ -1,0 +1,55 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.frame;
+
+import io.github.election4j.transport.socket.io.Clock;
+import io.github.election4j.transport.socket.limit.Quota;
+import io.github.election4j.transport.socket.wiring.Options;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/** Reads frames as somebody does who has nothing else to do. */
+public final class Frames {
+
+  /**
+   * The correlation id of the first hello of a member that shares connections, and expects none.
+   */
+  public static final long SHARES = 1;
+
+  private Frames() {}
+
+  /** Takes frames whose bodies are as long as this at most. */
+  public static FrameReader reader(int maxBodyBytes) {
+    Quota bytes = Quota.ofBytes(Options.DEFAULTS.limits());
+    FrameReader reader = new FrameReader(bytes.newShare(), Clock.SYSTEM);
+    reader.setMaxBodyBytes(maxBodyBytes);
+    return reader;
+  }
+
+  /** Does what a member does to whom it lets in: takes the greeting, and greets. */
+  public static void greetBack(Socket connected, String memberId) throws IOException {
+    read(connected.getInputStream(), Hello.MAX_BYTES);
+    Frame hello = new Hello("test", memberId, 1).toFrame(0);
+    connected.getOutputStream().write(hello.toBytes());
+  }
+
+  /** Reads one frame, byte by byte, and nothing that comes after it. */
+  public static Frame read(InputStream in, int maxBodyBytes) throws IOException {
+    FrameReader reader = reader(maxBodyBytes);
+    Optional<Frame> frame = Optional.empty();
+    while (frame.isEmpty()) {
+      int next = in.read();
+      if (next < 0) {
+        throw new EOFException("the other side ended the connection");
+      }
+      frame = reader.next(ByteBuffer.wrap(new byte[] {(byte) next}));
+    }
+    return frame.get();
+  }
+}

@@ -1,0 +1,67 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.io;
+
+import java.io.IOException;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.ServerSocketChannel;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Lets tests of other packages observe and break the real platform. */
+public final class NioInternals {
+
+  private NioInternals() {}
+
+  private static Set<SelectionKey> keys(EventLoop loop) {
+    try {
+      return ((NioEventLoop) loop).selector().keys();
+    } catch (ClosedSelectorException closed) {
+      return Set.of();
+    }
+  }
+
+  /** The number of registered sockets, including the one that listens. */
+  public static int sockets(EventLoop loop) {
+    return keys(loop).size();
+  }
+
+  /** The handlers of one type, also those of channels that were closed since the last select. */
+  public static <T> List<T> handlers(EventLoop loop, Class<T> type) {
+    return keys(loop).stream()
+        .map(SelectionKey::attachment)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .toList();
+  }
+
+  /** Makes the loop fail. */
+  public static void closeSelector(EventLoop loop) throws IOException {
+    ((NioEventLoop) loop).selector().close();
+  }
+
+  /** Closes the listening socket behind the transport's back, as some systems do. */
+  public static void closeListeningSocket(EventLoop loop) throws IOException {
+    for (SelectionKey key : keys(loop)) {
+      if (key.channel() instanceof ServerSocketChannel server) {
+        server.close();
+      }
+    }
+  }
+
+  public static long turns(EventLoop loop) {
+    return ((NioEventLoop) loop).turns();
+  }
+
+  /** The names of the threads that run. */
+  public static List<String> threads(EventLoop loop, Workers workers) {
+    return Stream.concat(
+            ((NioEventLoop) loop).runningThread().stream(),
+            ((VirtualWorkers) workers).running().stream().map(Thread::getName))
+        .toList();
+  }
+}

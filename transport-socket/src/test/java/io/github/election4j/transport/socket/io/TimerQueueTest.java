@@ -1,0 +1,105 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.io;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Timers")
+class TimerQueueTest {
+
+  /** Near the end of the clock's numbers, so that all that is compared wraps around. */
+  private static final long START = Math.subtractExact(Long.MAX_VALUE, 50);
+
+  private final TimerQueue timers = new TimerQueue();
+  private final List<Integer> rung = new ArrayList<>();
+
+  private TimerQueue.Entry add(long after, int number) {
+    return timers.add(START + after, () -> rung.add(number));
+  }
+
+  /** Whether the thread must be woken for it. */
+  private boolean wakes(TimerQueue.Entry timer) {
+    return timers.needsWakeUp(timer);
+  }
+
+  private void ring(long after) {
+    timers.fireDue(START + after, Runnable::run);
+  }
+
+  @Test
+  @DisplayName("ring when their time has come, in its order, and once")
+  void order() {
+    add(200, 3);
+    add(100, 1);
+    add(100, 2);
+    assertEquals(100, timers.nanosUntilWakeUp(START));
+    ring(99);
+    assertEquals(List.of(), rung);
+    ring(150);
+    assertEquals(List.of(1, 2), rung);
+    assertEquals(50, timers.nanosUntilWakeUp(START + 150));
+    ring(1_000);
+    ring(1_000);
+    assertEquals(List.of(1, 2, 3), rung);
+    assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 1_000));
+  }
+
+  @Test
+  @DisplayName("that are cancelled do not ring")
+  void cancelled() {
+    TimerQueue.Entry timer = add(100, 1);
+    add(100, 2);
+    timer.cancel();
+    timer.cancel();
+    ring(100);
+    assertEquals(List.of(2), rung);
+  }
+
+  @Test
+  @DisplayName("wake whoever waits longer than for them, and nobody else")
+  void wake() {
+    assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
+    assertTrue(wakes(add(100, 1)));
+    assertEquals(100, timers.nanosUntilWakeUp(START));
+    assertFalse(wakes(add(100, 2)));
+    assertFalse(wakes(add(101, 3)));
+    assertTrue(wakes(add(99, 4)));
+  }
+
+  @Test
+  @DisplayName("that follow each other and are cancelled in time wake nobody: that is a heartbeat")
+  void steadyCalls() {
+    assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
+    int woken = 0;
+    for (int beat = 0; beat < 1_000; beat++) {
+      long now = beat * 50L;
+      TimerQueue.Entry first = add(now + 100, 1);
+      TimerQueue.Entry second = add(now + 100, 2);
+      woken += (wakes(first) ? 1 : 0) + (wakes(second) ? 1 : 0);
+      first.cancel();
+      assertTrue(timers.nanosUntilWakeUp(START + now + 1) > 50);
+      second.cancel();
+      assertTrue(timers.nanosUntilWakeUp(START + now + 2) > 50);
+    }
+    assertEquals(2, woken);
+    assertTrue(timers.nanosUntilWakeUp(START + 999 * 50L + 100) > 0);
+  }
+
+  @Test
+  @DisplayName("that were cancelled leave one look behind, and then nothing")
+  void lastLook() {
+    add(100, 1).cancel();
+    assertEquals(90, timers.nanosUntilWakeUp(START + 10));
+    assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 100));
+    assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 101));
+  }
+}

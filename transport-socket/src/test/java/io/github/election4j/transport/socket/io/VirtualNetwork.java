@@ -1,0 +1,389 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.io;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Processes and TCP connections on the calling thread, in virtual time. Reads and writes move a
+ * random number of bytes. Every host name resolves to loopback.
+ */
+public final class VirtualNetwork implements SocketPlatform, Resolver {
+
+  private static final long LATENCY_NANOS = 100_000;
+  private static final int MAX_CHUNK_BYTES = 40;
+
+  private final TimerQueue events = new TimerQueue();
+  private final Map<InetSocketAddress, Listener> listeners = new HashMap<>();
+  private final SplittableRandom random;
+  private long now;
+  private int lastPort = 40_000;
+  private Optional<Loop> running = Optional.empty();
+
+  public VirtualNetwork(long seed) {
+    this.random = new SplittableRandom(seed);
+  }
+
+  /** Runs all that happens within a time. */
+  public void advance(Duration time) {
+    long end = now + time.toNanos();
+    while (now < end) {
+      now = Math.min(end, now + Math.max(0, events.nanosUntilWakeUp(now)));
+      events.fireDue(now, Runnable::run);
+    }
+  }
+
+  /** Closes the connections that a port has accepted, as a dying process does before its port. */
+  public void reset(InetSocketAddress address) {
+    listeners.get(address).accepted.forEach(Channel::close);
+  }
+
+  /** Lets a port close each connection as soon as it is made, and report the time of that. */
+  public void resetNewConnections(InetSocketAddress address, LongConsumer onConnect) {
+    listeners.get(address).onConnect = Optional.of(onConnect);
+  }
+
+  @Override
+  public long nanoTime() {
+    return now;
+  }
+
+  @Override
+  public long nextRandom(long bound) {
+    return random.nextLong(bound);
+  }
+
+  @Override
+  public EventLoop newEventLoop(String threadName) {
+    return new Loop();
+  }
+
+  @Override
+  public Workers newWorkers(String threadName) {
+    return task -> events.add(now, task);
+  }
+
+  @Override
+  public Resolver resolver() {
+    return this;
+  }
+
+  @Override
+  public boolean isLocal(InetAddress address) {
+    return true;
+  }
+
+  @Override
+  public boolean await(CountDownLatch latch, Deadline deadline) {
+    return true;
+  }
+
+  @Override
+  public CompletableFuture<List<InetSocketAddress>> lookUpAsync(Address address) {
+    return CompletableFuture.completedFuture(lookUp(address, new Deadline(this, now)));
+  }
+
+  @Override
+  public List<InetSocketAddress> lookUp(Address address, Deadline deadline) {
+    return List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), address.port()));
+  }
+
+  private final class Loop implements EventLoop {
+
+    private final List<Channel> channels = new ArrayList<>();
+    private final ByteBuffer buffer = ByteBuffer.allocate(16 << 10);
+    private boolean terminated;
+
+    private Timer at(long nanos, Runnable action) {
+      return events.add(
+          nanos,
+          () -> {
+            if (!terminated) {
+              running = Optional.of(this);
+              action.run();
+              running = Optional.empty();
+            }
+          });
+    }
+
+    @Override
+    public long nanoTime() {
+      return now;
+    }
+
+    @Override
+    public ServerChannel bind(InetSocketAddress address, Deadline retryUntil) throws IOException {
+      Listener listener = new Listener(this, address);
+      if (listeners.putIfAbsent(address, listener) != null) {
+        throw new BindException("Address already in use");
+      }
+      return listener;
+    }
+
+    @Override
+    public void start(Consumer<String> onFailure) {}
+
+    @Override
+    public boolean inEventLoop() {
+      return running.equals(Optional.of(this));
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      at(now, task);
+    }
+
+    @Override
+    public void executeLowPriority(Runnable task) {
+      at(now, task);
+    }
+
+    @Override
+    public Timer schedule(Deadline deadline, Runnable action) {
+      return at(deadline.atNanos(), action);
+    }
+
+    @Override
+    public Channel openChannel() {
+      return new End(this, new InetSocketAddress(InetAddress.getLoopbackAddress(), ++lastPort));
+    }
+
+    @Override
+    public ByteBuffer readBuffer() {
+      return buffer.clear();
+    }
+
+    @Override
+    public boolean isBusy() {
+      return random.nextBoolean();
+    }
+
+    @Override
+    public void fail(String reason) {
+      throw new AssertionError(reason);
+    }
+
+    @Override
+    public void shutdown() {
+      execute(
+          () -> {
+            channels.forEach(Channel::close);
+            terminated = true;
+          });
+    }
+
+    @Override
+    public boolean awaitTermination(Deadline deadline) {
+      return true;
+    }
+  }
+
+  private final class Listener implements ServerChannel {
+
+    private final Loop loop;
+    private final InetSocketAddress address;
+    private final Queue<Channel> waiting = new ArrayDeque<>();
+    private final List<Channel> accepted = new ArrayList<>();
+    private Optional<ChannelHandler> handler = Optional.empty();
+    private Optional<LongConsumer> onConnect = Optional.empty();
+
+    Listener(Loop loop, InetSocketAddress address) {
+      this.loop = loop;
+      this.address = address;
+    }
+
+    private void add(Channel channel) {
+      if (onConnect.isPresent()) {
+        onConnect.get().accept(now);
+        channel.close();
+      } else {
+        waiting.add(channel);
+        loop.execute(this::poll);
+      }
+    }
+
+    private void poll() {
+      if (handler.isPresent() && !waiting.isEmpty()) {
+        ChannelHandler.guard(handler.get(), () -> handler.get().onReady(true, false));
+        loop.execute(this::poll);
+      }
+    }
+
+    @Override
+    public InetSocketAddress localAddress() {
+      return address;
+    }
+
+    @Override
+    public void setAccepting(ChannelHandler acceptor, boolean accepting) {
+      handler = accepting ? Optional.of(acceptor) : Optional.empty();
+      loop.execute(this::poll);
+    }
+
+    @Override
+    public Optional<Channel> accept() {
+      Optional<Channel> next = Optional.ofNullable(waiting.poll());
+      next.ifPresent(accepted::add);
+      return next;
+    }
+
+    @Override
+    public boolean isListening() {
+      return equals(listeners.get(address));
+    }
+
+    @Override
+    public void close() {
+      listeners.remove(address, this);
+    }
+  }
+
+  /** One end of a connection. */
+  private final class End implements Channel {
+
+    private final Loop loop;
+    private final InetSocketAddress address;
+    private final Queue<Byte> input = new ArrayDeque<>();
+    private Optional<End> other = Optional.empty();
+    private ChannelHandler handler;
+    private boolean wantsRead;
+    private boolean wantsWrite;
+    private boolean polling;
+    private boolean inputEnded;
+    private boolean open = true;
+
+    End(Loop loop, InetSocketAddress address) {
+      this.loop = loop;
+      this.address = address;
+      loop.channels.add(this);
+    }
+
+    private void pollSoon() {
+      if (!polling) {
+        polling = true;
+        loop.at(now + 1_000, this::poll);
+      }
+    }
+
+    private void poll() {
+      polling = false;
+      boolean readable = wantsRead && (inputEnded || !input.isEmpty());
+      if (open && (readable || wantsWrite)) {
+        ChannelHandler.guard(handler, () -> handler.onReady(readable, wantsWrite));
+        pollSoon();
+      }
+    }
+
+    private void deliver(Consumer<End> arrival) {
+      other.ifPresent(
+          end ->
+              events.add(
+                  now + LATENCY_NANOS,
+                  () -> {
+                    arrival.accept(end);
+                    end.pollSoon();
+                  }));
+    }
+
+    @Override
+    public void register(ChannelHandler first) {
+      handler = first;
+    }
+
+    @Override
+    public boolean connect(InetSocketAddress remote) {
+      loop.at(now + LATENCY_NANOS, () -> arriveAt(listeners.get(remote)));
+      return false;
+    }
+
+    private void arriveAt(Listener listener) {
+      if (open && listener != null) {
+        other = Optional.of(new End(listener.loop, listener.address));
+        other.get().other = Optional.of(this);
+        listener.add(other.get());
+      }
+      if (open) {
+        ChannelHandler.guard(handler, () -> handler.onReady(false, false));
+      }
+    }
+
+    @Override
+    public boolean finishConnect() throws IOException {
+      if (other.isEmpty()) {
+        throw new ConnectException("Connection refused");
+      }
+      return true;
+    }
+
+    @Override
+    public void setInterest(boolean read, boolean write) {
+      wantsRead = read;
+      wantsWrite = write;
+      pollSoon();
+    }
+
+    @Override
+    public int read(ByteBuffer target) {
+      int count = Math.min(input.size(), 1 + random.nextInt(MAX_CHUNK_BYTES));
+      for (int i = 0; i < count; i++) {
+        target.put(input.remove());
+      }
+      return count == 0 && inputEnded ? -1 : count;
+    }
+
+    @Override
+    public void write(ByteBuffer source) throws IOException {
+      if (!open) {
+        throw new IOException("closed");
+      }
+      List<Byte> chunk = new ArrayList<>();
+      for (int left = random.nextInt(MAX_CHUNK_BYTES); left > 0 && source.hasRemaining(); left--) {
+        chunk.add(source.get());
+      }
+      deliver(end -> end.input.addAll(chunk));
+    }
+
+    @Override
+    public InetSocketAddress localAddress() {
+      return address;
+    }
+
+    @Override
+    public InetSocketAddress remoteAddress() {
+      return other.orElseThrow().address;
+    }
+
+    @Override
+    public boolean isOpen() {
+      return open;
+    }
+
+    @Override
+    public void close() {
+      if (open) {
+        open = false;
+        deliver(end -> end.inputEnded = true);
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.socket.limit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.transport.socket.io.Clock;
+import io.github.election4j.transport.socket.log.LineLogger;
+import io.github.election4j.transport.socket.log.Log;
+import io.github.election4j.wire.WireLimits;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("The limits")
+class LimitsTest {
+
+  /** A connection itself takes so much, with its buffers; measured: 3 to 5 KiB, without TLS. */
+  private static final long CONNECTION_BYTES = 6 << 10;
+
+  @ParameterizedTest(name = "{0} MB")
+  @ValueSource(ints = {32, 64, 256, 4_096})
+  @DisplayName("let others have less than half of the heap, together")
+  void heap(int megabytes) {
+    long heap = (long) megabytes << 20;
+    Limits limits = Limits.forHeap(heap);
+    long connections = limits.of(Limit.CONNECTIONS) + limits.of(Limit.HANDSHAKES);
+    long most =
+        limits.of(Limit.BYTES)
+            + limits.of(Limit.CONNECTIONS) * Quota.RESERVED_BYTES
+            + connections * CONNECTION_BYTES;
+    assertTrue(most < heap / 2);
+  }
+
+  @Test
+  @DisplayName("leave room for the largest messages and for every member of the largest cluster")
+  void enough() {
+    Limits limits = Limits.forHeap(32 << 20);
+    assertTrue(limits.of(Limit.BYTES_OF_CONNECTION) >= 16 * WireLimits.MAX_MESSAGE_BYTES);
+    assertTrue(Quota.MAX_OPERATOR_BYTES > WireLimits.MAX_MESSAGE_BYTES);
+    assertTrue(
+        limits.of(Limit.CONNECTIONS) - limits.of(Limit.CONNECTIONS_OF_STRANGERS)
+            >= WireLimits.MAX_MEMBERS);
+    assertTrue(limits.of(Limit.BYTES) / 2 > Quota.MAX_OPERATOR_BYTES);
+  }
+
+  @Test
+  @DisplayName("stand in the page for operators, by the names that they are counted under")
+  void page() throws Exception {
+    String page = Files.readString(Path.of("..", "module-info-docs", "threat-model.md"));
+    for (Limit limit : Limit.values()) {
+      assertTrue(page.contains("`%s`".formatted(limit.counter())), limit.counter());
+    }
+  }
+
+  @Test
+  @DisplayName("are counted, each under a name of its own, in the same order each time")
+  void counters() {
+    Rejections rejections =
+        new Rejections(new Log(new LineLogger(new ArrayList<>()), Runnable::run), Clock.SYSTEM);
+    List<String> names = List.copyOf(rejections.counters().keySet());
+    long times = 0;
+    for (Limit limit : Limit.values()) {
+      times++;
+      for (long i = 0; i < times; i++) {
+        rejections.onTurnedAway("host", new ProtocolException(limit, "for the test"));
+      }
+      assertEquals(times, rejections.counters().get("over-limit-" + limit.counter()));
+    }
+    assertEquals(3 + ProtocolException.Fault.values().length + Limit.values().length, names.size());
+    assertEquals(names, List.copyOf(rejections.counters().keySet()));
+  }
+}
