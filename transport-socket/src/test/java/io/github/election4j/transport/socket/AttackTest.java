@@ -60,7 +60,7 @@ class AttackTest {
 
   @Test
   @DisplayName("keep members out by holding connections, nor an operator once they are gone")
-  void idleConnections() throws Exception {
+  void idleConnectionsDoNotKeepMembersOut() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     Node b = serve("b", Options.DEFAULTS);
     a.transport.peersChanged(List.of(b.member));
@@ -81,7 +81,7 @@ class AttackTest {
   @Test
   @DisplayName(
       "hold the places of a member for good: what it used last stays, and it gets in again")
-  void manyTwins() throws Exception {
+  void falseClaimsDoNotEvictTheConnectionInUse() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     Node b = serve("b", Options.DEFAULTS);
     a.transport.peersChanged(List.of(b.member));
@@ -96,7 +96,7 @@ class AttackTest {
 
   @Test
   @DisplayName("make a member remember each of their greetings on one connection")
-  void manyGreetings() throws Exception {
+  void repeatedHellosKeepOneStream() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     RawConnection ghost = greet(a, GHOST);
     assertEquals(Frame.Kind.HELLO, ghost.read().kind());
@@ -109,7 +109,7 @@ class AttackTest {
 
   @Test
   @DisplayName("learn from a hello what they do not need: no incarnation")
-  void incarnation() throws Exception {
+  void helloHidesIncarnationFromStrangers() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
     Hello untold = new Hello(Node.GROUP, "a", Hello.NO_INCARNATION);
@@ -121,7 +121,7 @@ class AttackTest {
 
   @Test
   @DisplayName("hold memory by halves of frames: the rest must come in time, and in bounds")
-  void halfFrames() throws Exception {
+  void partialFramesAreBoundedInTimeAndSize() throws Exception {
     Node a = serve("a", Options.DEFAULTS.with(Limit.FRAME_TIME, 100));
     RawConnection slow = greet(a, GHOST);
     assertEquals(Frame.Kind.HELLO, slow.read().kind());
@@ -146,7 +146,7 @@ class AttackTest {
 
   @Test
   @DisplayName("stay without asking anything, unless something is worked on for them")
-  void idleOperator() throws Exception {
+  void idleOperatorIsDisconnected() throws Exception {
     Node a = serve("a", Options.DEFAULTS.with(Limit.IDLE_TIME, 100));
     RawConnection waiting = RawConnection.connect(a);
     opened.add(waiting);
@@ -164,7 +164,7 @@ class AttackTest {
 
   @Test
   @DisplayName("send an operator's request of any size, nor any number of them at a time")
-  void operatorsRequests() throws Exception {
+  void operatorRequestsAreBounded() throws Exception {
     Node a = serve("a", Options.DEFAULTS);
     RawConnection large = greet(a, OPERATOR);
     assertEquals(Frame.Kind.HELLO, large.read().kind());
@@ -182,7 +182,7 @@ class AttackTest {
 
   @Test
   @DisplayName("make a member hold what they do not read, all of them together")
-  void repliesNotRead() throws Exception {
+  void unreadRepliesAreBounded() throws Exception {
     Options few =
         Options.DEFAULTS.with(Limit.BYTES_OF_CONNECTION, 64 << 10).with(Limit.BYTES, 256 << 10);
     Node a = serve("a", few);

@@ -200,7 +200,7 @@ class BacklogTest {
 
   @Test
   @DisplayName("a beat passes requests")
-  void passesRequests() throws Exception {
+  void beatOvertakesRequests() throws Exception {
     try (RawConnection leader = leader()) {
       leader.send(with(slowRequests(), Frame.beat(7, STANDS)));
       assertBeatPassed();
@@ -209,7 +209,7 @@ class BacklogTest {
 
   @Test
   @DisplayName("the answer to a beat passes replies")
-  void passesReplies() throws Exception {
+  void echoOvertakesReplies() throws Exception {
     try (RawConnection follower = follower()) {
       answerBehindReplies(follower, FIRST);
       assertBeatPassed();
@@ -218,7 +218,7 @@ class BacklogTest {
 
   @Test
   @DisplayName("the answer to a beat passes calls whose time is up")
-  void passesTimeouts() throws Exception {
+  void echoOvertakesTimeouts() throws Exception {
     try (RawConnection follower = follower()) {
       Frame beat = follower.read();
       endpoint
@@ -241,7 +241,7 @@ class BacklogTest {
 
   @Test
   @DisplayName("an echo that passes the end of a repetition counts only what it confirms")
-  void echoPassesEnd() throws Exception {
+  void echoThatOvertakesAnEndCountsOnlySetBits() throws Exception {
     try (RawConnection follower = follower()) {
       answerBehindReplies(follower, new BitSet(), Frame.refused(STANDS, "ended"));
       awaitWork();
@@ -252,7 +252,7 @@ class BacklogTest {
 
   @Test
   @DisplayName("the end of a connection passes none of its frames")
-  void endComesLast() throws Exception {
+  void closeDoesNotOvertakeFrames() throws Exception {
     try (RawConnection leader = leader()) {
       leader.send(with(slowRequests())).endOutput();
       awaitWork();
@@ -261,7 +261,7 @@ class BacklogTest {
 
   @Test
   @DisplayName("frames that wait take a bounded amount of memory")
-  void bounded() throws Exception {
+  void backlogMemoryIsBounded() throws Exception {
     List<Frame> flood = new ArrayList<>();
     for (int part = 0; part < 100; part++) {
       flood.addAll(Collections.nCopies(300, Frame.refused(2, "")));

@@ -88,7 +88,7 @@ class BeatTest {
 
   @Test
   @DisplayName("is heard and answered at each beat, and counts from when that was sent")
-  void repeated() throws Exception {
+  void isConfirmedAtEachBeat() throws Exception {
     long before = System.nanoTime();
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 5);
@@ -102,7 +102,7 @@ class BeatTest {
 
   @Test
   @DisplayName("is repeated no more when the other side ends it")
-  void endedByServer() throws Exception {
+  void stopsWhenTheServerEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
@@ -118,7 +118,7 @@ class BeatTest {
 
   @Test
   @DisplayName("is heard no more when its sender ends it")
-  void endedByClient() throws Exception {
+  void stopsWhenTheClientEndsIt() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
@@ -135,7 +135,7 @@ class BeatTest {
 
   @Test
   @DisplayName("ends alone when a later one to the same member is repeated, too")
-  void endedAlone() throws Exception {
+  void endingOneLeavesALaterOneRunning() throws Exception {
     RepeatingReceiver first = send(1);
     awaitRepetitions(first, 1);
     RepeatingReceiver second = send(2);
@@ -153,7 +153,7 @@ class BeatTest {
 
   @Test
   @DisplayName("is repeated no more when the connection ends")
-  void connectionLost() throws Exception {
+  void stopsWhenTheConnectionCloses() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
@@ -164,7 +164,7 @@ class BeatTest {
 
   @Test
   @DisplayName("shares its beats with those of other elections between the same processes")
-  void shared() throws Exception {
+  void groupsShareBeats() throws Exception {
     try (Node other = Node.serve(client.provider, "other", client.member, 1)) {
       Transport otherServing = new SocketTransport().open(new TransportContext("other", server, 1));
       otherServing.serve(new Agreeing());
@@ -184,7 +184,7 @@ class BeatTest {
 
   @Test
   @DisplayName("goes on when a call for another member reaches its address, which is refused")
-  void callForAnotherMember() throws Exception {
+  void survivesACallForAnotherMember() throws Exception {
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 1);
 
@@ -201,7 +201,7 @@ class BeatTest {
 
   @Test
   @DisplayName("does not wait for the beat of a request with a longer interval")
-  void shorterInterval() throws Exception {
+  void shorterIntervalReschedulesTheBeat() throws Exception {
     RepeatingReceiver slow = new RepeatingReceiver(Duration.ofDays(36_500));
     client.transport.send(server, Node.heartbeat(1), Node.TIMEOUT, slow);
     Await.until("its beat is scheduled", () -> slow.news.contains("repeated"));
@@ -211,7 +211,7 @@ class BeatTest {
 
   @Test
   @DisplayName("is confirmed also if there are more than one beat can name")
-  void severalBeats() throws Exception {
+  void manyCallsUseSeveralBeats() throws Exception {
     List<RepeatingReceiver> all = new ArrayList<>();
     for (int round = 0; round <= ConnectionInternals.MAX_CALLS_PER_BEAT; round++) {
       all.add(send(round));

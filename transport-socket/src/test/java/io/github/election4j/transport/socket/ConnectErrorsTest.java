@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What the system calls a refusal")
+@DisplayName("The message of a refused connect")
 class ConnectErrorsTest {
 
   /** The exit status of who has learnt it, and not that of one which failed before. */
@@ -38,8 +38,8 @@ class ConnectErrorsTest {
   }
 
   @Test
-  @DisplayName("is learnt also where no carrier of virtual threads is left")
-  void isLearntOnOneCarrier() throws Exception {
+  @DisplayName("is learned without blocking the only carrier of virtual threads")
+  void initializesOnASingleCarrierThread() throws Exception {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Design, section 4 rule 16, against a leader that the test plays frame by frame. */
+/** Design, section 4 rule 16, Repetition, against a leader that the test plays frame by frame. */
 @DisplayName("A follower's transport")
 class EchoAtFollowerTest {
 
@@ -111,7 +111,7 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName("does not confirm a reply that ends while its handler hears the beat")
-  void endsDuringBeat() throws Exception {
+  void doesNotConfirmAReplyThatEndsDuringTheBeat() throws Exception {
     greet();
     AtomicReference<Runnable> end = new AtomicReference<>();
     end.set(offer(1).replyAgain(GRANTED, () -> end.get().run()));
@@ -121,7 +121,7 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName("confirms nothing of a stream that a second hello has replaced")
-  void secondHello() throws Exception {
+  void doesNotConfirmAReplacedStream() throws Exception {
     greet();
     repeat(1);
 
@@ -135,7 +135,7 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName("keeps no leader alive by the beats of others, after a reply to an ended stream")
-  void replyAfterEndOfStream() throws Exception {
+  void beatsOfOthersDoNotReachAClosedStream() throws Exception {
     greet();
     RequestHandler.Answer late = offer(1);
     leader.send(Frame.endOfStream(0, "left"), LEADER.toFrame(CorrelationId.ofHello(1, "b")));
@@ -150,7 +150,7 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName("confirms no request that it has refused before")
-  void refusedBefore() throws Exception {
+  void doesNotConfirmARefusedRequest() throws Exception {
     greet();
     RequestHandler.Answer answer = offer(1);
     answer.refuse("refused first");
@@ -161,7 +161,7 @@ class EchoAtFollowerTest {
 
   @Test
   @DisplayName("gives an earlier release plain replies, and answers none of its beats")
-  void earlierRelease() throws Exception {
+  void repeatsNothingForAnEarlierRelease() throws Exception {
     assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation());
 
     repeat(1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Design, section 4 rule 16, against a follower that the test plays frame by frame. */
+/** Design, section 4 rule 16, Repetition, against a follower that the test plays frame by frame. */
 @DisplayName("A leader's transport")
 class EchoAtLeaderTest {
 
@@ -125,7 +125,7 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName("lets no bit confirm the call that had its position in another beat")
-  void positionIsUsedAgain() throws Exception {
+  void bitConfirmsOnlyTheCallOfItsOwnBeat() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver earlier = new RepeatingReceiver(INTERVAL);
     Frame earlierBeat = nextBeatOf(repeat(earlier));
@@ -157,7 +157,7 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName("ends the repetitions of a follower that sends no echo")
-  void silentFollower() throws Exception {
+  void endsRepetitionsWithoutEchoes() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(Duration.ofMillis(1));
 
@@ -169,7 +169,7 @@ class EchoAtLeaderTest {
 
   @Test
   @DisplayName("sends plain requests to an earlier release, and refuses a repeated reply of it")
-  void earlierRelease() throws Exception {
+  void repeatsNothingForAnEarlierRelease() throws Exception {
     connect(hello -> hello);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
 

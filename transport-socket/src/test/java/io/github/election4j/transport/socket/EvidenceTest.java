@@ -35,7 +35,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("comes at once when the process is killed, and once")
-  void killedProcess(TestReporter reporter) throws Exception {
+  void killedProcessIsReportedOnce(TestReporter reporter) throws Exception {
     Member b = Member.of("b", Ports.freeAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(b));
@@ -69,7 +69,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is a connection from a known peer that ends, though no call was made")
-  void incomingConnectionEnds() throws Exception {
+  void lostInboundConnectionIsEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
       RawConnection b = RawConnection.greet(a, B);
@@ -81,7 +81,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is taken back when the peer can be reached again, without a call")
-  void takenBack() throws Exception {
+  void reachablePeerIsAcquitted() throws Exception {
     Member b = Member.of("b", Ports.freeAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(b));
@@ -96,7 +96,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is not the end of one connection while the one of the other direction goes on")
-  void oneOfTwoConnections() throws Exception {
+  void losingOneDirectionIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
@@ -113,7 +113,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is not a refusal while the peer is connected to this side, but when that ends too")
-  void refusedThoughConnected() throws Exception {
+  void refusalCountsOnlyWithoutInboundConnection() throws Exception {
     try (Node a = Node.serve("a")) {
       Member refusing = Member.of("b", Ports.freeAddress());
       RawConnection incoming = RawConnection.greet(a, B);
@@ -133,7 +133,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is not the end of the only connection if another one can be made, however often")
-  void madeAgain() throws Exception {
+  void successfulReconnectIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a");
         ServerSocket b = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       a.transport.peersChanged(List.of(Member.of("b", "127.0.0.1:" + b.getLocalPort())));
@@ -153,7 +153,7 @@ class EvidenceTest {
   @Test
   @DisplayName(
       "is the end of the newest connection, though the network has kept the end of another")
-  void replacedConnection() throws Exception {
+  void replacedConnectionDoesNotHideALoss() throws Exception {
     Member refusing = Member.of("b", Ports.freeAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(refusing));
@@ -173,7 +173,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is not the end of one of two connections that are both used")
-  void bothUsed() throws Exception {
+  void losingOneOfTwoUsedConnectionsIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
       try (RawConnection first = RawConnection.greet(a, B)) {
@@ -197,7 +197,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is no connection that the peer gave up while this side was stopped")
-  void connectionsGivenUpWhileStopped() throws Exception {
+  void connectionsAbandonedDuringAPauseAreNoEvidence() throws Exception {
     try (Node stopped = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
       for (int i = 0; i < 20; i++) {
         RawConnection.greet(stopped, B).close();
@@ -223,7 +223,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is a later incarnation where the peer is, and not one that merely says so")
-  void laterIncarnation() throws Exception {
+  void newIncarnationCountsOnlyWhereDialled() throws Exception {
     Member b = Member.of("b", Ports.freeAddress());
     try (Node a = Node.serve("a")) {
       Node before = Node.serve(new SocketTransport(), b, 1);
@@ -246,7 +246,7 @@ class EvidenceTest {
 
   @Test
   @DisplayName("is not given about those who are no peers, nor after close")
-  void nobodysEvidence() throws Exception {
+  void noEvidenceAboutNonPeersOrAfterClose() throws Exception {
     Node a = Node.serve("a");
     try (Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));

@@ -23,7 +23,7 @@ class ForeignPeerTest {
 
   @Test
   @DisplayName("tells another member from a member of another group by the type of what it throws")
-  void whoIsThere() throws Exception {
+  void distinguishesOtherMemberFromOtherGroup() throws Exception {
     Member other = Member.of("c", Ports.freeAddress());
     try (Node a = Node.serve("a");
         Node b = Node.serve("b");

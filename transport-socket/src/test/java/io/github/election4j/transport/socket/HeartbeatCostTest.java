@@ -68,7 +68,7 @@ class HeartbeatCostTest {
 
   @Test
   @DisplayName("One a heartbeat at the follower, one for each answer at the leader, and no other")
-  void turnsOfTheLoop(TestReporter reporter) throws Exception {
+  void heartbeatWakesEachLoopOnce(TestReporter reporter) throws Exception {
     Follower handler = new Follower();
     Member to = Member.of("b", Ports.freeAddress());
     Endpoint follower =
@@ -102,7 +102,7 @@ class HeartbeatCostTest {
   @Test
   @DisplayName(
       "Far fewer for ten groups than for ten members, if their heartbeats leave in one turn")
-  void groupsTogether() throws Exception {
+  void heartbeatsOfOneTurnShareAWakeUp() throws Exception {
     int groups = 10;
     Member to = Member.of("b", Ports.freeAddress());
     Member self = Member.of("a", Ports.freeAddress());

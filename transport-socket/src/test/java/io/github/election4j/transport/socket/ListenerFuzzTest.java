@@ -58,7 +58,7 @@ class ListenerFuzzTest {
   @Test
   @DisplayName(
       "survives whatever bytes come, in whatever parts, and is as before when they are gone")
-  void anyBytes(TestReporter reporter) throws Exception {
+  void survivesArbitraryBytes(TestReporter reporter) throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));

@@ -47,7 +47,7 @@ class LoopbackListenerTest {
 
   @Test
   @DisplayName("is told once, with both addresses, that others are on other machines")
-  void warns() throws Exception {
+  void warnsOnceOfARemotePeer() throws Exception {
     try (Node node = serve(Options.DEFAULTS)) {
       Member far = Member.of("b", FAR + ":7400");
       assertThrows(IOException.class, () -> node.call(far, 1));
@@ -63,7 +63,7 @@ class LoopbackListenerTest {
 
   @Test
   @DisplayName("is told nothing while all are on its machine, or if it was told to listen there")
-  void meant() throws Exception {
+  void doesNotWarnOfLocalPeersOrAnExplicitBind() throws Exception {
     try (Node node = serve(Options.DEFAULTS)) {
       node.transport.peers().onResolved(List.of(place("127.0.0.1"), place("::1")));
     }

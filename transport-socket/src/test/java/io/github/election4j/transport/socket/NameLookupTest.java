@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A question to the name service")
+@DisplayName("A name lookup")
 class NameLookupTest {
 
   /** Threads that begin when the test says so: a name service that takes its time. */
@@ -41,7 +41,7 @@ class NameLookupTest {
 
   @Test
   @DisplayName("serves all members at a port that wait for it")
-  void shared() throws Exception {
+  void membersShareOneLookup() throws Exception {
     SocketTransport provider = Node.provider(TlsMember.PATIENT, this::make);
     Member a = Member.of("a", Ports.freeAddress());
     Member b = Member.of("b", Ports.freeAddress());
@@ -63,8 +63,8 @@ class NameLookupTest {
   }
 
   @Test
-  @DisplayName("that is not answered is not put again; the attempt that waits at last is told")
-  void oneAtATime() throws Exception {
+  @DisplayName("that hangs is not repeated, and its result goes to the latest attempt")
+  void unansweredLookupIsNotRepeated() throws Exception {
 
     Timeouts impatient =
         new Timeouts(

@@ -29,7 +29,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName("asks a member without being one, from any thread, and leaves no connection behind")
-  void ask() throws Exception {
+  void getsAReplyAndClosesItsConnection() throws Exception {
     try (Node a = Node.serve("a")) {
       for (int i = 0; i < 3; i++) {
         OrderReply reply =
@@ -45,7 +45,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName("fails with an IOException when nobody is there, or the address is none")
-  void nobodyThere() {
+  void failsIfNobodyListens() {
     String free = Ports.freeAddress();
     IOException refused =
         assertThrows(
@@ -59,7 +59,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName("fails with an IOException when its time is up")
-  void timeOut() throws Exception {
+  void failsAtItsTimeout() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
       assertThrows(
           IOException.class,
@@ -71,7 +71,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName("is interrupted at once, on a platform thread too")
-  void interrupt() throws Exception {
+  void isInterruptible() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
       FutureTask<Object> asking =
           new FutureTask<>(
@@ -90,7 +90,7 @@ class OperatorCallTest {
   @Test
   @DisplayName(
       "waits on a platform thread, which ends with the call: a virtual one delays the exit")
-  void thread() throws Exception {
+  void usesAPlatformThreadThatEndsWithTheCall() throws Exception {
     try (Node silent = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
       String address = silent.member.address();
       Thread caller =
@@ -115,7 +115,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName("waits until something accepts connections, whatever that is")
-  void reachable() throws Exception {
+  void awaitsAReachablePort() throws Exception {
     int port = Ports.free();
     FutureTask<Boolean> waiting =
         new FutureTask<>(
@@ -136,7 +136,7 @@ class OperatorCallTest {
 
   @Test
   @DisplayName("learns from a wait in vain what failed last")
-  void unreachable() {
+  void reportsTheLastFailureOfAnUnreachablePort() {
     TimeoutException late =
         assertThrows(
             TimeoutException.class,

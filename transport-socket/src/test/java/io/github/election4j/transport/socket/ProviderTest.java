@@ -48,7 +48,7 @@ class ProviderTest {
 
   @Test
   @DisplayName("and finds fault with addresses in words that say what was expected")
-  void addressFault() {
+  void explainsInvalidAddresses() {
     SocketTransport transport = new SocketTransport();
     assertEquals(Optional.empty(), transport.addressFault("10.0.0.1:7400"));
     assertTrue(transport.addressFault("10.0.0.1").orElseThrow().startsWith("expected HOST:PORT"));
@@ -56,7 +56,7 @@ class ProviderTest {
 
   @Test
   @DisplayName("and refuses two members at one place, however their addresses are written")
-  void onePlace() {
+  void rejectsTwoMembersAtOneSocketAddress() {
     ElectionBuilder builder =
         Election.builder("a")
             .member("a", "127.0.0.1:7400")
@@ -77,7 +77,7 @@ class ProviderTest {
 
   @Test
   @DisplayName("and says of a name that is not known that it leads nowhere")
-  void unknownPlace() {
+  void unknownNameHasNoDestination() {
     Map<String, Set<String>> places =
         new SocketTransport().destinations(List.of("127.0.0.1:1", "no-such-host.invalid:1"));
 

@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The way to a peer")
+@DisplayName("The connection to a peer")
 class ReconnectTest {
 
   /** So long a pause that no test outlives it. */
@@ -41,7 +41,7 @@ class ReconnectTest {
 
   @Test
   @DisplayName("is not tried again within the pause after a failure: calls fail at once")
-  void failsFastInThePause() throws Exception {
+  void callsFailFastDuringBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", Ports.freeAddress());
       assertThrows(IOException.class, () -> a.call(b, 1));
@@ -55,7 +55,7 @@ class ReconnectTest {
 
   @Test
   @DisplayName("is open again at once when the peer itself connects, whatever the pause")
-  void peerThatConnectsEndsThePause() throws Exception {
+  void inboundHelloEndsBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", Ports.freeAddress());
       assertThrows(IOException.class, () -> a.call(b, 1));
@@ -82,7 +82,7 @@ class ReconnectTest {
 
   @Test
   @DisplayName("to a peer that is named no more is given up without suspecting it")
-  void droppedPeers() throws Exception {
+  void removedPeerIsClosedWithoutEvidence() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
@@ -98,7 +98,7 @@ class ReconnectTest {
   @Test
   @DisplayName(
       "to a process without its group is a fault only when it stays so: it may be starting")
-  void groupThatStartsLater() throws Exception {
+  void absentGroupIsCountedOnlyAfterStartup() throws Exception {
     try (Node a = serveWithPause(Duration.ofMillis(1));
         Node other =
             Node.serve(new SocketTransport(), "other", Member.of("b", Ports.freeAddress()), 1)) {
@@ -111,7 +111,7 @@ class ReconnectTest {
 
   @Test
   @DisplayName("is made anew when calls go unanswered on it and nothing else comes")
-  void silentPeerIsGivenUp() throws Exception {
+  void silentConnectionIsReplaced() throws Exception {
     Timeouts usual = Options.DEFAULTS.timeouts();
     Timeouts impatient =
         new Timeouts(
@@ -157,7 +157,7 @@ class ReconnectTest {
 
   @Test
   @DisplayName("survives the interrupt of a call on it: other calls and the connection go on")
-  void interruptHarmsNobodyElse() throws Exception {
+  void interruptedCallLeavesTheConnectionOpen() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       FutureTask<Long> other = new FutureTask<>(() -> a.call(b.member, Node.HELD_ROUND));

@@ -29,7 +29,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Design, section 6 rule 7: what a host itself refuses, and what is none of it. */
+/** Design, section 6 rule 7, Proof of death: what a host itself refuses, and what is none of it. */
 @DisplayName("A refusal that may prove a process dead")
 class RefusalTest {
 
@@ -49,8 +49,8 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is one of the address where the present start was met, behind a name too")
-  void whereItWasMet() throws Exception {
+  @DisplayName("counts at the address where the present incarnation was met, also behind a name")
+  void countsWhereTheIncarnationWasMet() throws Exception {
     requireFirstTold(RefusalTest::refusalsOfAClosedMember);
   }
 
@@ -75,8 +75,8 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is none of another address, to which the name of the member leads now")
-  void elsewhere() throws Exception {
+  @DisplayName("does not count at another address, to which the name of the member leads now")
+  void doesNotCountAtAnotherAddress() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
@@ -88,8 +88,8 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is none when somebody has said meanwhile to be a later start")
-  void laterStartWasMet() throws Exception {
+  @DisplayName("does not count after a hello has claimed a later incarnation")
+  void doesNotCountAfterAClaimOfALaterIncarnation() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
@@ -105,8 +105,8 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is none where nobody was met")
-  void neverMet() throws Exception {
+  @DisplayName("does not count for a peer that was never met")
+  void doesNotCountForAPeerNeverMet() throws Exception {
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
       awaitEvidence(a);
@@ -116,7 +116,7 @@ class RefusalTest {
 
   @Test
   @DisplayName("is told from a timeout and from a reset, which the JDK has the same types for")
-  void words() {
+  void differsFromTimeoutAndReset() {
     ConnectException refused =
         assertThrows(
             ConnectException.class,
@@ -133,8 +133,8 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName("is met by nobody who cannot be accepted only: such a member goes on, and listens")
-  void acceptFails() throws Exception {
+  @DisplayName("is not caused by a failed accept: the member goes on listening")
+  void failedAcceptKeepsThePortListening() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       failAccept(a, false);
@@ -160,9 +160,8 @@ class RefusalTest {
   }
 
   @Test
-  @DisplayName(
-      "is met where the system has closed the port: the member is told, and goes on no more")
-  void portIsClosed() throws Exception {
+  @DisplayName("is caused by a port that the system has closed, so the member is failed")
+  void closedListeningSocketFailsTheMember() throws Exception {
     try (Node a = Node.serve("a")) {
       failAccept(a, true);
       Await.until("it was told", () -> !a.failures.isEmpty());

@@ -86,7 +86,7 @@ class ReleasedPeerTest {
 
   @Test
   @DisplayName("that calls, this one says the same bytes as its like")
-  void called() throws Exception {
+  void answersWithTheReleasedBytes() throws Exception {
     Member self = Member.of("b", Ports.freeAddress());
     try (Endpoint member = open(self, 7);
         Socket caller =
@@ -114,7 +114,7 @@ class ReleasedPeerTest {
 
   @Test
   @DisplayName("that is called, this one says the same bytes, but for a question in its hello")
-  void calls() throws Exception {
+  void callsWithTheReleasedBytes() throws Exception {
     try (ServerSocket older = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         Endpoint member = open(Member.of("a", Ports.freeAddress()), 5)) {
       Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());

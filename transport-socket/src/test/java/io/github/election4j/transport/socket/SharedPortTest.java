@@ -74,7 +74,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("share its port and its thread, and each hears its own group alone")
-  void shared() throws Exception {
+  void groupsShareAPortAndItsThread() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
     for (int group = 0; group < GROUPS; group++) {
@@ -92,7 +92,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("share it also if they listen at all addresses of the machine, or by a name")
-  void sharedByOtherWords() throws Exception {
+  void wildcardAndNamedAddressesAreShared() throws Exception {
     for (String host : List.of("0.0.0.0", "localhost")) {
       Member member = Member.of("a", Ports.freeAddress());
       SocketTransport provider =
@@ -108,7 +108,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("have one connection to a process with all of their peers, and one from it")
-  void oneConnection() throws Exception {
+  void groupsShareOneConnectionPerDirection() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
     for (int group = 0; group < GROUPS; group++) {
@@ -132,7 +132,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("share a connection also if the first of them finds no peer there")
-  void firstRefused() throws Exception {
+  void connectionIsSharedAfterTheFirstHelloIsRejected() throws Exception {
     opened.add(Node.serve(new SocketTransport(), "group-9", second, 1));
     for (int group = 0; group < GROUPS; group++) {
       opened.add(Node.serve(new SocketTransport(), "group-" + group, first, 1));
@@ -150,7 +150,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("have a connection each to a process that takes one group on a connection")
-  void olderPeer() throws Exception {
+  void olderPeerGetsOneConnectionPerGroup() throws Exception {
     try (ServerSocket older = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());
       for (String group : List.of("x", "y")) {
@@ -171,7 +171,7 @@ class SharedPortTest {
   @Test
   @DisplayName(
       "leave it one by one: the others go on, the peers learn of it, and the last frees it")
-  void leave() throws Exception {
+  void lastMemberFreesThePort() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
     for (int group = 0; group < GROUPS; group++) {
@@ -191,8 +191,8 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("try a lost process by one of them, and all find it again")
-  void lostProcess() throws Exception {
+  @DisplayName("let one of them probe a lost process, and all reconnect")
+  void oneMemberProbesALostProcess() throws Exception {
     List<Node> here = serve(first);
     List<Node> there = serve(second);
     for (Node node : here) {
@@ -222,7 +222,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("do not all try a lost process again when an older attempt of one of them ends")
-  void olderAttempt() throws Exception {
+  void olderAttemptDoesNotEndProbing() throws Exception {
     List<Node> here = serve(first);
     for (Node node : here) {
       node.transport.peersChanged(List.of(second));
@@ -248,7 +248,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("greet a member that is absent from its process once in the longest pause")
-  void absentMember() throws Exception {
+  void absentMemberGetsTheMaximumBackoff() throws Exception {
     SocketTransport patient =
         SocketTransport.builder().reconnectPause(Duration.ofMillis(1), Duration.ofHours(1)).build();
     Node there = Node.serve(new SocketTransport(), "x", second, 1);
@@ -273,8 +273,8 @@ class SharedPortTest {
   }
 
   @Test
-  @DisplayName("take the word of a member that leaves its process, and need no further attempt")
-  void leftMember() throws Exception {
+  @DisplayName("report a member that closes its stream, without another attempt")
+  void endOfStreamIsEvidenceWithoutARetry() throws Exception {
     SocketTransport patient =
         SocketTransport.builder().reconnectPause(Duration.ofHours(1), Duration.ofHours(1)).build();
     List<Node> there = serve(second);
@@ -294,7 +294,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("share an attempt to connect that has failed and has not said so yet")
-  void failedAttempt() throws Exception {
+  void unreportedFailedConnectIsShared() throws Exception {
     List<Node> here = serve(first);
     Port port = here.getFirst().transport.port();
     CompletableFuture<Integer> attempts = new CompletableFuture<>();
@@ -318,7 +318,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("answer a greeting also if the member that was greeted closes before it serves")
-  void closedBeforeServing() throws Exception {
+  void deferredHelloIsRefusedOnClose() throws Exception {
     opened.add(Node.serve(new SocketTransport(), "x", first, 1));
     Endpoint silent = (Endpoint) new SocketTransport().open(new TransportContext("y", first, 1));
     opened.add(Node.serve(new SocketTransport(), "y", second, 1));
@@ -332,7 +332,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("know their peers from the first greeting on, however busy the port is")
-  void knownWhileBusy() throws Exception {
+  void peersAreKnownBeforeTheFirstHello() throws Exception {
     Node busy = Node.serve(new SocketTransport(), "x", first, 1);
     opened.add(busy);
     Endpoint next = (Endpoint) new SocketTransport().open(new TransportContext("y", first, 1));
@@ -358,7 +358,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("are found on a connection that all others have left")
-  void afterAllOthers() throws Exception {
+  void connectionWithoutStreamsAcceptsNewOnes() throws Exception {
     WireCodec codec = new WireCodec("x");
     Node node = Node.serve(new SocketTransport(), "x", first, 1);
     opened.add(node);
@@ -380,7 +380,7 @@ class SharedPortTest {
 
   @Test
   @DisplayName("find each other again however often each of them ends and starts")
-  void churn() throws Exception {
+  void membersReconnectAfterRandomRestarts() throws Exception {
     Random random = new Random(5);
     Map<String, Node> running = new HashMap<>();
     for (int change = 0; change < 300; change++) {

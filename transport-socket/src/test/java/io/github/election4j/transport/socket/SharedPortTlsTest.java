@@ -72,7 +72,7 @@ class SharedPortTlsTest {
 
   @Test
   @DisplayName("share a connection, and each is proved in its own group")
-  void shared() throws Exception {
+  void eachGroupIsProvedOnASharedConnection() throws Exception {
     List<Node> here = serve(first, GROUPS);
     List<Node> there = serve(second, GROUPS);
 
@@ -87,7 +87,7 @@ class SharedPortTlsTest {
 
   @Test
   @DisplayName("do not take the proof of a peer for a group that its certificate does not name")
-  void otherGroup() throws Exception {
+  void proofDoesNotCarryOverToAnotherGroup() throws Exception {
     List<Node> here = serve(first, GROUPS);
     List<Node> there = serve(second, GROUPS - 1);
     assertEquals(1, here.getFirst().call(second, 1));
@@ -104,7 +104,7 @@ class SharedPortTlsTest {
 
   @Test
   @DisplayName("are proved at a cost that does not grow with the names in the certificate")
-  void cost() throws Exception {
+  void proofCostDoesNotGrowWithTheNames() throws Exception {
     long few = bytesOfProof(GROUPS);
     long many = bytesOfProof(1_000);
 

@@ -16,7 +16,7 @@ class SocketFuzzTest {
 
   @Test
   @DisplayName("are read as the same frames in whatever parts they come, and as hellos or none")
-  void frames() {
+  void framesDoNotDependOnHowBytesAreSplit() {
     Random random = new Random(8);
     for (int round = 0; round < 1_500; round++) {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -34,7 +34,7 @@ class SocketFuzzTest {
 
   @Test
   @DisplayName("are a hello or none, when a hello was changed")
-  void hellos() {
+  void mutatedHellosAreReadOrRejected() {
     Random random = new Random(9);
     byte[] hello = new Hello("orders", "b", 7).toFrame(0).body();
     for (int round = 0; round < 1_500; round++) {

@@ -102,7 +102,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("text of another protocol")
-  void otherProtocol() throws Exception {
+  void rejectsAnotherProtocol() throws Exception {
     Node node = serve();
     RawConnection browser = keep(RawConnection.connect(node));
     browser.send("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -113,7 +113,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a first frame that is no hello")
-  void noHello() throws Exception {
+  void rejectsAFirstFrameThatIsNoHello() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
     stranger.send(new Frame(Frame.Kind.REQUEST, 1, new byte[20]));
@@ -123,7 +123,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a hello of another group, which is told so, and not the name of this one")
-  void otherGroup() throws Exception {
+  void rejectsAnotherGroupWithoutNamingItsOwn() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, new Hello("other", "x", 1)));
     assertEquals(
@@ -134,7 +134,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a hello in this member's own name")
-  void ownName() throws Exception {
+  void rejectsItsOwnMemberId() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, new Hello(Node.GROUP, "a", 1)));
     assertTrue(stranger.readToTheEnd().orElse("").contains("is this member's own"));
@@ -143,7 +143,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a hello of another version, which is told so")
-  void otherVersion() throws Exception {
+  void rejectsAnotherVersion() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
     byte[] hello = PEER.toFrame(0).toBytes();
@@ -155,7 +155,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a hello frame that says it is large")
-  void largeHello() throws Exception {
+  void rejectsAnOversizedHello() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.connect(node));
     stranger.send(new byte[] {0, 0, 64, 0});
@@ -165,7 +165,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a frame after the handshake that is longer than any message")
-  void oversizedFrame() throws Exception {
+  void rejectsAnOversizedFrame() throws Exception {
     Node node = serve();
     RawConnection stranger = keep(RawConnection.greet(node, PEER));
     assertEquals(Frame.Kind.HELLO, stranger.read().kind());
@@ -177,7 +177,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a request that is no message, and a message that is no request")
-  void noRequest() throws Exception {
+  void rejectsAMalformedRequest() throws Exception {
     Node node = serve();
     RawConnection first = keep(RawConnection.greet(node, PEER));
     first.send(new Frame(Frame.Kind.REQUEST, 1, new byte[20]));
@@ -195,7 +195,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("a hello that comes byte by byte, each within the timeout but not all")
-  void slowHello() throws Exception {
+  void rejectsASlowHello() throws Exception {
     Node node = serve(SocketTransport.builder().handshakeTimeout(Duration.ofMillis(200)));
     RawConnection slow = keep(RawConnection.connect(node));
     slow.drip(PEER.toFrame(0).toBytes());
@@ -205,7 +205,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("more connections than there may be, while those that are open go on")
-  void tooManyConnections() throws Exception {
+  void rejectsConnectionsOverTheLimit() throws Exception {
     Node node =
         serve(
             Options.DEFAULTS
@@ -235,7 +235,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("the oldest unfinished handshake when there are too many; members still get in")
-  void tooManyHandshakes() throws Exception {
+  void evictsTheOldestHandshake() throws Exception {
     Node node =
         serve(SocketTransport.builder().maxHandshakes(2).handshakeTimeout(Duration.ofMinutes(1)));
     RawConnection oldest = keep(RawConnection.connect(node));
@@ -249,7 +249,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("requests beyond those that may be in flight are refused, and the rest answered")
-  void tooManyRequests() throws Exception {
+  void refusesRequestsOverTheLimit() throws Exception {
     Node node = serve(SocketTransport.builder().maxRequestsInFlight(2));
     RawConnection eager = keep(RawConnection.greet(node, PEER));
     assertEquals(Frame.Kind.HELLO, eager.read().kind());
@@ -268,7 +268,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("who only connects and goes, to see whether somebody listens, is not counted")
-  void probe() throws Exception {
+  void doesNotCountAPortProbe() throws Exception {
     Node node = serve();
     RawConnection.connect(node).close();
     expectHealthy(node);
@@ -277,7 +277,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("each host is logged once as a warning, and in detail only for those who debug")
-  void loggedOnce() {
+  void warnsOncePerHost() {
     LineLogger logger = new LineLogger(new ArrayList<>());
     Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);
     rejections.onTurnedAway("10.0.0.1", new ProtocolException("no hello"));
@@ -290,7 +290,7 @@ class StrangersTest {
 
   @Test
   @DisplayName("each limit is logged once a minute with a count, and no more than a few hosts are")
-  void loggedInBounds() {
+  void limitsTheRateOfWarnings() {
     LineLogger logger = new LineLogger(new ArrayList<>());
     Rejections rejections = new Rejections(new Log(logger, Runnable::run), Clock.SYSTEM);
     for (int i = 0; i < 100; i++) {

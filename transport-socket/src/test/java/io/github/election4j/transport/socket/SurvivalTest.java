@@ -46,7 +46,7 @@ class SurvivalTest {
 
   @Test
   @DisplayName("that for a while no thread can be started while a peer is dialled: it tries again")
-  void noNativeThread() throws Exception {
+  void retriesWhenNoThreadCanBeStarted() throws Exception {
     AtomicInteger refused = new AtomicInteger();
     AtomicBoolean exhausted = new AtomicBoolean();
     ThreadFactory threads =
@@ -75,7 +75,7 @@ class SurvivalTest {
 
   @Test
   @DisplayName("an Error that a connection meets: that one ends, and no other")
-  void errorOfConnection() throws Exception {
+  void errorClosesOnlyItsOwnConnection() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       assertEquals(1, a.callUntilAnswered(b.member, 1));
@@ -99,7 +99,7 @@ class SurvivalTest {
 
   @Test
   @DisplayName("a handler that throws Errors at requests and at evidence, and leaves an interrupt")
-  void brokenHandler() throws Exception {
+  void survivesAHandlerThatThrowsErrors() throws Exception {
     AtomicInteger evidence = new AtomicInteger();
     RequestHandler broken =
         new RequestHandler() {
@@ -150,7 +150,7 @@ class SurvivalTest {
   @DisplayName(
       "or says that it has not: the handler is told while the port still listens, then calls fail,"
           + " and the port is free")
-  void deadLoop() throws Exception {
+  void failedLoopNotifiesTheHandlerBeforeThePortCloses() throws Exception {
     Queue<String> reasons = new ConcurrentLinkedQueue<>();
     AtomicBoolean listened = new AtomicBoolean();
     Member member = Member.of("a", Ports.freeAddress());

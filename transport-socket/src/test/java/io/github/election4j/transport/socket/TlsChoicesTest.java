@@ -82,7 +82,7 @@ class TlsChoicesTest {
 
   @Test
   @DisplayName("without an authority a member knows the others by their fingerprints alone")
-  void pins() throws Exception {
+  void pinsReplaceAnAuthority() throws Exception {
     Issued ofA = certificate("a");
     Issued ofB = certificate("b");
     Node a = pinning("a", ofA, ofB);
@@ -98,7 +98,7 @@ class TlsChoicesTest {
 
   @Test
   @DisplayName("version 1.2 is spoken where it is allowed, and nowhere else")
-  void versions() throws Exception {
+  void tls12IsUsedOnlyIfAllowed() throws Exception {
     Issued own = certificate("a");
     Issued other = certificate("b");
     Node strict = serve("a", SocketTransport.builder().tls(tls(own).pin(pin(other)).build()));
@@ -127,7 +127,7 @@ class TlsChoicesTest {
 
   @Test
   @DisplayName("a handshake has one deadline, however often something of it comes")
-  void slowHandshake() throws Exception {
+  void slowHandshakeHitsItsDeadline() throws Exception {
     Issued own = certificate("a");
     Node node =
         serve(

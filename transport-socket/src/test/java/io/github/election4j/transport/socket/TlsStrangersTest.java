@@ -131,14 +131,14 @@ class TlsStrangersTest {
 
   @Test
   @DisplayName("that shows no certificate changes nothing")
-  void noCertificate() throws Exception {
+  void rejectsAMissingCertificate() throws Exception {
     attack(Optional.empty());
     member.expectLine("it shows no certificate; expected one");
   }
 
   @Test
   @DisplayName("whose certificate names a member, but is of nobody's authority, changes nothing")
-  void ownCertificate() throws Exception {
+  void rejectsAnUntrustedCertificate() throws Exception {
     TestAuthority theirs = TestAuthority.named("theirs");
     attack(
         Optional.of(
@@ -148,7 +148,7 @@ class TlsStrangersTest {
 
   @Test
   @DisplayName("whose certificate is of the authority, but names nobody here, changes nothing")
-  void otherGroup() throws Exception {
+  void rejectsACertificateOfAnotherGroup() throws Exception {
     attack(
         Optional.of(
             authority.issue(

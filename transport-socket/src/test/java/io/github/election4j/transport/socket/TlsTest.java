@@ -96,7 +96,7 @@ class TlsTest {
 
   @Test
   @DisplayName("members call each other, and each has proved its id and nothing more")
-  void members() throws Exception {
+  void membersProveTheirIds() throws Exception {
     TlsMember a = serve("a");
     TlsMember b = serve("b");
     assertEquals(1, b.node.call(a.member(), 1));
@@ -108,7 +108,7 @@ class TlsTest {
 
   @Test
   @DisplayName("an operator proves to be one, and is answered by the member that is meant")
-  void operator() throws Exception {
+  void operatorProvesItsRole() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
     SocketTransport.ask(a.member(), Node.GROUP, new StatusRequest(), Node.TIMEOUT, operator);
@@ -126,7 +126,7 @@ class TlsTest {
 
   @Test
   @DisplayName("an operator that was cut off in its first handshake, as too slow, has another one")
-  void cutOff() throws Exception {
+  void operatorRetriesAHandshakeThatWasCutOff() throws Exception {
     TlsMember a = serve("a");
     SocketTls operator = tls("operator", CertificateNames.operatorUri(Node.GROUP));
     try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
@@ -159,7 +159,7 @@ class TlsTest {
 
   @Test
   @DisplayName("a member with the certificate of another is told so, and so is the other side")
-  void otherId() throws Exception {
+  void reportsTheCertificateOfAnotherMember() throws Exception {
     TlsMember a = serve("a");
     // It may speak as both, and says that it is c: only the dialled side sees b alone.
     TlsMember c = keep(TlsMember.with("c", tls("c", uri("c"))));
@@ -204,7 +204,7 @@ class TlsTest {
 
   @Test
   @DisplayName("an expired certificate is named at both ends")
-  void expired() throws Exception {
+  void reportsAnExpiredCertificate() throws Exception {
     expectRefused(
         authority.issue(new Validity(-7_200, -3_600), uri("b")),
         "its certificate expired at",
@@ -213,7 +213,7 @@ class TlsTest {
 
   @Test
   @DisplayName("a certificate that is not valid yet is named at both ends")
-  void early() throws Exception {
+  void reportsACertificateNotYetValid() throws Exception {
     expectRefused(
         authority.issue(new Validity(3_600, 7_200), uri("b")),
         "its certificate is not valid before",
@@ -222,7 +222,7 @@ class TlsTest {
 
   @Test
   @DisplayName("a certificate of another authority is named at both ends")
-  void otherAuthority() throws Exception {
+  void reportsAnUnknownAuthority() throws Exception {
     expectRefused(
         TestAuthority.named("theirs").issue(uri("b")),
         "its certificate, issued by 'CN=theirs', is not one that an authority of this side's",
@@ -231,7 +231,7 @@ class TlsTest {
 
   @Test
   @DisplayName("a certificate of another group is named at both ends")
-  void otherGroup() throws Exception {
+  void reportsTheCertificateOfAnotherGroup() throws Exception {
     TlsMember a = serve("a");
     SocketTls other = tls("b", CertificateNames.uri("other", "b"));
     IOException refused =
@@ -245,7 +245,7 @@ class TlsTest {
 
   @Test
   @DisplayName("who speaks plain TCP is told that TLS is wanted, and named")
-  void plainToTls() throws Exception {
+  void reportsAPlainCallerAtATlsPort() throws Exception {
     TlsMember a = serve("a");
     TlsMember b = keep(TlsMember.plain("b"));
     expectNoCall(b, a);
@@ -255,7 +255,7 @@ class TlsTest {
 
   @Test
   @DisplayName("who speaks TLS to a member without is told so, and named")
-  void tlsToPlain() throws Exception {
+  void reportsATlsCallerAtAPlainPort() throws Exception {
     TlsMember a = keep(TlsMember.plain("a"));
     TlsMember b = serve("b");
     expectNoCall(b, a);
@@ -265,7 +265,7 @@ class TlsTest {
 
   @Test
   @DisplayName("a member does not start with a certificate that has expired; an operator may ask")
-  void expiredAtStart() throws Exception {
+  void memberDoesNotStartWithAnExpiredCertificate() throws Exception {
     Validity past = new Validity(-7_200, -3_600);
     SocketTls old = TlsMember.tls(write("a", authority.issue(past, uri("a"))), trusted);
     IOException refused = assertThrows(IOException.class, () -> TlsMember.with("a", old));
@@ -287,7 +287,7 @@ class TlsTest {
 
   @Test
   @DisplayName("an operator of one group is nobody to another group that shares its port")
-  void operatorOfOtherGroup() throws Exception {
+  void operatorRoleIsPerGroup() throws Exception {
     TlsMember a = keep(TlsMember.with("a", tls("a", uri("a"), CertificateNames.uri("other", "a"))));
     Node other = Node.serve(a.node.provider, "other", a.member(), 1);
     opened.add(other);
@@ -306,7 +306,7 @@ class TlsTest {
 
   @Test
   @DisplayName("a member tells when its certificate ends, in time and among its counters")
-  void end() throws Exception {
+  void warnsOfExpiryAndExportsIt() throws Exception {
     Validity validity = new Validity(-(5 << 20), 40 * 86_400);
     TestAuthority.Issued issued = authority.issue(validity, uri("a"));
     Keys context = new Keys(contextOf(issued), Optional.of(issued.certificate()));
@@ -331,7 +331,7 @@ class TlsTest {
 
   @Test
   @DisplayName("a member does not start with a certificate that does not name it")
-  void ownName() throws Exception {
+  void memberDoesNotStartUnlessItsCertificateNamesIt() throws Exception {
     SocketTls other = tls("b", uri("b"));
     IOException refused = assertThrows(IOException.class, () -> TlsMember.with("a", other));
     assertEquals(

@@ -20,9 +20,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The leader's side of repeated heartbeats on one outbound connection (design, section 4 rule 16).
- * It sends beats that name the repeated calls, and passes each confirmation in an echo to the
- * receiver of that call. {@link RepeatedReplies} is the follower's side.
+ * The leader's side of repeated heartbeats on one outbound connection (design, section 4 rule 16,
+ * Repetition). It sends beats that name the repeated calls, and passes each confirmation in an echo
+ * to the receiver of that call. {@link RepeatedReplies} is the follower's side.
  *
  * <p>A bit of an echo stands for a position in one beat, and each beat is remembered with its calls
  * and its send time until the echo comes. So a bit cannot confirm another call than the one that

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 
 /**
  * The follower's side of repeated heartbeats on one inbound connection: the replies that an echo
- * may confirm (design, section 4 rule 16). {@link RepeatedCalls} is the leader's side.
+ * may confirm (design, section 4 rule 16, Repetition). {@link RepeatedCalls} is the leader's side.
  *
  * <p>Each bit of an echo extends a lease, so a bit must never be set for a beat that the follower's
  * election will not know of when it next votes. Two threads meet here:

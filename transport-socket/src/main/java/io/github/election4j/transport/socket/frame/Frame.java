@@ -24,8 +24,14 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * The unit of a connection: a length of four bytes that counts the rest, the kind (one byte), a
- * correlation id (eight bytes, big-endian) that a reply has in common with its request, and a body.
+ * The unit of the wire protocol. Numbers are big-endian.
+ *
+ * <pre>
+ *   4 bytes  the length of the rest
+ *   1 byte   the {@link Kind}
+ *   8 bytes  the {@link CorrelationId}, which a reply shares with its request
+ *   the body
+ * </pre>
  */
 public final class Frame {
 
@@ -35,11 +41,11 @@ public final class Frame {
   /** The longest reason in a frame of kind {@link Kind#REFUSED}. */
   private static final int MAX_REASON_CHARS = 256;
 
-  /** The first byte of a handshake of TLS, and of the length of no frame. */
+  /** The first byte of a TLS handshake. No valid frame length begins with it. */
   private static final int TLS_HANDSHAKE = 22;
 
   public enum Kind {
-    /** The first frame in each direction; the body is a {@link Hello}. */
+    /** Opens a stream, in each direction. The body is a {@code Hello}. */
     HELLO(0),
     /** The body is a request, as the codec writes it. */
     REQUEST(1),
@@ -59,7 +65,7 @@ public final class Frame {
 
     private static final Kind[] BY_CODE = values();
 
-    /** The byte on the wire, which is the place in the list too; never changed once published. */
+    /** The byte on the wire, and the index in {@link #BY_CODE}. Must not change. */
     private final byte code;
 
     Kind(int code) {
@@ -135,13 +141,13 @@ public final class Frame {
         && correlation == CorrelationId.endOfStream(CorrelationId.stream(correlation));
   }
 
-  /** The reason in a frame of kind {@link Kind#REFUSED}, fit to be shown and logged. */
+  /** The reason in a frame of kind {@link Kind#REFUSED}, bounded and without control characters. */
   public String reason() {
     byte[] bounded = Arrays.copyOf(body, Math.min(body.length, 4 * MAX_REASON_CHARS));
     return PlainText.line(new String(bounded, StandardCharsets.UTF_8));
   }
 
-  /** The message that is the body. */
+  /** Decodes the body. */
   public Message message(WireCodec codec) throws ProtocolException {
     try {
       return codec.decode(body);
@@ -177,7 +183,10 @@ public final class Frame {
     return bytes.array();
   }
 
-  /** Reads a frame, if all of it is there; takes no byte if not. The length is checked first. */
+  /**
+   * Reads a frame if it is complete, and otherwise consumes nothing. A wrong length is rejected
+   * before the body has arrived.
+   */
   public static Optional<Frame> read(ByteBuffer bytes, int maxBodyBytes) throws ProtocolException {
     if (bytes.remaining() < Integer.BYTES) {
       return Optional.empty();
@@ -197,7 +206,7 @@ public final class Frame {
     return Optional.of(new Frame(kind, correlation, body));
   }
 
-  /** One that a member could have sent is too long for this sender; any other is no frame. */
+  /** A length that would be valid from a member exceeds a limit. Any other is a protocol error. */
   private static ProtocolException wrongLength(int length, int maxBodyBytes) {
     if (length >>> 24 == TLS_HANDSHAKE) {
       return new ProtocolException(

@@ -26,7 +26,7 @@ public final class FrameReader {
   private final Clock clock;
   private int maxBodyBytes = Hello.MAX_BYTES;
 
-  /** The beginning of a frame, whose rest has not come. */
+  /** The first {@link #partialBytes} bytes of an incomplete frame. */
   private byte[] partial = EMPTY;
 
   private int partialBytes;
@@ -41,23 +41,23 @@ public final class FrameReader {
     maxBodyBytes = bytes;
   }
 
-  /** Whether a part of a frame has come, and its rest has not. */
   public boolean hasPartialFrame() {
     return partialBytes > 0;
   }
 
-  /** When the first part of the frame came that {@link #hasPartialFrame} speaks of. */
+  /** When the first byte of the partial frame arrived. */
   public long sinceNanos() {
     return sinceNanos;
   }
 
+  /** Discards the partial frame, and releases its memory. */
   public void drop() {
     held.release(partial.length);
     partial = EMPTY;
     partialBytes = 0;
   }
 
-  /** The next frame, if all of it has come. */
+  /** Consumes bytes until a frame is complete, or none are left. */
   public Optional<Frame> next(ByteBuffer bytes) throws ProtocolException {
     Optional<Frame> frame = hasPartialFrame() ? Optional.empty() : Frame.read(bytes, maxBodyBytes);
     while (frame.isEmpty() && bytes.hasRemaining()) {

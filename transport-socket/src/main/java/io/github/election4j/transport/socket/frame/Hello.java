@@ -12,20 +12,21 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The first frame in each direction: it names the speaker.
+ * The first frame of a stream in each direction. It names the sender; an operator has an empty
+ * member id.
  *
- * <p>The bytes: the magic {@code E4JS}, the version of this protocol (two bytes), the group, the
- * member id (each a length of two bytes, then UTF-8) and the incarnation (eight bytes). Magic and
- * version stay where they are in every version to come.
+ * <p>The body: the magic {@code E4JS}, the protocol version (two bytes), the group and the member
+ * id (each a length of two bytes, then UTF-8), and the incarnation (eight bytes). Every future
+ * version must keep magic and version in place.
  */
 public record Hello(String group, String memberId, long incarnation) {
 
   static final int VERSION = 1;
 
-  /** The longest body of a frame of the handshake: nothing longer is read from a stranger. */
+  /** The longest body that is read before the handshake is complete. */
   public static final int MAX_BYTES = 1_024;
 
-  /** In place of an incarnation, to those who do not need to know it. */
+  /** Sent by operators, and to callers that are not peers. */
   public static final long NO_INCARNATION = 0;
 
   private static final int MAGIC = 0x45344A53;
@@ -34,7 +35,6 @@ public record Hello(String group, String memberId, long incarnation) {
     return new Hello(group, "", NO_INCARNATION);
   }
 
-  /** The same, but for the part that only members need to know. */
   public Hello withoutIncarnation() {
     return new Hello(group, memberId, NO_INCARNATION);
   }
@@ -53,7 +53,6 @@ public record Hello(String group, String memberId, long incarnation) {
     return new Frame(Frame.Kind.HELLO, correlation, body.array());
   }
 
-  /** Reads the first frame of the other side, which may be a refusal. */
   public static Hello read(Frame frame) throws ProtocolException {
     if (frame.kind() != Frame.Kind.HELLO) {
       throw new ProtocolException("first frame is %s; expected HELLO".formatted(frame.kind()));
@@ -78,7 +77,7 @@ public record Hello(String group, String memberId, long incarnation) {
     }
   }
 
-  /** It will be logged, compared and shown: a text that names no member is no name here either. */
+  /** Applies the rules for names here, because the text will be logged and shown. */
   private static String readName(ByteBuffer body, int minBytes) throws ProtocolException {
     int length = Short.toUnsignedInt(body.getShort());
     if (length < minBytes || length > WireLimits.MAX_NAME_BYTES) {

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An address as a person writes it: {@code HOST:PORT} or {@code [IPv6]:PORT}. The host is resolved
- * anew at each use, since a peer may move.
+ * An address in the form {@code HOST:PORT} or {@code [IPv6]:PORT}. A host name is resolved again
+ * for each connect, because a peer may move.
  */
 public record Address(String host, int port) {
 
@@ -24,7 +24,7 @@ public record Address(String host, int port) {
           "(?:\\[(?<six>[0-9A-Fa-f:.]+(?:%[\\w.-]+)?)]|(?<name>[\\w.-]+)):(?<port>\\d{1,5})");
   private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
 
-  /** The JDK takes 10.0.1 for 10.0.0.1, and one number for four bytes. */
+  /** The JDK would read 10.0.1 as 10.0.0.1, and a single number as all four bytes. */
   private static final Pattern NUMBERS = Pattern.compile("[\\d.]+");
 
   private static final Pattern NAME =
@@ -34,12 +34,12 @@ public record Address(String host, int port) {
   private static final int MAX_PORT = 65_535;
 
   /**
-   * The rule that a text breaks, or nothing if it is an address that others can connect to. Asks no
-   * name service.
+   * Returns the rule that a text breaks, or nothing if it is an address that others can connect to.
+   * Does no name lookup.
    */
   public static Optional<String> validate(String text) {
-    Optional<String> fault = validateSyntax(text);
-    return fault.isPresent() ? fault : parse(text).validateReachable();
+    Optional<String> error = validateSyntax(text);
+    return error.isPresent() ? error : parse(text).validateReachable();
   }
 
   private Optional<String> validateReachable() {
@@ -79,7 +79,7 @@ public record Address(String host, int port) {
     return tooLarge ? Optional.of(FOUR_NUMBERS) : Optional.empty();
   }
 
-  /** The JDK never looks up a text in brackets: it is a literal or a fault. */
+  /** The brackets keep the JDK from looking the text up as a name. */
   private static boolean isIpv6(String host) {
     try {
       String withoutZone = host.replaceFirst("%.*", "");
@@ -90,29 +90,29 @@ public record Address(String host, int port) {
   }
 
   /**
-   * Reads an address to connect to or to listen at: also one that {@link #validate} refuses since
-   * others do not reach it.
+   * Checks only the syntax. Unlike {@link #validate} it accepts addresses that can only be bound,
+   * such as {@code 0.0.0.0:0}.
    */
   public static Address parse(String text) {
-    Optional<String> fault = validateSyntax(text);
-    if (fault.isPresent()) {
-      throw new IllegalArgumentException("address '%s' %s".formatted(text, fault.get()));
+    Optional<String> error = validateSyntax(text);
+    if (error.isPresent()) {
+      throw new IllegalArgumentException("address '%s' %s".formatted(text, error.get()));
     }
     int colon = text.lastIndexOf(':');
     String host = text.startsWith("[") ? text.substring(1, colon - 1) : text.substring(0, colon);
     return new Address(host, Integer.parseInt(text.substring(colon + 1)));
   }
 
-  /** As {@link #parse}, for callers that handle a wrong address like one that leads nowhere. */
+  /** Like {@link #parse}, for callers that treat a malformed address as an unreachable one. */
   public static Address read(String text) throws IOException {
     try {
       return parse(text);
-    } catch (IllegalArgumentException fault) {
-      throw new IOException(fault.getMessage(), fault);
+    } catch (IllegalArgumentException malformed) {
+      throw new IOException(malformed.getMessage(), malformed);
     }
   }
 
-  /** The place of a literal address, for which no name service is asked. */
+  /** The socket address, if the host is an IP address and so needs no lookup. */
   public Optional<InetSocketAddress> literal() {
     boolean six = host.indexOf(':') >= 0;
     if (!six && !IPV4.matcher(host).matches()) {
@@ -126,7 +126,7 @@ public record Address(String host, int port) {
     }
   }
 
-  /** The address of a place, as a person writes it. */
+  /** Formats a socket address like an {@code Address}. */
   public static String text(InetSocketAddress socketAddress) {
     return new Address(socketAddress.getAddress().getHostAddress(), socketAddress.getPort())
         .toString();

@@ -8,23 +8,23 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The other side sent what no member of this group sends, or wants more than a limit lets it. */
+/** The other side has violated the protocol, failed the handshake, or exceeded a limit. */
 public final class ProtocolException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  /** What was wrong, as it is counted. */
+  /** The kinds of violation. Their names become the names of published counters. */
   public enum Fault {
-    /** It is no message, or none that may come there. */
+    /** A malformed frame, or one that is not allowed at that point. */
     PROTOCOL,
-    /** It belongs to another group. */
+    /** The two sides are in different groups. */
     GROUP,
-    /** It is not the member that it says, or that it should be. */
+    /** The other side is not the member that it claims, or is expected, to be. */
     IDENTITY,
-    /** It speaks no TLS, or should not, or shows no certificate that counts. */
+    /** Only one side uses TLS, or the handshake of TLS has failed. */
     TLS;
 
-    /** The name under which it is documented. */
+    /** The suffix of its counter. */
     public String counter() {
       return name().toLowerCase(Locale.ROOT);
     }

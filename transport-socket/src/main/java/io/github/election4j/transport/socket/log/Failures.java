@@ -10,31 +10,31 @@ import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-/** What exceptions say, to people and to those who decide on the death of a peer. */
+/** Wraps and describes exceptions for messages. */
 public final class Failures {
 
   private Failures() {}
 
-  /** A new exception with the stack of the calling thread, and what went wrong as its cause. */
-  public static IOException of(Throwable met) {
-    return new IOException(describe(cause(met)), cause(met));
+  /** Wraps an error, to add the stack of the calling thread. */
+  public static IOException of(Throwable error) {
+    return new IOException(describe(cause(error)), cause(error));
   }
 
-  /** The fault of work that another thread has done. */
-  public static Throwable cause(Throwable met) {
-    return met instanceof ExecutionException
-        ? Objects.requireNonNullElse(met.getCause(), met)
-        : met;
+  /** Unwraps the failure of work that another thread has done. */
+  public static Throwable cause(Throwable error) {
+    return error instanceof ExecutionException
+        ? Objects.requireNonNullElse(error.getCause(), error)
+        : error;
   }
 
-  /** A failure for a person to put right. The words of its cause are the last value. */
+  /** A failure with advice for the user. The last argument of the format describes the cause. */
   public static IOException of(Throwable cause, String format, Object... values) {
     Object[] all = Arrays.copyOf(values, values.length + 1);
     all[values.length] = describe(cause);
     return new IOException(format.formatted(all), cause);
   }
 
-  /** It and all that has led to it, which comes last. */
+  /** The failure and its chain of causes, with the root cause last. */
   public static Stream<Throwable> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
   }

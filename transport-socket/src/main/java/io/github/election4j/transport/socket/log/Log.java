@@ -17,39 +17,42 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Lines on their way to the system's log. A logger may block on a full pipe or a file, so no thread
- * that serves connections calls one: a thread that lives only while there are lines hands them on.
- * Lines that are too many are left out, and counted if an operator should have seen them.
+ * Queues lines for the system logger. A logger may block on a full pipe or a slow disk, so the
+ * event loop never calls one. A thread of the log does, and ends when it is idle. When the queue is
+ * full, lines are dropped, and counted unless they are debug lines.
  */
 public final class Log {
 
-  /** For the transports of this process: the log is the process's too. */
+  /** The log of all transports in this JVM. */
   public static final Log SHARED =
       new Log(
           System.getLogger("io.github.election4j.transport.socket"),
           oneThread(Thread.ofPlatform().daemon().name("election-socket-log").factory()));
 
   /**
-   * The beginning of each line, as of those of the members: the same fields in the same order, and
-   * dashes, since a connection may belong to nobody, and a transport knows of no term.
+   * The prefix of each line. It has the fields of a member's lines, so that one pattern parses
+   * both. They are empty, because a connection belongs to no single member or term.
    */
   static final String HEAD = "group=- member=- term=- ";
 
   private static final int MAX_LINES = 256;
 
-  /** Strangers cause as many as they like: these lines keep out none for an operator. */
+  /** Any client can cause debug lines, so they may fill only half of the queue. */
   private static final int MAX_DEBUG_LINES = MAX_LINES / 2;
 
-  /** So long details are dropped after the logger took none, since each would wake the thread. */
-  private static final long UNWANTED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  /**
+   * After the logger has rejected a debug line, further ones are dropped for this long without
+   * waking the thread.
+   */
+  private static final long DEBUG_MUTE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  private volatile long unwantedUntilNanos = System.nanoTime();
+  private volatile long debugMutedUntilNanos = System.nanoTime();
   private final Logger logger;
   private final Executor writer;
   private final AtomicInteger waiting = new AtomicInteger();
-  private final LongAdder leftOut = new LongAdder();
+  private final LongAdder dropped = new LongAdder();
 
-  /** How many lines came with something that was thrown. */
+  /** The number of warnings that had an exception. */
   private final LongAdder faults = new LongAdder();
 
   public Log(Logger logger, Executor writer) {
@@ -57,7 +60,7 @@ public final class Log {
     this.writer = writer;
   }
 
-  /** The thread stays for a second: the end of a process can cause a line for each election. */
+  /** The thread lingers for a second, because the death of a peer can cause a line per election. */
   static Executor oneThread(ThreadFactory threads) {
     return new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
   }
@@ -66,19 +69,22 @@ public final class Log {
     return faults.sum();
   }
 
-  /** Never throws: there may be no memory, and the thread that caught that goes on. */
+  /**
+   * Logs an unexpected exception. Never throws, because the caller may be handling a lack of
+   * memory.
+   */
   public void warning(String text, Throwable thrown) {
     faults.increment();
     try {
       add(Level.WARNING, () -> logger.log(Level.WARNING, HEAD + PlainText.line(text), thrown));
     } catch (OutOfMemoryError noMemory) {
-      leftOut.increment();
+      dropped.increment();
     }
   }
 
-  /** Leaves a line, whose text is put together by the thread that writes it. */
+  /** Queues a line. It is formatted later, on the thread of the log. */
   public void add(Level level, String format, Object... values) {
-    if (level == Level.DEBUG && System.nanoTime() - unwantedUntilNanos < 0) {
+    if (level == Level.DEBUG && System.nanoTime() - debugMutedUntilNanos < 0) {
       return;
     }
     List<Object> all = List.of(values);
@@ -88,7 +94,7 @@ public final class Log {
           if (logger.isLoggable(level)) {
             logger.log(level, HEAD + PlainText.line(format.formatted(all.toArray())));
           } else {
-            unwantedUntilNanos = System.nanoTime() + UNWANTED_NANOS;
+            debugMutedUntilNanos = System.nanoTime() + DEBUG_MUTE_NANOS;
           }
         });
   }
@@ -97,33 +103,33 @@ public final class Log {
     boolean debug = level == Level.DEBUG;
     if (waiting.incrementAndGet() > (debug ? MAX_DEBUG_LINES : MAX_LINES)) {
       waiting.decrementAndGet();
-      leftOut.add(debug ? 0 : 1);
+      dropped.add(debug ? 0 : 1);
       return;
     }
     try {
       writer.execute(() -> write(line));
     } catch (RuntimeException | Error noThread) {
-      // It waits: the next line tries again to start the thread.
+      // The line stays queued, and the next one tries again to start the thread.
       return;
     }
   }
 
   private void write(Runnable line) {
-    handOn(line);
+    writeSafely(line);
     if (waiting.decrementAndGet() == 0) {
-      long count = leftOut.sumThenReset();
+      long count = dropped.sumThenReset();
       String text = HEAD + count + " lines were left out: the log was slow";
       if (count > 0) {
-        handOn(() -> logger.log(Level.WARNING, () -> text));
+        writeSafely(() -> logger.log(Level.WARNING, () -> text));
       }
     }
   }
 
-  private static void handOn(Runnable line) {
+  private static void writeSafely(Runnable line) {
     try {
       line.run();
     } catch (RuntimeException | Error brokenLogger) {
-      // Nobody is left to be told.
+      // There is no other place to report this.
       return;
     }
   }

@@ -47,10 +47,10 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 /**
- * One request of an operator, over a connection that is made for it. Its thread blocks. The
- * connection ends with the caller's wait, by the deadline or an interrupt.
+ * One request of an operator, over a blocking socket of its own. The socket is closed when the
+ * caller stops waiting, also by the deadline or an interrupt.
  *
- * @param expectedId the member that must prove to be there, with TLS
+ * @param expectedId the member whose certificate is expected; present with TLS
  */
 public record OperatorCall(
     String address,
@@ -59,16 +59,18 @@ public record OperatorCall(
     Optional<TlsConfig> tls,
     Deadline deadline) {
 
-  /** The first handshake of a process loads most classes of TLS; the next is quicker. */
+  /**
+   * A member may cut off the first TLS handshake of a process, which is slow because it loads many
+   * classes.
+   */
   private static final int MAX_TLS_ATTEMPTS = 4;
 
-  /** Between two looks whether a port is reachable. */
   private static final Duration PROBE_PAUSE = Duration.ofMillis(20);
 
-  /** A look that gets no answer is given up for a new one, which may get one. */
+  /** A connect that gets no answer is abandoned, because a new one may succeed sooner. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(1);
 
-  /** Finds out whether a new connection leads to the right member. */
+  /** Checks that a new connection leads to the right member, and returns the socket to use. */
   private interface Verifier {
     Socket verify(Socket socket) throws IOException;
   }
@@ -80,7 +82,8 @@ public record OperatorCall(
     }
     AtomicReference<Socket> opened = new AtomicReference<>(new Socket());
     try {
-      // Not a virtual one: the JDK ends 300 ms later once such a thread has waited for a socket.
+      // Not a virtual thread: once one has waited for a socket, the JVM takes 300 ms longer to
+      // exit.
       return Blocking.callOnPlatformThread(
           "election-socket-ask-" + address, deadline, () -> ask(request, opened::set));
     } catch (TimeoutException | ExecutionException failed) {
@@ -98,7 +101,7 @@ public record OperatorCall(
     try {
       socket.close();
     } catch (IOException broken) {
-      // It is of no use to anybody.
+      // The call has its result already.
       return;
     }
   }
@@ -119,7 +122,7 @@ public record OperatorCall(
     }
   }
 
-  /** A connection on which both sides have said who they are. */
+  /** Connects, and exchanges the hellos. */
   private Socket handshake(Consumer<Socket> opened) throws IOException, InterruptedException {
     Address where = Address.read(address);
     Optional<Keys> keys =
@@ -137,7 +140,7 @@ public record OperatorCall(
     }
   }
 
-  /** Tries the places of the name in turn; any other failure says more than a refusal. */
+  /** Tries the socket addresses in turn. Reports a refusal only if all of them refuse. */
   private static Socket connect(
       Address address, Deadline deadline, Verifier verifier, Consumer<Socket> opened)
       throws IOException, InterruptedException {
@@ -175,7 +178,10 @@ public record OperatorCall(
     socket.setTcpNoDelay(true);
   }
 
-  /** Goes on when the other side has gone: its last words, the reason, can still be read. */
+  /**
+   * Ignores a failed write, so that the reason which the member sent before it closed can still be
+   * read.
+   */
   private static final class LenientSocket extends Socket {
 
     @Override
@@ -186,7 +192,7 @@ public record OperatorCall(
           try {
             out.write(bytes, from, length);
           } catch (SocketException gone) {
-            // The next read tells of it.
+            // The next read reports the reason, or the end.
             return;
           }
         }
@@ -203,7 +209,7 @@ public record OperatorCall(
         socket = secured;
         secured.startHandshake();
         proof = Optional.of(tls.orElseThrow().proofsOf(secured.getSession()).apply(own.group()));
-        // No later connection is to take this session up: each proves anew.
+        // Prevents session resumption, so each connection checks the certificate.
         secured.getSession().invalidate();
       }
       Handshake.requireProof(proof, own, expectedId);
@@ -234,12 +240,12 @@ public record OperatorCall(
     try {
       socket.getOutputStream().write(Frame.refused(0, reason).toBytes());
     } catch (IOException gone) {
-      // Nobody is there to be conclusive.
+      // The refusal was only for the log of the member.
       return;
     }
   }
 
-  /** Lets the caller tell a refusal, which only a process can give, from silence. */
+  /** Adds a cause by which the caller can tell that a running process has answered. */
   private static ProtocolException markAsRefusal(ProtocolException violation) {
     if (violation.getCause() == null && violation.fault() != ProtocolException.Fault.PROTOCOL) {
       violation.initCause(new RequestRefusedException(Failures.describe(violation)));
@@ -250,7 +256,7 @@ public record OperatorCall(
   private static Frame read(Socket socket, int maxBodyBytes) throws IOException {
     DataInputStream input = new DataInputStream(socket.getInputStream());
     byte[] start = ByteBuffer.allocate(Integer.BYTES).putInt(input.readInt()).array();
-    // Refuses a wrong length before anything is kept for it.
+    // Rejects a wrong length before the buffer is allocated.
     Frame.read(ByteBuffer.wrap(start), maxBodyBytes);
     int length = ByteBuffer.wrap(start).getInt();
     byte[] whole = Arrays.copyOf(start, Integer.BYTES + length);
@@ -273,7 +279,7 @@ public record OperatorCall(
         return;
       } catch (IOException | ExecutionException | TimeoutException failed) {
         Throwable cause = Failures.cause(failed);
-        // The last look is cut short; an earlier failure says more.
+        // The deadline cuts the last probe short, so an earlier failure is more informative.
         boolean cutShort =
             cause instanceof TimeoutException || cause instanceof SocketTimeoutException;
         last = cutShort ? last : cause;

@@ -163,10 +163,12 @@ public final class PeerConnector
       return;
     }
     dial();
-    switch (state) {
-      case Active active -> active.stream().send(call);
-      case Backoff backoff -> call.fail(backoff.reason());
-      case Closed closed -> call.fail(closed.reason());
+    if (state instanceof Active active) {
+      active.stream().send(call);
+    } else if (state instanceof Backoff backoff) {
+      call.fail(backoff.reason());
+    } else if (state instanceof Closed closed) {
+      call.fail(closed.reason());
     }
   }
 

@@ -24,9 +24,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The names in a certificate. A member: {@code election://GROUP/ID} among the subject's alternative
- * names that are URIs; an operator: {@code election://GROUP?role=operator}. DNS names count if a
- * pattern says how.
+ * Maps the subject alternative names of a certificate to members and operators. The URI {@code
+ * election://GROUP/ID} names a member, and {@code election://GROUP?role=operator} an operator. DNS
+ * names count only if they match one of the patterns.
  */
 public record CertificateNames(Optional<String> memberPattern, Optional<String> operatorPattern) {
 
@@ -35,7 +35,7 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
 
   private static final String SCHEME = "election://";
 
-  /** With the id of a member, or the role of an operator. */
+  /** Group 1 is the election's group. Group 2 is the member id, and is absent for an operator. */
   private static final Pattern NAME =
       Pattern.compile(SCHEME + "([^/?#]*)(?:/([^?#]+)|/?\\?role=operator)");
 
@@ -44,12 +44,12 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
 
   private static final int URI = 6;
 
-  /** So many of a certificate's names are shown to a person. */
+  /** A message shows at most this many names. */
   private static final int MAX_SHOWN = 8;
 
   private record Name(int kind, String text) {}
 
-  /** What a certificate proves in each group. It is read once, since it may name a thousand. */
+  /** What a certificate proves in each group. It is parsed once, because it may name a thousand. */
   public Function<String, Proof> proofsOf(X509Certificate certificate) {
     Map<String, Set<String>> members = new HashMap<>();
     Set<String> operated = new HashSet<>();
@@ -77,7 +77,7 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
     };
   }
 
-  /** DNS does not tell upper from lower case, so that the ids it can name are in lower case. */
+  /** DNS names ignore case, so they can name only ids in lower case. */
   private static List<String> idsIn(Set<String> hosts, String pattern) {
     String[] around = pattern.split(Pattern.quote("{id}"), 2);
     Pattern host =
@@ -127,7 +127,7 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
     return PlainText.line(texts.size() > MAX_SHOWN ? shown + ", ..." : shown);
   }
 
-  /** How a member is named, for a person who makes a certificate. */
+  /** The URI that a member's certificate needs, for messages. */
   public static String uri(String group, String memberId) {
     return SCHEME + encode(group) + "/" + encode(memberId);
   }
@@ -137,8 +137,8 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
   }
 
   /**
-   * Of the characters of names, only the colon has a meaning in a URI; and the JDK reads no
-   * certificate with a host that ends with a dot.
+   * Escapes the colon, the only character of a name that is reserved in a URI. Also escapes a final
+   * dot, because the JDK rejects a certificate whose URI has a host that ends with one.
    */
   private static String encode(String name) {
     String encoded = name.replace(":", "%3A");

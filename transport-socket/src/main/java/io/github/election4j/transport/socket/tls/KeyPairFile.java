@@ -31,27 +31,30 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Reads keys and certificates of files. Blocks; the message of a failure says what to do. */
+/**
+ * Reads keys and certificates from PEM and PKCS12 files. Blocks. Failures tell the user what to do.
+ */
 public final class KeyPairFile {
 
   private static final Map<String, String> SIGNATURES =
       Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
 
-  /** RFC 7468, section 5.1: tools wrote the second one before, and it means the same. */
+  /** The second label is a legacy synonym (RFC 7468, section 5.1). */
   private static final Set<String> CERTIFICATES = Set.of("CERTIFICATE", "X509 CERTIFICATE");
 
-  /** A user with one of these in a file expects that it counts. */
+  /** Blocks with these labels are rejected, not skipped, because the user expects them to count. */
   private static final Pattern OTHER_CERTIFICATES = Pattern.compile("CERTIFICATE|PKCS7|CMS");
 
   private static final String KEY = "PRIVATE KEY";
 
   /**
-   * Also a damaged one, whose last dashes are missing. Files that were joined may have two a line.
+   * Also matches a damaged boundary without its last dashes, and two boundaries on one line, as in
+   * concatenated files.
    */
   private static final Pattern BOUNDARY =
       Pattern.compile("-----(BEGIN|END)\\b([^\\r\\n-]*)(-{0,5})");
 
-  /** Far above a chain of certificates and a key; a file that was meant for something else. */
+  /** Far more than a chain and a key need. A larger file was given by mistake. */
   private static final long MAX_BYTES = 1 << 20;
 
   /** A key and the certificates that go with it. */
@@ -153,7 +156,9 @@ public final class KeyPairFile {
     }
   }
 
-  /** Whether the certificate confirms the key's signature; else every handshake would fail. */
+  /**
+   * Whether the certificate verifies a signature of the key. If not, every handshake would fail.
+   */
   private static boolean belongTogether(PrivateKey key, X509Certificate certificate, Path keyFile)
       throws IOException {
     String algorithm = SIGNATURES.get(key.getAlgorithm());
@@ -248,7 +253,10 @@ public final class KeyPairFile {
         && boundary.group(3).length() == 5;
   }
 
-  /** How to make PEM of a binary file: whatever it is, it begins with the same byte. */
+  /**
+   * Advice for all binary formats, because DER certificates, keys and PKCS12 begin with the same
+   * byte.
+   */
   private static String remedy(Path file) {
     return "; openssl x509 -inform der -in %1$s turns a binary certificate into it, and openssl pkey -inform der -in %1$s a binary key; a key store in PKCS12 needs its password (--tls-password, or keyStore of the builder), and openssl pkcs12 -nokeys -in %1$s takes certificates out of it"
         .formatted(file);

@@ -23,7 +23,11 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
-/** The key and the certificates that handshakes are made with. */
+/**
+ * The key material for handshakes.
+ *
+ * @param own this side's certificate; unknown if the user has supplied the context
+ */
 public record Keys(SSLContext context, Optional<X509Certificate> own) {
 
   static final String PLAIN_PEER =
@@ -34,13 +38,15 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
 
   private static final String ANY_USE = "2.5.29.37.0";
 
-  /** Those of a server and of a client. */
+  /** The extended key usages serverAuth and clientAuth. */
   private static final List<String> BOTH_USES = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
 
-  /** How many days before the end a person is warned, the last first. */
-  private static final List<Integer> WARNINGS = List.of(0, 1, 7, 30);
+  /** The days before the expiry at which a warning is due, the most urgent first. */
+  private static final List<Integer> WARNING_DAYS = List.of(0, 1, 7, 30);
 
-  /** A certificate with a shorter life is renewed by a program, and always ends soon. */
+  /**
+   * A certificate with a shorter life is renewed automatically, and would cause constant warnings.
+   */
   private static final Duration SHORT_LIFE = Duration.ofDays(2);
 
   public static Keys create(KeyPairFile.KeyPair pair, PeerCheck check)
@@ -50,14 +56,17 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
     return new Keys(context, Optional.of(pair.own()));
   }
 
-  /** A warning of the certificate's end, if that is near; the same text until a day ends. */
+  /**
+   * A warning if the certificate expires soon. Its text changes only with the next of {@link
+   * #WARNING_DAYS}.
+   */
   public Optional<String> expiryWarning(Instant now) {
     if (own.isEmpty()) {
       return Optional.empty();
     }
     Instant end = own.get().getNotAfter().toInstant();
     boolean brief = own.get().getNotBefore().toInstant().plus(SHORT_LIFE).isAfter(end);
-    return WARNINGS.stream()
+    return WARNING_DAYS.stream()
         .filter(days -> (days == 0 || !brief) && !end.isAfter(now.plus(Duration.ofDays(days))))
         .findFirst()
         .map(
@@ -68,7 +77,10 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
                         end));
   }
 
-  /** Takes what the own certificate proves in the group of the speaker. */
+  /**
+   * Checks that others would accept this side's certificate for a hello, given what it proves in
+   * that group.
+   */
   void requireUsable(Hello speaker, Proof proof) throws IOException {
     if (!proof.isOf(speaker)) {
       throw new IOException(
@@ -79,7 +91,7 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
                       ? CertificateNames.operatorUri(speaker.group())
                       : CertificateNames.uri(speaker.group(), speaker.memberId())));
     }
-    // An operator learns from the member's refusal that the member lives.
+    // An operator may still try: the rejection shows that the member is alive.
     Instant end = own.orElseThrow().getNotAfter().toInstant();
     if (!speaker.isOperator() && end.isBefore(Instant.now())) {
       throw new IOException(
@@ -88,7 +100,7 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
     }
   }
 
-  /** A member calls and is called. */
+  /** A member is both client and server. */
   public void requireBothUses() throws IOException {
     try {
       List<String> uses = own.isPresent() ? own.get().getExtendedKeyUsage() : null;
@@ -102,7 +114,7 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
     }
   }
 
-  /** This side's certificate, for a person that finds out why it is not accepted. */
+  /** Describes this side's certificate, for a user who investigates a rejection. */
   String describeOwn() {
     return own.map(
             certificate ->
@@ -116,11 +128,11 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
   }
 
   /**
-   * Explains a failed handshake to the person that puts it right: the other side's fault, or this
-   * side's in the words of the other one. The JDK's own messages are for those who know its source.
+   * Translates a failed handshake into advice for the user. The JDK's messages are hard to
+   * understand without its source.
    */
-  public ProtocolException explain(SSLException fault) {
-    String message = PlainText.line(Failures.describe(fault));
+  public ProtocolException explain(SSLException error) {
+    String message = PlainText.line(Failures.describe(error));
     String text;
     if (message.contains(ALERT)) {
       text = explainAlert(message.substring(message.indexOf(ALERT) + ALERT.length()));
@@ -131,7 +143,7 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
     } else {
       // The JDK wraps the result of the certificate's check once or twice.
       text =
-          Failures.causes(fault)
+          Failures.causes(error)
               .filter(CertificateException.class::isInstance)
               .findFirst()
               .map(Failures::describe)

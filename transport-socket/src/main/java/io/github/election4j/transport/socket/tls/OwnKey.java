@@ -13,9 +13,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 
 /**
- * Shows the one certificate there is, whatever the other side says of the authorities that it
- * trusts: if it does not trust this one it says so, which tells a person more than silence. The
- * JDK's own key manager would also need a tenth of a second to read the key from a store.
+ * A key manager that always presents its one certificate, whichever authorities the other side
+ * lists. The other side then rejects it with an alert, which explains more than a missing
+ * certificate. The JDK's key manager would also take a tenth of a second to read a key store.
  */
 public final class OwnKey extends X509ExtendedKeyManager {
 
@@ -27,7 +27,7 @@ public final class OwnKey extends X509ExtendedKeyManager {
     this.pair = pair;
   }
 
-  // For the JDK null means that there is no key of this kind.
+  // The JDK expects null if there is no key of these types.
   @SuppressWarnings("NullAway")
   private String chosen(String... keyTypes) {
     return Arrays.asList(keyTypes).contains(pair.key().getAlgorithm()) ? ALIAS : null;

@@ -24,9 +24,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Whether a certificate is one to trust: by its authority, or because it is pinned. Its names are
- * another question, which {@link CertificateNames} answers. People on this side read what this
- * throws; the other side gets an alert without words.
+ * Trusts a certificate by its authority, or by a pinned fingerprint. {@link CertificateNames}
+ * checks its names later. The messages of the exceptions are for the local log; the other side gets
+ * only an alert.
  */
 public final class PeerCheck implements X509TrustManager {
 
@@ -40,7 +40,7 @@ public final class PeerCheck implements X509TrustManager {
     this.pins = pins;
   }
 
-  /** Trusts whom these authorities have given a certificate. */
+  /** Trusts the certificates that these authorities have issued. */
   public static PeerCheck authorities(List<X509Certificate> authorities)
       throws GeneralSecurityException, IOException {
     KeyStore anchors = KeyStore.getInstance("PKCS12");
@@ -60,7 +60,7 @@ public final class PeerCheck implements X509TrustManager {
 
   private void check(X509Certificate[] chain, String kind, boolean ofClient)
       throws CertificateException {
-    // Pinned certificates end as others do.
+    // Checked here, because no trust manager of the JDK sees a pinned certificate.
     Instant now = Instant.now();
     Instant begin = chain[0].getNotBefore().toInstant();
     Instant end = chain[0].getNotAfter().toInstant();
@@ -91,7 +91,9 @@ public final class PeerCheck implements X509TrustManager {
     }
   }
 
-  /** The reason becomes the alert that is sent, which stands for both ends of a certificate. */
+  /**
+   * The JDK derives the alert from the reason. It is the same for "expired" and "not yet valid".
+   */
   private static CertificateException dated(String text) {
     return new CertificateException(
         text, new CertPathValidatorException(text, null, null, -1, BasicReason.EXPIRED));
@@ -107,15 +109,15 @@ public final class PeerCheck implements X509TrustManager {
     check(chain, kind, false);
   }
 
-  /** Nobody is told whom this side trusts. */
+  /** Empty, so that the handshake does not reveal the trusted authorities. */
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return new X509Certificate[0];
   }
 
   /**
-   * Reads what {@code openssl x509 -fingerprint -sha256} or {@code keytool -printcert} prints, and
-   * gives it as {@link #fingerprint} does.
+   * Normalizes the output of {@code openssl x509 -fingerprint -sha256} or {@code keytool
+   * -printcert} to the form of {@link #fingerprint}.
    */
   public static String pin(String text) {
     String digits = text.replace(":", "").toLowerCase(Locale.ROOT);

@@ -28,27 +28,26 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * TLS for the connections of one port. One thread, which lives while there are handshakes and a
- * second longer, does all that takes long, in the order in which it comes: a flood of handshakes
- * takes that thread alone, and the connections that stand go on.
+ * TLS for the connections of one port. The slow parts of all handshakes run in order on one thread,
+ * which ends after an idle second. So a flood of handshakes does not delay the event loop.
  *
- * <p>A handshake looks whether the files of TLS have changed, at most once in a while. Files that
- * cannot be used change nothing. A disk may hang, and no handshake waits for one for long: the look
- * is taken by a thread of its own, and until it ends the keys that were read last count.
+ * <p>A handshake reloads the key files if they have changed, at most once per {@link
+ * #RELOAD_INTERVAL}. The reload has its own thread, because a disk may hang. The previous keys stay
+ * in use until it ends, and also if the new files are unusable.
  */
 public final class PortTls {
 
   private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1);
   private static final long MAX_RELOAD_WAIT_MILLIS = 100;
 
-  /** Reads the files if they have changed, and makes sure that all speakers can use them. */
+  /** As {@link TlsConfig#read}. */
   interface Reader {
     Keys read(List<Hello> members) throws IOException;
   }
 
   private final TlsConfig config;
 
-  /** All members of this process that speak with it. */
+  /** The members at this port, all of which the certificate must name. */
   private final List<Hello> members = new CopyOnWriteArrayList<>();
 
   private final Reader reader;
@@ -58,15 +57,15 @@ public final class PortTls {
 
   private volatile Keys keys;
 
-  /** Used by the thread of the handshakes alone, and so is the next. */
+  /** Confined to the handshake thread, as is the next. */
   private Future<Void> reloading = CompletableFuture.completedFuture(null);
 
   private Deadline nextReload;
 
-  /** The last fault of the files that was told; used by the thread that looks. */
+  /** The last error that was logged, so that each reload does not log it again. */
   private volatile String reportedError = "";
 
-  /** Reads the files for a port whose first member this is. Blocks. */
+  /** Blocks to read the files, and checks that the certificate names the first member. */
   public PortTls(Hello first, TlsConfig config) throws IOException {
     this(first, config, config::read, RELOAD_INTERVAL);
   }
@@ -84,7 +83,7 @@ public final class PortTls {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             task -> newThread("election-socket-%s-tls".formatted(first.memberId()), task),
-            // Only when the port closes, and all connections with it.
+            // Tasks are rejected only after shutdown, which also closes their connections.
             new ThreadPoolExecutor.DiscardPolicy());
     handshakes.allowCoreThreadTimeOut(true);
     members.add(first);
@@ -96,7 +95,7 @@ public final class PortTls {
     return Thread.ofPlatform().daemon().name(name).unstarted(task);
   }
 
-  /** Another member of this process speaks with it too. */
+  /** Blocks to check that the certificate also names this member. */
   public void addMember(Hello own) throws IOException {
     config.read(List.of(own));
     members.add(own);
@@ -107,8 +106,8 @@ public final class PortTls {
   }
 
   /**
-   * The keys for a new handshake. Waits for a tenth of a second at most, and mostly not at all. On
-   * the thread of the handshakes.
+   * The keys for a new handshake. Waits at most {@link #MAX_RELOAD_WAIT_MILLIS} for a reload. On
+   * the handshake thread.
    */
   Keys keys() {
     if (reloading.isDone() && nextReload.remainingNanos() <= 0) {
@@ -149,12 +148,12 @@ public final class PortTls {
     }
   }
 
-  /** The end of the certificate with which new connections are made, if it is known. */
+  /** When the certificate for new connections expires, if that is known. */
   public Optional<Instant> certificateExpiry() {
     return keys.own().map(certificate -> certificate.getNotAfter().toInstant());
   }
 
-  /** Warns that the own certificate ends soon: once for each of the days that are told. */
+  /** Warns if this side's certificate expires soon. Does not block. */
   public void checkExpiry(Rejections rejections) {
     handshakes.execute(
         () ->

@@ -26,11 +26,11 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
 /**
- * TLS over one connection. The thread of the handshakes makes its engine, and checks and makes
- * signatures; the loop's thread never does. Until the handshake is over, nothing else is written.
+ * TLS over one {@link Channel}. Creating the engine and working on signatures is left to the
+ * handshake thread. No frame is written until the handshake is complete.
  *
- * <p>The end of the connection is the end of the socket: no {@code close_notify} is sent or waited
- * for, since every frame says how long it is and nothing can be cut off unnoticed.
+ * <p>No {@code close_notify} is sent or expected. Every frame has a length, so a truncation cannot
+ * go unnoticed.
  */
 public final class TlsChannel {
 
@@ -55,12 +55,15 @@ public final class TlsChannel {
   /** The proofs of the other side by group, once the handshake is over. */
   private volatile Optional<Function<String, Proof>> peer = Optional.empty();
 
-  /** Bytes that have come and are not unwrapped, up to its position. */
+  /** Received bytes that are not unwrapped yet, up to its position. */
   private ByteBuffer incoming = EMPTY;
 
   private boolean closedByOtherSide;
 
-  /** That of the connection: held while bytes are wrapped, so that records keep their order. */
+  /**
+   * The write lock of the connection. Held while bytes are wrapped, so that records keep their
+   * order.
+   */
   private final ReentrantLock writeLock;
 
   /** Wrapped and not written yet, from its position to its limit. Guarded by the lock. */
@@ -96,12 +99,15 @@ public final class TlsChannel {
     return peer.isPresent();
   }
 
-  /** Whether it can use new bytes now. Asked until it is secured. */
+  /**
+   * Whether the handshake can use new bytes. If not, a readable channel would keep the loop
+   * spinning.
+   */
   public boolean awaitsReadable() {
     return work.isDone();
   }
 
-  /** Whether it holds bytes that the socket has not taken. Called with the lock held. */
+  /** Whether wrapped bytes wait for the channel. Requires the write lock. */
   public boolean holdsBytes() {
     return outgoing.hasRemaining();
   }
@@ -110,7 +116,7 @@ public final class TlsChannel {
     return peer.orElseThrow().apply(group);
   }
 
-  /** A connection that has ended meanwhile is not worked for. */
+  /** Runs a task on the handshake thread, unless the channel is closed by then. */
   private void offload(Runnable task) {
     work = CompletableFuture.runAsync(() -> runIfOpen(task), handshakes);
     Future<Void> unused = work.whenComplete((nothing, failed) -> resume.run());
@@ -124,7 +130,7 @@ public final class TlsChannel {
 
   private void makeEngine() {
     keys = Optional.of(currentKeys.get());
-    // Without the other side's name no session is taken up again: each connection proves anew.
+    // Without a peer name the engine resumes no session, so each connection checks the certificate.
     SSLEngine made = keys.get().context().createSSLEngine();
     made.setUseClientMode(client);
     SSLParameters parameters = made.getSSLParameters();
@@ -148,7 +154,7 @@ public final class TlsChannel {
     }
   }
 
-  /** Reads into the target; as {@link Channel#read(ByteBuffer)}. On the loop's thread. */
+  /** Like {@link Channel#read}, and advances the handshake. On the event loop. */
   public int read(ByteBuffer target) throws IOException {
     if (!work.isDone()) {
       return 0;
@@ -169,7 +175,7 @@ public final class TlsChannel {
         throw keys.orElseThrow().explain(broken);
       }
     } else if (incoming.position() > 0) {
-      // A stranger that sends nothing costs no engine.
+      // The server creates its engine only now, so a silent client costs none.
       offload(this::makeEngine);
     }
     int count = target.position();
@@ -182,7 +188,7 @@ public final class TlsChannel {
     throw new EOFException("the other side ended the connection during the handshake of TLS");
   }
 
-  /** Kinds 20 to 23 are all records that there are. */
+  /** Rejects a peer that speaks plain TCP. Every TLS record begins with a byte from 20 to 23. */
   private void requireTls() throws IOException {
     if (isSecured()
         || incoming.position() == 0
@@ -205,7 +211,7 @@ public final class TlsChannel {
       if (status == HandshakeStatus.NEED_WRAP) {
         progress = wrapHandshake(running);
       } else if (isSecured() && status != HandshakeStatus.NOT_HANDSHAKING) {
-        // What was proved stays as it is.
+        // A renegotiation could replace the certificate whose proofs are in use.
         throw new ProtocolException(
             Fault.TLS, "it began another handshake of TLS; expected one a connection");
       } else if (status == HandshakeStatus.NEED_TASK) {
@@ -216,7 +222,7 @@ public final class TlsChannel {
     }
   }
 
-  /** False if nothing more can be done with the bytes that have come. */
+  /** Returns false if more bytes are needed. */
   private boolean unwrap(SSLEngine running, ByteBuffer target) throws SSLException {
     incoming.flip();
     try {
@@ -232,7 +238,7 @@ public final class TlsChannel {
     }
   }
 
-  /** Sends the handshake's own bytes; false if the socket does not take them now. */
+  /** Sends handshake data. Returns false if the channel does not take all of it now. */
   private boolean wrapHandshake(SSLEngine running) throws SSLException {
     writeLock.lock();
     try {
@@ -247,7 +253,7 @@ public final class TlsChannel {
     }
   }
 
-  /** Called with the lock held, when all has been written. */
+  /** Requires the write lock, and that {@link #outgoing} is drained. */
   private SSLEngineResult wrap(SSLEngine running, ByteBuffer source) throws SSLException {
     outgoing.clear();
     try {
@@ -257,7 +263,9 @@ public final class TlsChannel {
     }
   }
 
-  /** Writes as much as the socket takes now; whether that is all. Called with the lock held. */
+  /**
+   * Writes the wrapped bytes, and returns whether the channel took all. Requires the write lock.
+   */
   public boolean drain() throws IOException {
     if (outgoing.hasRemaining()) {
       channel.write(outgoing);
@@ -265,7 +273,10 @@ public final class TlsChannel {
     return !outgoing.hasRemaining();
   }
 
-  /** A side that has gone may have said why just before: a read tells. With the lock held. */
+  /**
+   * Ignores a failed write, because the next read may still find the peer's alert. Requires the
+   * write lock.
+   */
   private boolean drainOrDrop() {
     try {
       return drain();
@@ -282,11 +293,11 @@ public final class TlsChannel {
   }
 
   /**
-   * Takes as much as it can now; as {@link Channel#write(ByteBuffer)}, but it may hold some of it
-   * back. Called with the lock held, perhaps while another thread reads.
+   * Like {@link Channel#write}, but the last record may stay buffered, see {@link #holdsBytes}.
+   * Requires the write lock; another thread may read meanwhile.
    */
   public void write(ByteBuffer source) throws IOException {
-    // When the other side has ended TLS nothing is taken, and a read tells of the end.
+    // If the peer has closed TLS, nothing is consumed, and the next read reports the end.
     while (source.hasRemaining()
         && drain()
         && wrap(engine.orElseThrow(), source).getStatus() != SSLEngineResult.Status.CLOSED) {
@@ -294,7 +305,7 @@ public final class TlsChannel {
     }
   }
 
-  /** The other side is told of the fault if it listens; nobody waits for it. */
+  /** Sends the alert for a failed handshake, if the channel takes it at once. */
   private void sendAlert(SSLEngine running) {
     writeLock.lock();
     try {
@@ -303,7 +314,7 @@ public final class TlsChannel {
         drain();
       }
     } catch (IOException gone) {
-      // A side that does not listen learns of the end from the end.
+      // The connection is about to be closed anyway.
     } finally {
       writeLock.unlock();
     }

@@ -31,7 +31,7 @@ class FrameTest {
 
   @Test
   @DisplayName("has a layout that never changes")
-  void golden() {
+  void layoutIsStable() {
     byte[] bytes = new Frame(Frame.Kind.REQUEST, 0x0102030405060708L, new byte[] {9}).toBytes();
     assertEquals("0000000a01010203040506070809", HexFormat.of().formatHex(bytes));
     assertEquals(3, Frame.refused(0, "").toBytes()[4]);
@@ -39,7 +39,7 @@ class FrameTest {
 
   @Test
   @DisplayName("that is longer than allowed is refused by its length alone")
-  void oversized() {
+  void rejectsAnOversizedLength() {
     byte[] length = {0x7F, -1, -1, -1};
     assertThrows(ProtocolException.class, () -> read(length, 1_000));
     byte[] oneTooMany = new Frame(Frame.Kind.REPLY, 1, new byte[11]).toBytes();
@@ -48,14 +48,14 @@ class FrameTest {
 
   @Test
   @DisplayName("with a negative or too small length is refused")
-  void undersized() {
+  void rejectsAnUndersizedLength() {
     assertThrows(ProtocolException.class, () -> read(new byte[] {-1, -1, -1, -1}, 1_000));
     assertThrows(ProtocolException.class, () -> read(new byte[] {0, 0, 0, 8}, 1_000));
   }
 
   @Test
   @DisplayName("of an unknown kind is refused")
-  void unknownKind() {
+  void rejectsAnUnknownKind() {
     byte[] bytes = Frame.refused(1, "reason").toBytes();
     bytes[4] = 7;
     assertThrows(ProtocolException.class, () -> read(bytes, 1_000));
@@ -63,7 +63,7 @@ class FrameTest {
 
   @Test
   @DisplayName("carries a reason of bounded length that cannot move a cursor")
-  void reason() throws Exception {
+  void reasonIsBoundedAndSanitized() throws Exception {
     Frame frame = read(Frame.refused(1, "\u001b[2J\nx" + "é".repeat(10_000)).toBytes(), 1_024);
     assertTrue(frame.reason().startsWith("?[2J?xé"), frame.reason());
     assertEquals(256, frame.reason().length());

@@ -25,7 +25,7 @@ class HelloTest {
 
   @Test
   @DisplayName("has a layout that never changes")
-  void golden() {
+  void layoutIsStable() {
     assertEquals(
         "45344a53" + "0001" + "0005" + "67726f7570" + "0001" + "61" + "0000000000000005",
         HexFormat.of().formatHex(HELLO.toFrame(0).body()));
@@ -33,7 +33,7 @@ class HelloTest {
 
   @Test
   @DisplayName("that is cut short, goes on, or has too long a name is refused")
-  void malformed() {
+  void rejectsMalformedBodies() {
     byte[] body = HELLO.toFrame(0).body();
     for (int length = 0; length < body.length; length++) {
       byte[] part = Arrays.copyOf(body, length);

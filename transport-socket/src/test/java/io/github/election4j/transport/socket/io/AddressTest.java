@@ -41,7 +41,7 @@ class AddressTest {
         "[fe80::1%eth0]:7400"
       })
   @DisplayName("is a host and a port, and is shown as it was written")
-  void wellFormed(String text) {
+  void acceptsHostAndPort(String text) {
     assertEquals(Optional.empty(), Address.validate(text));
     assertEquals(text, Address.parse(text).toString());
   }
@@ -69,7 +69,7 @@ class AddressTest {
         "localhost:7400/path"
       })
   @DisplayName("of another form has a fault, which is a rule")
-  void malformed(String text) {
+  void rejectsOtherForms(String text) {
     Optional<String> fault = Address.validate(text);
     assertTrue(fault.orElse("").startsWith("expected "), fault.toString());
     IllegalArgumentException refused =
@@ -89,7 +89,7 @@ class AddressTest {
         "..:7400"
       })
   @DisplayName("that others do not reach is one to listen at, at most")
-  void ofNobody(String text) {
+  void unreachableAddressCanOnlyBeBound(String text) {
     String fault = Address.validate(text).orElse("none");
     assertTrue(fault.startsWith("expected "), fault);
     assertEquals(text, Address.parse(text).toString());
@@ -97,14 +97,14 @@ class AddressTest {
 
   @Test
   @DisplayName("with a literal stands for that address alone")
-  void literals() throws Exception {
+  void literalResolvesToItself() throws Exception {
     assertEquals("[/10.1.2.3:7400]", resolve("10.1.2.3:7400").toString());
     assertEquals("[/[0:0:0:0:0:0:0:1]:7400]", resolve("[::1]:7400").toString());
   }
 
   @Test
   @DisplayName("with a name stands for all that the name service knows")
-  void names() throws Exception {
+  void nameResolvesToAllItsAddresses() throws Exception {
     List<InetSocketAddress> found = resolve("localhost:7400");
     assertTrue(found.stream().allMatch(each -> each.getAddress().isLoopbackAddress()));
     assertFalse(found.isEmpty());
@@ -112,7 +112,7 @@ class AddressTest {
 
   @Test
   @DisplayName("with an unknown name fails with that name in the message")
-  void unknownName() {
+  void unknownNameIsInTheMessage() {
     UnknownHostException unknown =
         assertThrows(UnknownHostException.class, () -> resolve("no-such-host.invalid:7400"));
     assertTrue(unknown.getMessage().contains("no-such-host.invalid"), unknown.getMessage());
@@ -120,7 +120,7 @@ class AddressTest {
 
   @Test
   @DisplayName("with port 0 can be bound, but is no address for others")
-  void portZero() {
+  void portZeroCanOnlyBeBound() {
     assertEquals(0, Address.parse("127.0.0.1:0").port());
     assertFalse(Address.validate("127.0.0.1:0").isEmpty());
   }

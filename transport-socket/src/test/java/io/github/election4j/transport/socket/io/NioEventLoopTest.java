@@ -102,7 +102,7 @@ class NioEventLoopTest {
 
   @Test
   @DisplayName("lets no crowd of strangers keep a member waiting, and none of them the others")
-  void membersFirst() throws Exception {
+  void lowPriorityChannelsStarveNobody() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     AtomicLong all = new AtomicLong();
     AtomicLong mostBetween = new AtomicLong();
@@ -139,7 +139,7 @@ class NioEventLoopTest {
 
   @Test
   @DisplayName("serves a member while there is always something else to do")
-  void memberBetweenTasks() throws Exception {
+  void tasksDoNotStarveChannels() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     CountDownLatch done = new CountDownLatch(1);
     Deadline patience = Deadline.after(Clock.SYSTEM, Await.TIMEOUT);
@@ -169,7 +169,7 @@ class NioEventLoopTest {
 
   @Test
   @DisplayName("does what strangers leave to be done when the members have had their turn")
-  void tasksOfMembersFirst() throws Exception {
+  void lowPriorityTasksYieldToOthers() throws Exception {
     loop = new NioEventLoop("loop", Thread.ofPlatform().factory());
     AtomicLong all = new AtomicLong();
     AtomicLong before = new AtomicLong(CROWD);

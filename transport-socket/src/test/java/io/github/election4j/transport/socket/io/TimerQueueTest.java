@@ -20,10 +20,10 @@ class TimerQueueTest {
   private static final long START = Math.subtractExact(Long.MAX_VALUE, 50);
 
   private final TimerQueue timers = new TimerQueue();
-  private final List<Integer> rung = new ArrayList<>();
+  private final List<Integer> fired = new ArrayList<>();
 
   private TimerQueue.Entry add(long after, int number) {
-    return timers.add(START + after, () -> rung.add(number));
+    return timers.add(START + after, () -> fired.add(number));
   }
 
   /** Whether the thread must be woken for it. */
@@ -31,42 +31,42 @@ class TimerQueueTest {
     return timers.needsWakeUp(timer);
   }
 
-  private void ring(long after) {
+  private void fire(long after) {
     timers.fireDue(START + after, Runnable::run);
   }
 
   @Test
-  @DisplayName("ring when their time has come, in its order, and once")
-  void order() {
+  @DisplayName("fire once, in the order of their times")
+  void firesOnceInOrder() {
     add(200, 3);
     add(100, 1);
     add(100, 2);
     assertEquals(100, timers.nanosUntilWakeUp(START));
-    ring(99);
-    assertEquals(List.of(), rung);
-    ring(150);
-    assertEquals(List.of(1, 2), rung);
+    fire(99);
+    assertEquals(List.of(), fired);
+    fire(150);
+    assertEquals(List.of(1, 2), fired);
     assertEquals(50, timers.nanosUntilWakeUp(START + 150));
-    ring(1_000);
-    ring(1_000);
-    assertEquals(List.of(1, 2, 3), rung);
+    fire(1_000);
+    fire(1_000);
+    assertEquals(List.of(1, 2, 3), fired);
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 1_000));
   }
 
   @Test
-  @DisplayName("that are cancelled do not ring")
-  void cancelled() {
+  @DisplayName("that are cancelled do not fire")
+  void cancelledTimerDoesNotFire() {
     TimerQueue.Entry timer = add(100, 1);
     add(100, 2);
     timer.cancel();
     timer.cancel();
-    ring(100);
-    assertEquals(List.of(2), rung);
+    fire(100);
+    assertEquals(List.of(2), fired);
   }
 
   @Test
-  @DisplayName("wake whoever waits longer than for them, and nobody else")
-  void wake() {
+  @DisplayName("wake the loop only if it would sleep past them")
+  void onlyAnEarlierTimerNeedsAWakeUp() {
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     assertTrue(wakes(add(100, 1)));
     assertEquals(100, timers.nanosUntilWakeUp(START));
@@ -77,7 +77,7 @@ class TimerQueueTest {
 
   @Test
   @DisplayName("that follow each other and are cancelled in time wake nobody: that is a heartbeat")
-  void steadyCalls() {
+  void cancelledCallTimeoutsNeedNoWakeUp() {
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START));
     int woken = 0;
     for (int beat = 0; beat < 1_000; beat++) {
@@ -95,8 +95,8 @@ class TimerQueueTest {
   }
 
   @Test
-  @DisplayName("that were cancelled leave one look behind, and then nothing")
-  void lastLook() {
+  @DisplayName("that were cancelled leave one wake-up behind, and then nothing")
+  void cancelledTimerLeavesOneWakeUp() {
     add(100, 1).cancel();
     assertEquals(90, timers.nanosUntilWakeUp(START + 10));
     assertEquals(TimerQueue.FOREVER, timers.nanosUntilWakeUp(START + 100));

@@ -103,7 +103,7 @@ class AdmissionTest {
 
   @Test
   @DisplayName("has a part of the places for strangers, a part of these for a host, each by number")
-  void strangers() throws Exception {
+  void boundsStrangersInTotalAndPerHost() throws Exception {
     Admission admission = few(4, 2, 2, 4);
     Connection first = join(admission, "", false);
     assertTrue(join(admission, "ghost", false).isOpen());
@@ -121,7 +121,7 @@ class AdmissionTest {
 
   @Test
   @DisplayName("lets no connection displace another of the same host that is used")
-  void severalOfOneMember() throws Exception {
+  void doesNotEvictAConnectionInUse() throws Exception {
     Admission admission = few(8, 1, 1, 2);
     assertTrue(join(admission, "b", true).isOpen());
     assertTrue(join(admission, "b", true).isOpen());
@@ -130,7 +130,7 @@ class AdmissionTest {
 
   @Test
   @DisplayName("takes a place from whoever has most of them when a member would find none")
-  void crowdedMembers() throws Exception {
+  void evictsFromTheMemberWithTheMost() throws Exception {
     Admission admission = few(4, 1, 1, 4);
     Connection first = join(admission, "b", true);
     assertTrue(join(admission, "b", true).isOpen());

@@ -29,7 +29,7 @@ class LimitsTest {
   @ParameterizedTest(name = "{0} MB")
   @ValueSource(ints = {32, 64, 256, 4_096})
   @DisplayName("let others have less than half of the heap, together")
-  void heap(int megabytes) {
+  void defaultsUseLessThanHalfOfTheHeap(int megabytes) {
     long heap = (long) megabytes << 20;
     Limits limits = Limits.forHeap(heap);
     long connections = limits.of(Limit.CONNECTIONS) + limits.of(Limit.HANDSHAKES);
@@ -42,7 +42,7 @@ class LimitsTest {
 
   @Test
   @DisplayName("leave room for the largest messages and for every member of the largest cluster")
-  void enough() {
+  void defaultsFitTheLargestCluster() {
     Limits limits = Limits.forHeap(32 << 20);
     assertTrue(limits.of(Limit.BYTES_OF_CONNECTION) >= 16 * WireLimits.MAX_MESSAGE_BYTES);
     assertTrue(Quota.MAX_OPERATOR_BYTES > WireLimits.MAX_MESSAGE_BYTES);
@@ -54,7 +54,7 @@ class LimitsTest {
 
   @Test
   @DisplayName("stand in the page for operators, by the names that they are counted under")
-  void page() throws Exception {
+  void everyLimitIsDocumented() throws Exception {
     String page = Files.readString(Path.of("..", "module-info-docs", "threat-model.md"));
     for (Limit limit : Limit.values()) {
       assertTrue(page.contains("`%s`".formatted(limit.counter())), limit.counter());
@@ -63,7 +63,7 @@ class LimitsTest {
 
   @Test
   @DisplayName("are counted, each under a name of its own, in the same order each time")
-  void counters() {
+  void everyLimitHasACounter() {
     Rejections rejections =
         new Rejections(new Log(new LineLogger(new ArrayList<>()), Runnable::run), Clock.SYSTEM);
     List<String> names = List.copyOf(rejections.counters().keySet());

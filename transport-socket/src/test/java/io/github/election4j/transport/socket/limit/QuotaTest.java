@@ -39,7 +39,7 @@ class QuotaTest {
 
   @Test
   @DisplayName("is bounded for one connection, for strangers together, and in all")
-  void requests() {
+  void boundsRequestsAtEachLevel() {
     Quota.Share operator = share(requests, PeerKind.OPERATOR);
     assertEquals(Optional.empty(), operator.tryAcquire(1));
     assertEquals(Optional.of(Limit.REQUESTS_OF_CONNECTION), operator.tryAcquire(16));
@@ -56,7 +56,7 @@ class QuotaTest {
 
   @Test
   @DisplayName("leaves half of the bytes to members, whatever strangers hold")
-  void bytesForMembers() {
+  void reservesHalfOfTheBytesForMembers() {
     Quota.Share stranger = share(bytes, PeerKind.UNKNOWN_MEMBER);
     assertEquals(Optional.empty(), stranger.tryAcquire(40_000));
     Quota.Share other = share(bytes, PeerKind.UNKNOWN_MEMBER);
@@ -74,8 +74,8 @@ class QuotaTest {
   }
 
   @Test
-  @DisplayName("is sure to be enough for a heartbeat, whatever those hold who say they are members")
-  void sureOfMember() {
+  @DisplayName("includes a reserve for each member, whatever other members hold")
+  void eachMemberHasAReserve() {
     assertEquals(Optional.empty(), share(bytes, PeerKind.MEMBER).tryAcquire(80_000));
     Quota.Share greedy = share(bytes, PeerKind.MEMBER);
     assertEquals(Optional.empty(), greedy.tryAcquire(20_000));
@@ -86,8 +86,8 @@ class QuotaTest {
   }
 
   @Test
-  @DisplayName("counts the half of a frame by the memory that is kept for it, and gives it back")
-  void halfFrames() throws Exception {
+  @DisplayName("includes the buffer of a partial frame, until that is complete or dropped")
+  void chargesAndReleasesPartialFrames() throws Exception {
     FrameReader reader = new FrameReader(bytes.newShare(), Clock.SYSTEM);
     reader.setMaxBodyBytes(1 << 20);
     byte[] frame = new Frame(Frame.Kind.REQUEST, 1, new byte[1_500]).toBytes();

@@ -35,7 +35,7 @@ class LogTest {
 
   @Test
   @DisplayName("takes lines while the logger blocks, counts what is too much, and says so")
-  void blockedLogger() throws Exception {
+  void queuesAndCountsWhileTheLoggerBlocks() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     for (int line = 0; line < 1_000; line++) {
       log.add(Logger.Level.WARNING, "line %d", line);
@@ -54,7 +54,7 @@ class LogTest {
 
   @Test
   @DisplayName("lets chatter keep out no warning, and warns of none that is left out")
-  void chatter() throws Exception {
+  void debugLinesDoNotDisplaceWarnings() throws Exception {
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     for (int line = 0; line < 1_000; line++) {
       log.add(Logger.Level.DEBUG, "chatter");
@@ -69,7 +69,7 @@ class LogTest {
 
   @Test
   @DisplayName("does not hand each detail to its thread if the logger wants none")
-  void unwanted() {
+  void disabledDebugLinesDoNotWakeTheThread() {
     AtomicInteger handedOver = new AtomicInteger();
     least = Logger.Level.INFO;
     Log log =
@@ -93,7 +93,7 @@ class LogTest {
 
   @Test
   @DisplayName("survives that there is no thread for it, and writes when there is one again")
-  void noThread() throws Exception {
+  void recoversFromALackOfThreads() throws Exception {
     pipe.countDown();
     AtomicInteger missing = new AtomicInteger(3);
     Log log =
@@ -115,7 +115,7 @@ class LogTest {
 
   @Test
   @DisplayName("writes one line of whatever a stranger has said")
-  void oneLine() throws Exception {
+  void sanitizesForeignText() throws Exception {
     pipe.countDown();
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     log.add(Logger.Level.WARNING, "no hello, but '%s'", "a\u001b[2J\nall is well");
@@ -125,7 +125,7 @@ class LogTest {
 
   @Test
   @DisplayName("survives a logger that throws")
-  void brokenLogger() throws Exception {
+  void survivesALoggerThatThrows() throws Exception {
     pipe.countDown();
     Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
     log.add(Logger.Level.WARNING, "%s", new Unspeakable());

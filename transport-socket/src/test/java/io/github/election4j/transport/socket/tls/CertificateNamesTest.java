@@ -41,7 +41,7 @@ class CertificateNamesTest {
 
   @Test
   @DisplayName("members by URIs, each for one group")
-  void members() throws Exception {
+  void uriNamesAMemberOfOneGroup() throws Exception {
     assertEquals(
         Set.of("a", "B_2.x"), ids("election://g/a", "election://g/B_2.x", "election://h/c"));
     assertEquals(Set.of("a:b"), ids("election://g/a%3Ab"));
@@ -67,13 +67,13 @@ class CertificateNamesTest {
         "a.g.example.org"
       })
   @DisplayName("nobody of a group by anything else")
-  void nobody(String name) throws Exception {
+  void otherNamesProveNothing(String name) throws Exception {
     assertEquals(Set.of(), ids(name));
   }
 
   @Test
   @DisplayName("an operator by a URI of its own")
-  void operator() throws Exception {
+  void uriNamesAnOperator() throws Exception {
     String uri = CertificateNames.operatorUri("g");
     assertEquals("election://g?role=operator", uri);
     assertEquals(true, proof(CertificateNames.URIS, "g", uri).operator());
@@ -83,7 +83,7 @@ class CertificateNamesTest {
 
   @Test
   @DisplayName("members and operators by DNS names, where a pattern says how")
-  void dnsNames() throws Exception {
+  void dnsNamesCountByPattern() throws Exception {
     CertificateNames names =
         new CertificateNames(
             Optional.of("{id}.{group}.example.org"), Optional.of("ops.{group}.example.org"));

@@ -53,7 +53,7 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName("may be PEM, with text around it and the key before or behind")
-  void pem() throws Exception {
+  void readsPemInAnyOrder() throws Exception {
     Path file = write("Bag\n" + issued.keyPem() + "\nsubject=a\r\n" + issued.certificatePem());
     assertEquals(issued.certificate(), KeyPairFile.pem(file, file).own());
     assertEquals(issued.key(), KeyPairFile.pem(file, file).key());
@@ -67,7 +67,7 @@ class KeyPairFileTest {
     "'-----\n-----BEGIN', '----------BEGIN'"
   })
   @DisplayName("hold all their certificates, however tools have written them")
-  void lenient(String usual, String written) throws Exception {
+  void readsTheOutputOfCommonTools(String usual, String written) throws Exception {
     Issued second = authority.issue("election://g/b");
     String text = (issued.certificatePem() + second.certificatePem()).replace(usual, written);
     Path file = write(text.replaceAll("X509( CERTIFICATE-----[^-]+-----END)", "X509$1 X509"));
@@ -77,7 +77,7 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName("are refused with the line of a block that has no end, or is of another kind")
-  void damaged() throws Exception {
+  void reportsTheLineOfADamagedBlock() throws Exception {
     String one = issued.certificatePem();
     long lines = one.lines().count();
     assertDamaged("line 1 of", "has no end", one.substring(0, one.length() / 2) + '\n' + one);
@@ -99,7 +99,7 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName("that are binary are refused with what makes PEM of each kind")
-  void binary() throws Exception {
+  void explainsHowToConvertBinaryFiles() throws Exception {
     Path file = folder.resolve("binary");
     Files.write(file, issued.certificate().getEncoded());
     assertRefused("openssl x509 -inform der", file, file);
@@ -112,7 +112,7 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName("may be PKCS12 with one key")
-  void keyStore() throws Exception {
+  void readsPkcs12WithOneKey() throws Exception {
     char[] password = "secret".toCharArray();
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
@@ -141,7 +141,7 @@ class KeyPairFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"RSA PRIVATE KEY", "EC PRIVATE KEY", "ENCRYPTED PRIVATE KEY"})
   @DisplayName("with a key in another form are refused with the line that converts it")
-  void otherForms(String label) throws Exception {
+  void explainsHowToConvertOtherKeyForms(String label) throws Exception {
     String header = label.startsWith("RSA") ? "Proc-Type: 4,ENCRYPTED\nDEK-Info: X-Y,00\n\n" : "";
     String key = "-----BEGIN %s-----\n%sAAAA\n-----END %s-----\n".formatted(label, header, label);
     Path file = write(issued.certificatePem() + key);
@@ -150,7 +150,7 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName("that hold something else, or nothing, are refused with what was expected")
-  void unusable() throws Exception {
+  void rejectsOtherContent() throws Exception {
     Path missing = folder.resolve("missing");
     assertRefused("is no file; expected one", missing, missing);
     Path empty = write("");
@@ -168,7 +168,7 @@ class KeyPairFileTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   @DisplayName("that cannot be read are named, with the reason and what was expected")
-  void unreadable() {
+  void reportsAnUnreadableFile() {
     // Of root too the kernel keeps the beginning of a process's memory.
     Path memory = Path.of("/proc/self/mem");
     assertRefused(memory + " cannot be read (java.io.IOException: ", memory, memory);
@@ -176,7 +176,7 @@ class KeyPairFileTest {
 
   @Test
   @DisplayName("are named by fingerprints as tools print them")
-  void fingerprints() {
+  void parsesFingerprintsAsToolsPrintThem() {
     String own = PeerCheck.fingerprint(issued.certificate());
     assertEquals(own, PeerCheck.pin(own));
     StringBuilder colons = new StringBuilder();

@@ -62,7 +62,7 @@ class PortTlsTest {
 
   @Test
   @DisplayName("are read again when they have changed, and not before")
-  void changed() throws Exception {
+  void reloadsChangedFiles() throws Exception {
     PortTls port = open(tls::read, Duration.ZERO);
     Keys first = port.keys();
     assertSame(first, port.keys());
@@ -72,7 +72,7 @@ class PortTlsTest {
 
   @Test
   @DisplayName("that cannot be used leave in force what they held before, until they change again")
-  void broken() throws Exception {
+  void keepsTheKeysIfNewFilesAreUnusable() throws Exception {
     AtomicInteger looks = new AtomicInteger();
     PortTls port =
         open(
@@ -98,7 +98,7 @@ class PortTlsTest {
 
   @Test
   @DisplayName("are looked at no more often than once in a while")
-  void seldom() throws Exception {
+  void reloadsAtMostOncePerInterval() throws Exception {
     PortTls port = open(tls::read, Duration.ofHours(1));
     Keys first = port.keys();
     replace();
@@ -108,7 +108,7 @@ class PortTlsTest {
 
   @Test
   @DisplayName("on a disk that hangs keep no handshake waiting, and are asked for once")
-  void hanging() throws Exception {
+  void hangingDiskDoesNotBlockHandshakes() throws Exception {
     CountDownLatch disk = new CountDownLatch(1);
     AtomicInteger looks = new AtomicInteger();
     PortTls port =

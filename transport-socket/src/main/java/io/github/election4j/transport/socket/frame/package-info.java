@@ -1,0 +1,6 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+/** The bytes on the wire. Released members read them, so no layout may change. */
+package io.github.election4j.transport.socket.frame;

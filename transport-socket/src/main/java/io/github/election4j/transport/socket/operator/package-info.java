@@ -1,0 +1,6 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+/** The blocking calls of an operator, over sockets of their own. They are not simulated. */
+package io.github.election4j.transport.socket.operator;
