@@ -41,9 +41,7 @@ class StructureTest {
           "System(\\.|::)nanoTime|new Thread|Thread\\.(of|start)|Executors|ThreadPoolExecutor"
               + "|ThreadLocalRandom|parkNanos|Turn\\.take|java\\.nio\\.channels");
 
-  /** The dependencies among the module's top-level classes, or among what they are mapped to. */
-  private static Map<String, Set<String>> dependencies(UnaryOperator<String> node)
-      throws Exception {
+  private static String runJdeps() throws Exception {
     Path classes =
         Path.of(SocketTransport.class.getProtectionDomain().getCodeSource().getLocation().toURI());
     List<String> command = new ArrayList<>();
@@ -53,6 +51,11 @@ class StructureTest {
     Process jdeps = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(jdeps.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertEquals(0, jdeps.waitFor(), output);
+    return output;
+  }
+
+  /** The dependencies among the module's top-level classes, or among what they are mapped to. */
+  private static Map<String, Set<String>> dependencies(String output, UnaryOperator<String> node) {
     Map<String, Set<String>> graph = new TreeMap<>();
     for (MatchResult edge : DEPENDENCY.matcher(output).results().toList()) {
       if (edge.group(1).startsWith(PREFIX) && edge.group(2).startsWith(PREFIX)) {
@@ -80,8 +83,9 @@ class StructureTest {
   @Tag("thorough")
   @DisplayName("has no cycle among its classes, nor among its packages")
   void hasNoCycles() throws Exception {
-    assertAcyclic(dependencies(name -> name));
-    assertAcyclic(dependencies(name -> name.substring(0, name.lastIndexOf('.'))));
+    String output = runJdeps();
+    assertAcyclic(dependencies(output, name -> name));
+    assertAcyclic(dependencies(output, name -> name.substring(0, name.lastIndexOf('.'))));
   }
 
   @Test
