@@ -111,7 +111,10 @@ public final class ClientStream implements OutboundConnection.Stream, Call.Liste
       return;
     }
     if (candidates.isEmpty()) {
-      failConnect(failure.orElseGet(() -> new IOException("no address stands behind the name")));
+      failConnect(
+          failure.isPresent()
+              ? failure.get()
+              : new IOException("no address stands behind the name"));
     } else {
       pool.connect(this, address, socketAddress(), connectDeadline.share(candidates.size()));
     }
@@ -264,7 +267,9 @@ public final class ClientStream implements OutboundConnection.Stream, Call.Liste
   /** Leaves the connection, or the attempt to make one, and fails all calls. */
   public void close(IOException reason) {
     connectTimer.cancel();
-    connection.ifPresent(shared -> shared.removeStream(this, reason));
+    if (connection.isPresent()) {
+      connection.get().removeStream(this, reason);
+    }
     failCalls(reason);
   }
 
@@ -273,7 +278,9 @@ public final class ClientStream implements OutboundConnection.Stream, Call.Liste
     for (Call call : List.copyOf(calls.values())) {
       call.fail(reason);
     }
-    connection.ifPresent(shared -> shared.repeatedCalls().onStreamEnded(number));
+    if (connection.isPresent()) {
+      connection.get().repeatedCalls().onStreamEnded(number);
+    }
   }
 
   @Override

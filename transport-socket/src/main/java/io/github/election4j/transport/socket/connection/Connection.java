@@ -87,6 +87,8 @@ abstract class Connection implements ChannelHandler, FrameSender {
   private Optional<InetSocketAddress> remote = Optional.empty();
   private String hostGroup = "";
   private boolean loopback;
+  private Optional<IOException> closeReason = Optional.empty();
+  private boolean closedByPeer;
 
   /** The next run of {@link #checkDeadlines}. */
   private EventLoop.Timer deadlineTimer = EventLoop.Timer.NONE;
@@ -490,6 +492,8 @@ abstract class Connection implements ChannelHandler, FrameSender {
       flushBeforeClose();
     }
     state = State.CLOSED;
+    closeReason = Optional.of(reason);
+    closedByPeer = byPeer;
     deadlineTimer.cancel();
     writeLock.lock();
     try {
@@ -500,12 +504,13 @@ abstract class Connection implements ChannelHandler, FrameSender {
       writeLock.unlock();
     }
     channel.close();
-    execute(
-        () -> {
-          reader.drop();
-          onClosed(reason);
-          closeStreams(reason, byPeer);
-        });
+    execute(this::notifyClosed);
+  }
+
+  private void notifyClosed() {
+    reader.drop();
+    onClosed(closeReason.orElseThrow());
+    closeStreams();
   }
 
   private void flushBeforeClose() {
@@ -518,9 +523,9 @@ abstract class Connection implements ChannelHandler, FrameSender {
     }
   }
 
-  private void closeStreams(IOException reason, boolean byPeer) {
-    if (closeNextStream(reason, byPeer)) {
-      execute(() -> closeStreams(reason, byPeer));
+  private void closeStreams() {
+    if (closeNextStream(closeReason.orElseThrow(), closedByPeer)) {
+      execute(this::closeStreams);
     }
   }
 

@@ -38,6 +38,10 @@ public final class Admission {
   /** Who the first hello of a connection says it is. An operator has an empty member id. */
   public record Claim(String group, String memberId, long incarnation) {
 
+    private boolean isOperator() {
+      return memberId.isEmpty();
+    }
+
     private String name() {
       return group + "/" + memberId;
     }
@@ -184,7 +188,7 @@ public final class Admission {
    * connections that their callers abandoned long ago, and reads them in any order.
    */
   public void leave(Candidate closed) {
-    if (closed.claim().filter(claim -> !claim.memberId().isEmpty()).isPresent()) {
+    if (closed.claim().isPresent() && !closed.claim().get().isOperator()) {
       for (Candidate earlier : List.copyOf(connections)) {
         if (earlier.equals(closed)) {
           break;

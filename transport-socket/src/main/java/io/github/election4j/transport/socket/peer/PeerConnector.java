@@ -245,7 +245,7 @@ public final class PeerConnector
     boolean refused = reason instanceof ConnectException;
     // Only the prober's result is news. The attempts of others began before the refusal, and each
     // of a thousand would wake all the rest.
-    if (!refused && context.probers().proberOf(member.address()).filter(this::equals).isPresent()) {
+    if (!refused && context.probers().isProber(member.address(), this)) {
       context.probers().onReachable(member.address());
     }
     boolean fastRetry = fastRetriesLeft > 0 && !refused && !isAbsent(reason);

@@ -9,6 +9,7 @@ import io.github.election4j.transport.socket.connection.Call;
 import io.github.election4j.transport.socket.connection.LocalMember;
 import io.github.election4j.transport.socket.frame.Hello;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -98,7 +99,13 @@ public final class PeerTable implements PeerConnector.Listener {
   }
 
   private List<PeerConnector> withId(String memberId) {
-    return connectors.stream().filter(connector -> connector.hasId(memberId)).toList();
+    List<PeerConnector> found = new ArrayList<>(1);
+    for (PeerConnector connector : connectors) {
+      if (connector.hasId(memberId)) {
+        found.add(connector);
+      }
+    }
+    return found;
   }
 
   public Stream<PeerConnector> at(String address) {

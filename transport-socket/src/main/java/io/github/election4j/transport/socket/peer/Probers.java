@@ -42,6 +42,10 @@ public final class Probers {
     return Optional.ofNullable(byAddress.get(address));
   }
 
+  boolean isProber(String address, Candidate candidate) {
+    return candidate.equals(byAddress.get(address));
+  }
+
   /** Makes the candidate the prober, unless the address has one. */
   void offer(String address, Candidate candidate) {
     byAddress.putIfAbsent(address, candidate);

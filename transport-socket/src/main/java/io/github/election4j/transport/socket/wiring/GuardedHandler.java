@@ -10,13 +10,14 @@ import io.github.election4j.transport.socket.log.Log;
 import io.github.election4j.transport.socket.peer.EvidenceListener;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 
 /**
  * Holds a member's {@link RequestHandler}, and passes notifications to it. They are dropped until
  * there is a handler, and whatever the handler throws is logged.
  */
 final class GuardedHandler implements EvidenceListener {
+
+  private static final String FAILED_ON_EVIDENCE = "The handler failed on evidence";
 
   private final BooleanSupplier closing;
   private volatile Optional<RequestHandler> handler = Optional.empty();
@@ -38,23 +39,29 @@ final class GuardedHandler implements EvidenceListener {
 
   @Override
   public void suspect(String memberId, Evidence evidence) {
-    reportEvidence(to -> to.suspect(memberId, evidence));
+    try {
+      if (takesEvidence()) {
+        get().suspect(memberId, evidence);
+      }
+    } catch (RuntimeException | Error failed) {
+      Log.SHARED.warning(FAILED_ON_EVIDENCE, failed);
+    }
   }
 
   @Override
   public void refused(String memberId, long incarnation) {
-    reportEvidence(to -> to.refused(memberId, incarnation));
+    try {
+      if (takesEvidence()) {
+        get().refused(memberId, incarnation);
+      }
+    } catch (RuntimeException | Error failed) {
+      Log.SHARED.warning(FAILED_ON_EVIDENCE, failed);
+    }
   }
 
   /** A member that closes ends its own connections, and must not suspect its peers for that. */
-  private void reportEvidence(Consumer<RequestHandler> report) {
-    try {
-      if (!closing.getAsBoolean()) {
-        handler.ifPresent(report);
-      }
-    } catch (RuntimeException | Error failed) {
-      Log.SHARED.warning("The handler failed on evidence", failed);
-    }
+  private boolean takesEvidence() {
+    return handler.isPresent() && !closing.getAsBoolean();
   }
 
   @Override
