@@ -204,15 +204,6 @@
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <!-- Stack traces have their lines; the names of local variables were a tenth of a jar. -->
-                <debuglevel>lines,source</debuglevel>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

@@ -127,8 +127,7 @@ final class ElectionTimer {
       scheduleWakeUp(deadlineNanos);
     } else if (lateNanos > LATE_NANOS && !yielded) {
       // The process has paused, and messages have arrived meanwhile. They are processed first,
-      // once,
-      // before a peer counts as silent (design, section 4 rule 11, Late wake-ups).
+      // once, before a peer counts as silent (design, section 4 rule 11, Late wake-ups).
       yielded = true;
       listener.onLate(lateNanos);
       scheduleWakeUp(clock.nanoTime() + YIELD_NANOS);

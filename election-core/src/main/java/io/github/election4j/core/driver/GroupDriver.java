@@ -359,23 +359,23 @@ public final class GroupDriver {
     lifecycle.announce(event);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
   private void persist(VoteRecord record) {
     peers.update(record.configuration());
     long sinceNanos = platform.nanoTime();
-    var unused =
-        outputs
-            .store()
-            .apply(record)
-            .whenComplete(
-                (tookNanos, failure) -> {
-                  if (failure == null) {
-                    context.listener().onWriteEnded(true, tookNanos);
-                    executor.execute(this::onDurable);
-                  } else {
-                    context.listener().onWriteEnded(false, platform.nanoTime() - sinceNanos);
-                    onWriteFailed(failure);
-                  }
-                });
+    outputs
+        .store()
+        .apply(record)
+        .whenComplete(
+            (tookNanos, failure) -> {
+              if (failure == null) {
+                context.listener().onWriteEnded(true, tookNanos);
+                executor.execute(this::onDurable);
+              } else {
+                context.listener().onWriteEnded(false, platform.nanoTime() - sinceNanos);
+                onWriteFailed(failure);
+              }
+            });
   }
 
   private void onDurable() {

@@ -255,7 +255,7 @@ public final class MemberLog {
     private void writeUntilIdle() throws InterruptedException {
       while (true) {
         // A logger may have left an interrupt behind, which would end each wait at once.
-        boolean unused = Thread.interrupted();
+        Thread.interrupted();
         Runnable next = lines.poll(IDLE_SECONDS, TimeUnit.SECONDS);
         if (next == null && !repetitions.isCounting()) {
           return;
@@ -352,7 +352,7 @@ public final class MemberLog {
           Said kind = said("kind " + DETAILS.matcher(words).replaceAll(""), "like it", nowNanos);
           if (kind.written < MAX_OF_A_KIND) {
             kind.written++;
-            Said unused = said(words, "times", nowNanos);
+            said(words, "times", nowNanos);
             return true;
           }
           said = kind;

@@ -14,7 +14,6 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -31,6 +30,7 @@ import java.util.function.BooleanSupplier;
  * which takes none. A virtual thread that waited for the lock might find no free carrier when its
  * turn came, and every thread behind it, and so every lease, would wait.
  */
+@SuppressWarnings("FutureReturnValueIgnored") // A timer task has no result, and logs its failure.
 final class SystemScheduler implements Scheduler {
 
   private static final long WORKER_KEEP_ALIVE_SECONDS = 2;
@@ -78,8 +78,7 @@ final class SystemScheduler implements Scheduler {
     platform.newPlatformThread("election-steps", scheduler::runHandedOver).start();
     // One task for all elections, scheduled once: it still runs when there is no memory for
     // another.
-    Future<?> unused =
-        scheduler.timer.scheduleWithFixedDelay(scheduler::runPeriodic, 1, 1, TimeUnit.SECONDS);
+    scheduler.timer.scheduleWithFixedDelay(scheduler::runPeriodic, 1, 1, TimeUnit.SECONDS);
     return scheduler;
   }
 
@@ -105,7 +104,7 @@ final class SystemScheduler implements Scheduler {
       execute(() -> schedule(delayNanos, task));
       return;
     }
-    Future<?> unused = timer.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
+    timer.schedule(task, delayNanos, TimeUnit.NANOSECONDS);
   }
 
   @Override

@@ -494,7 +494,8 @@ public final class VoteSlots implements Closeable {
         memberId = new String(member, StandardCharsets.UTF_8);
         byte[] record = part(body, WireLimits.MAX_RECORD_BYTES);
         if (record.length > 0) {
-          VoteRecord unused = VoteRecordCodec.decode(record);
+          // Only to reject a record that is malformed.
+          VoteRecordCodec.decode(record);
         }
         records.put(group, record);
       } while (body.hasRemaining());

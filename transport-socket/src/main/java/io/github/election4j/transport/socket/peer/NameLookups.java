@@ -41,13 +41,13 @@ public final class NameLookups {
   }
 
   /** Calls the listener once, in a later task. Throws if no lookup can be started. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
   void resolve(Address address, Listener listener) {
     String key = address.toString();
     if (!waiting.containsKey(key)) {
-      var unused =
-          resolver
-              .lookUpAsync(address)
-              .whenComplete((found, error) -> loop.execute(() -> onResult(key, found, error)));
+      resolver
+          .lookUpAsync(address)
+          .whenComplete((found, error) -> loop.execute(() -> onResult(key, found, error)));
     }
     waiting.computeIfAbsent(key, absent -> new ArrayList<>()).add(listener);
   }

@@ -15,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -117,9 +116,10 @@ public final class TlsChannel {
   }
 
   /** Runs a task on the handshake thread, unless the channel is closed by then. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The failure is read from the field work.
   private void offload(Runnable task) {
     work = CompletableFuture.runAsync(() -> runIfOpen(task), handshakes);
-    Future<Void> unused = work.whenComplete((nothing, failed) -> resume.run());
+    work.whenComplete((nothing, failed) -> resume.run());
   }
 
   private void runIfOpen(Runnable task) {
