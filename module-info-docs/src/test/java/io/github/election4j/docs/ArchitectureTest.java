@@ -7,8 +7,10 @@ package io.github.election4j.docs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +18,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which class uses which, as the JDK's jdeps reads it from the classes (design, section 2). */
 @DisplayName("Of the classes of the library,")
 class ArchitectureTest {
 
   private static final String CORE = "io.github.election4j.core.";
+  private static final String SOCKET = "io.github.election4j.transport.socket.";
   private static final Pattern USE = Pattern.compile("(?m)^   (\\S+) +-> (\\S+) ");
 
   /** Values, collections and functions: no thread, clock, lock, I/O or random of its own. */
@@ -41,6 +47,18 @@ class ArchitectureTest {
               + "|Greg|Scanner|Formatter|Service|Properties)\\w+(\\$.*)?"
               + "|java\\.util\\.random\\.RandomGenerator|java\\.time\\.Duration"
               + "|java\\.nio\\.charset\\.\\w+");
+
+  private static final Pattern SIMULATED_SOURCE =
+      Pattern.compile("(election-core|transport-socket)/src/main/");
+
+  private static final Set<String> UNSIMULATED_PACKAGES = Set.of("platform", "io", "log", "tls");
+
+  /** What a simulation could not replace, and would make a seed give different runs. */
+  private static final Pattern SYSTEM_ACCESS =
+      Pattern.compile(
+          "System(\\.|::)nanoTime|Instant(\\.|::)now|new"
+              + " Thread\\b|Thread\\.(of|start)|Executors\\b|ThreadPoolExecutor|new"
+              + " \\w*Random\\(|ThreadLocalRandom|Turn\\.take|java\\.nio\\.channels\\.\\w*(Socket|Select)");
 
   private static final List<MatchResult> USES = uses();
 
@@ -60,21 +78,64 @@ class ArchitectureTest {
     return type.substring(0, type.lastIndexOf('.'));
   }
 
-  @Test
-  @DisplayName("no packages use each other in a circle, but for the API and its SPI")
-  void noCircle() {
-    Map<String, Set<String>> uses = new TreeMap<>();
+  private static String topLevel(String type) {
+    return type.replaceFirst("\\$.*", "");
+  }
+
+  /** The uses among what {@code node} maps the classes to, without those of a node by itself. */
+  private static Map<String, Set<String>> graph(UnaryOperator<String> node) {
+    Map<String, Set<String>> graph = new TreeMap<>();
     for (MatchResult use : USES) {
-      String user = packageOf(use.group(1)).replace("election4j.spi", "election4j");
-      String used = packageOf(use.group(2)).replace("election4j.spi", "election4j");
-      uses.computeIfAbsent(user, name -> new TreeSet<>()).add(used);
+      graph
+          .computeIfAbsent(node.apply(use.group(1)), name -> new TreeSet<>())
+          .add(node.apply(use.group(2)));
     }
-    assertTrue(uses.size() > 15, uses::toString);
-    uses.forEach((user, used) -> used.remove(user));
+    graph.forEach((user, used) -> used.remove(user));
+    return graph;
+  }
+
+  /** Removes nodes that use no remaining node. What is left is in a cycle, or leads to one. */
+  private static void assertAcyclic(Map<String, Set<String>> graph) {
+    assertTrue(graph.size() > 15, graph::toString);
     do {
-      uses.values().forEach(used -> used.retainAll(uses.keySet()));
-    } while (uses.values().removeIf(Set::isEmpty));
-    assertEquals(Map.of(), uses, "in a circle, or above one");
+      graph.values().forEach(used -> used.retainAll(graph.keySet()));
+    } while (graph.values().removeIf(Set::isEmpty));
+    assertEquals(Map.of(), graph, "in a cycle, or leading to one");
+  }
+
+  @Test
+  @DisplayName("no packages form a cycle, except for the API and its SPI")
+  void noPackageCycle() {
+    assertAcyclic(graph(type -> packageOf(type).replace("election4j.spi", "election4j")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {CORE, SOCKET})
+  @DisplayName("no top-level classes form a cycle, in")
+  void noClassCycle(String prefix) {
+    Map<String, Set<String>> graph = graph(ArchitectureTest::topLevel);
+    graph.keySet().removeIf(type -> !type.startsWith(prefix));
+    assertAcyclic(graph);
+  }
+
+  @Test
+  @DisplayName("only platforms, logs and TLS read the clock, make threads or open sockets")
+  void onlyThroughPlatforms() throws IOException {
+    List<Path> simulated =
+        Project.files(".java").stream()
+            .filter(file -> SIMULATED_SOURCE.matcher(file.toString().replace('\\', '/')).find())
+            .filter(
+                file -> !UNSIMULATED_PACKAGES.contains(file.getParent().getFileName().toString()))
+            .toList();
+    assertTrue(simulated.size() > 100, "sources: " + simulated.size());
+    List<String> violations = new ArrayList<>();
+    for (Path file : simulated) {
+      SYSTEM_ACCESS
+          .matcher(Files.readString(file))
+          .results()
+          .forEach(use -> violations.add(file + ": " + use.group()));
+    }
+    assertEquals(List.of(), violations);
   }
 
   @Test

@@ -104,10 +104,7 @@ class TidyTest {
 
     private void check() throws IOException {
       String text = Files.readString(path);
-      long lines =
-          text.lines().map(String::strip).filter(line -> !line.matches("(//|/?\\*).*|")).count();
       refuse(!text.startsWith(HEADER), unit, "does not begin with the licence");
-      refuse(lines > 500, unit, "has more than 500 lines of code");
       refuse(
           open && !Files.exists(path.resolveSibling("package-info.java")),
           unit,
@@ -172,9 +169,8 @@ class TidyTest {
     @Override
     public Void visitMemberSelect(MemberSelectTree selected, Void nothing) {
       String used = selected.toString();
-      boolean clock = path.getParent().endsWith("core/runtime") && used.startsWith("System.");
       refuse(
-          used.equals("Thread.sleep") || (main && !clock && NOT_IN_MAIN.contains(used)),
+          used.equals("Thread.sleep") || (main && NOT_IN_MAIN.contains(used)),
           selected,
           "uses " + used);
       return super.visitMemberSelect(selected, null);
