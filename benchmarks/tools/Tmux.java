@@ -6,6 +6,7 @@ package io.github.election4j.cli.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -19,13 +19,16 @@ public final class Await {
 
   private static final long POLL_NANOS = 1_000_000;
 
+  /** A long wait polls less often, and leaves the processors to what it waits for. */
+  private static final long MAX_POLL_NANOS = 5_000_000;
+
   private Await() {}
 
   /**
    * Returns when a condition holds, and fails the test after {@link #TIMEOUT}.
    *
    * @param what the condition in words, for the failure
-   * @param condition is evaluated about once a millisecond
+   * @param condition is evaluated every few milliseconds
    */
   public static void until(String what, BooleanSupplier condition) {
     until(what, condition, () -> "nothing else");
@@ -35,18 +38,20 @@ public final class Await {
    * Returns when a condition holds, and fails the test after {@link #TIMEOUT}.
    *
    * @param what the condition in words, for the failure
-   * @param condition is evaluated about once a millisecond
+   * @param condition is evaluated every few milliseconds
    * @param seen describes the state at the timeout, for the failure
    */
   public static void until(String what, BooleanSupplier condition, Supplier<?> seen) {
     long start = System.nanoTime();
+    long pauseNanos = POLL_NANOS;
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - start > TIMEOUT.toNanos()) {
         fail(
             "waited %d s in vain until %s; seen: %s"
                 .formatted(TIMEOUT.toSeconds(), what, seen.get()));
       }
-      LockSupport.parkNanos(POLL_NANOS);
+      LockSupport.parkNanos(pauseNanos);
+      pauseNanos = Math.min(pauseNanos + POLL_NANOS, MAX_POLL_NANOS);
     }
   }
 
@@ -55,7 +60,7 @@ public final class Await {
    *
    * @param time how long to check
    * @param what the condition in words, for the failure
-   * @param condition is evaluated about once a millisecond
+   * @param condition is evaluated every few milliseconds
    * @param seen describes the state at a failure
    */
   public static void holdsFor(

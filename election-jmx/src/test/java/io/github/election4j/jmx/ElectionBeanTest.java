@@ -15,6 +15,7 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Role;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -24,9 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import javax.management.JMX;
 import javax.management.MBeanServer;
 import javax.management.Notification;
@@ -55,7 +53,7 @@ class ElectionBeanTest {
   @BeforeEach
   void awaitBeans() throws Exception {
     Leader unused = cluster.awaitLeader(BOUND);
-    until(() -> names().size() == 3);
+    Await.until("all beans are registered", () -> names().size() == 3);
   }
 
   @AfterEach
@@ -69,14 +67,6 @@ class ElectionBeanTest {
       return server.queryNames(new ObjectName("io.github.election4j:type=Election,*"), null);
     } catch (Exception malformed) {
       throw new IllegalStateException(malformed);
-    }
-  }
-
-  private static void until(BooleanSupplier condition) {
-    long end = System.nanoTime() + BOUND.toNanos();
-    while (!condition.getAsBoolean()) {
-      assertTrue(System.nanoTime() < end, "waited in vain");
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }
   }
 
@@ -108,8 +98,9 @@ class ElectionBeanTest {
     assertEquals(List.of("n1", "n2", "n3"), bean.getMembers());
     assertTrue(bean.isLive() && bean.isReady());
     // A leader is active first, and counts it then.
-    until(() -> bean.getCounters().get("leaderships.gained.NO_LEADER") == 1);
-    until(() -> bean.getCounters().get("leaderships.absence.now") == 0);
+    Await.until(
+        "the gain is counted", () -> bean.getCounters().get("leaderships.gained.NO_LEADER") == 1);
+    Await.until("a leader is known", () -> bean.getCounters().get("leaderships.absence.now") == 0);
   }
 
   @Test
@@ -122,14 +113,16 @@ class ElectionBeanTest {
     String former = first.id();
     String next = bean(former).resign();
 
-    until(() -> notifications.size() == 2);
+    Await.until("both notifications have come", () -> notifications.size() == 2);
     Notification lost = told(ElectionMXBean.LOST);
     assertEquals(name(former), lost.getSource());
     Notification gained = told(ElectionMXBean.GAINED);
     assertEquals(name(next), gained.getSource());
     assertTrue((Long) gained.getUserData() > (Long) lost.getUserData());
     ElectionMXBean successor = bean(next);
-    until(() -> isHandedOver(successor, former) || cluster.member(former).isLeader());
+    Await.until(
+        "the hand-over has ended",
+        () -> isHandedOver(successor, former) || cluster.member(former).isLeader());
   }
 
   /** That the first leader has gained its leadership may be told as late as this. */
@@ -163,7 +156,7 @@ class ElectionBeanTest {
     String leader = cluster.awaitLeader(BOUND).id();
     String follower = leader.equals("n1") ? "n2" : "n1";
     ElectionMXBean bean = bean(follower);
-    until(bean::isReady);
+    Await.until("it is ready", bean::isReady);
     IllegalStateException refused = assertThrows(IllegalStateException.class, bean::resign);
     assertTrue(refused.getMessage().contains("ask the leader"), refused::toString);
   }
@@ -174,7 +167,7 @@ class ElectionBeanTest {
     cluster.stop("n1");
     assertFalse(server.isRegistered(name("n1")));
     Election unused = cluster.restart("n1");
-    until(() -> names().size() == 3);
+    Await.until("all beans are registered", () -> names().size() == 3);
     assertTrue(server.isRegistered(name("n1")));
   }
 
@@ -183,7 +176,7 @@ class ElectionBeanTest {
   void sameName() throws Exception {
     try (InMemoryCluster other =
         InMemoryCluster.builder().members(1).each(ElectionBeanTest::describe).start()) {
-      until(() -> names().size() == 4);
+      Await.until("the fourth bean is registered", () -> names().size() == 4);
       ObjectName second = new ObjectName(name("n1") + ",instance=2");
       assertTrue(server.isRegistered(second), () -> names().toString());
       assertEquals(1, other.members().size());

@@ -8,7 +8,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
-import io.github.election4j.cli.testkit.Await;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,8 +48,9 @@ class AbsentPeerTest {
       cluster.get(absent).close();
 
       Await.until(
-          () -> "the leader warns, but said " + warnings,
-          () -> warnings.stream().anyMatch(line -> line.startsWith("no answer for")));
+          "the leader warns",
+          () -> warnings.stream().anyMatch(line -> line.startsWith("no answer for")),
+          () -> warnings);
     }
   }
 
@@ -70,7 +71,7 @@ class AbsentPeerTest {
       var unused = leader.updateMembers(more, Duration.ofSeconds(20));
       // For longer than an election timeout, after which a peer counts as silent.
       long later = answered(leader) + 20;
-      Await.until(() -> "the others answer", () -> answered(leader) > later);
+      Await.until("the others answer", () -> answered(leader) > later);
 
       try (Election late =
           Election.builder("d")
@@ -79,7 +80,7 @@ class AbsentPeerTest {
               .timing(Timing.WIDE)
               .stateDirectory(cluster.state("d"))
               .start()) {
-        Await.until(() -> "it follows: " + late.status(), () -> late.leader().isPresent());
+        Await.until("it follows", () -> late.leader().isPresent(), late::status);
       }
     }
   }

@@ -10,7 +10,7 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
-import io.github.election4j.cli.testkit.Await;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.ConfigurationId;
 import java.nio.file.Path;
@@ -109,8 +109,7 @@ final class ThreeMembers implements AutoCloseable {
   /** On a busy machine the first leader need not be the one that stays. */
   void awaitLeader() {
     Await.until(
-        () -> "one is active, and all follow it with its members, but\n" + statuses(),
-        this::isSettled);
+        "one is active, and all follow it with its members", this::isSettled, this::statuses);
   }
 
   private boolean isSettled() {

@@ -7,11 +7,11 @@ package io.github.election4j.cli.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
-import io.github.election4j.cli.testkit.Await;
 import io.github.election4j.cli.testkit.BlockedMember;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.FullPipe;
 import io.github.election4j.cli.testkit.FullPipe.Unread;
+import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

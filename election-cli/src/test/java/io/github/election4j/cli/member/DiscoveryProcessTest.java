@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
-import io.github.election4j.cli.testkit.Await;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Question;
+import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,8 +10,8 @@ import io.github.election4j.Member;
 import io.github.election4j.cli.cluster.Chronicle.Tenure;
 import io.github.election4j.cli.cluster.LocalCluster;
 import io.github.election4j.cli.event.EventLine;
-import io.github.election4j.cli.testkit.Await;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.cli.testkit.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ class LeaderProgramClusterProcessTest {
   @AfterEach
   void end() {
     cluster.close();
-    notes().forEach(note -> Await.end(note.pid()));
+    notes().forEach(note -> Processes.awaitEnd(note.pid()));
   }
 
   @Test
@@ -86,14 +86,14 @@ class LeaderProgramClusterProcessTest {
 
     operator("transfer", "--to", other);
     Note second = awaitProgramOf(other, first.term());
-    assertTrue(!Await.isRunning(first.pid()), "two programs at once");
+    assertTrue(!Processes.isRunning(first.pid()), "two programs at once");
 
     ElectionImage.Result result = operator("resign", "--json");
     assertTrue(result.output().get(0).contains("\"outcome\":\"done\""), result.output()::toString);
     Note third = awaitProgram(cluster.running(), second.term());
-    assertTrue(!Await.isRunning(first.pid()), "two programs at once");
+    assertTrue(!Processes.isRunning(first.pid()), "two programs at once");
     assertTrue(third.pid() != second.pid());
-    assertTrue(!Await.isRunning(second.pid()), "two programs at once");
+    assertTrue(!Processes.isRunning(second.pid()), "two programs at once");
   }
 
   @Test
@@ -102,7 +102,7 @@ class LeaderProgramClusterProcessTest {
   void endsWithItsMember() throws Exception {
     Note killed = awaitProgram(cluster.running(), 0);
     cluster.kill(killed.id());
-    Await.end(killed.pid());
+    Processes.awaitEnd(killed.pid());
     awaitProgram(others(killed.id()), killed.term());
 
     start(killed.id());
@@ -110,7 +110,7 @@ class LeaderProgramClusterProcessTest {
     long pid = processes.get(stopped.id()).pid();
     ElectionImage.signal("STOP", pid);
     try {
-      Await.end(stopped.pid());
+      Processes.awaitEnd(stopped.pid());
       awaitProgram(others(stopped.id()), stopped.term());
     } finally {
       ElectionImage.signal("CONT", pid);

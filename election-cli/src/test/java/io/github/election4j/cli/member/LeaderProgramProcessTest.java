@@ -11,9 +11,9 @@ import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
-import io.github.election4j.cli.testkit.Await;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ListeningSockets;
+import io.github.election4j.cli.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,7 +112,7 @@ class LeaderProgramProcessTest {
       long pid = termOf(election.awaitLine(line -> line.startsWith("pid ")));
       ElectionImage.signal(signal, election.process().pid());
       ElectionImage.Result result = election.awaitEnd();
-      assertTrue(!Await.isRunning(pid));
+      assertTrue(!Processes.isRunning(pid));
       assertEquals(0, result.status(), result.messages()::toString);
     }
   }
@@ -127,7 +127,7 @@ class LeaderProgramProcessTest {
       ProcessHandle supervisor = election.process().children().findFirst().orElseThrow();
       ElectionImage.signal("KILL", supervisor.pid());
       assertEquals(1, election.awaitEnd().status());
-      assertTrue(!Await.isRunning(pid));
+      assertTrue(!Processes.isRunning(pid));
     }
   }
 
@@ -142,8 +142,8 @@ class LeaderProgramProcessTest {
       election.process().destroy();
       // 1 if the member had not come to close when it ended the supervisor.
       assertTrue(election.awaitEnd().status() <= 1);
-      assertTrue(!Await.isRunning(pid));
-      assertTrue(!Await.isRunning(supervisor.pid()));
+      assertTrue(!Processes.isRunning(pid));
+      assertTrue(!Processes.isRunning(supervisor.pid()));
     }
   }
 

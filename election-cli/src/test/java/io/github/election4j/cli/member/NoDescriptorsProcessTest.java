@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
-import io.github.election4j.cli.testkit.Await;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

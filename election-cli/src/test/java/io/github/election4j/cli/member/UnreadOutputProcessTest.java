@@ -8,11 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
-import io.github.election4j.cli.testkit.Await;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.FullPipe;
 import io.github.election4j.cli.testkit.FullPipe.Unread;
+import io.github.election4j.cli.testkit.Processes;
 import io.github.election4j.cli.testkit.Question;
+import io.github.election4j.testkit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ class UnreadOutputProcessTest {
       long pid = Long.parseLong(Files.readString(note).strip());
       election.process().destroy();
       assertEquals(0, awaitStatus(election));
-      Await.end(pid);
+      Processes.awaitEnd(pid);
     }
   }
 

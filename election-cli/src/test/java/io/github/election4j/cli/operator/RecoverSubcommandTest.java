@@ -12,7 +12,7 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Await;
+import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

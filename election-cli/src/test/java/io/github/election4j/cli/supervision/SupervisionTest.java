@@ -12,7 +12,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.election4j.cli.process.ControlGroup;
 import io.github.election4j.cli.supervision.Message.Kind;
-import io.github.election4j.cli.testkit.Await;
+import io.github.election4j.cli.testkit.Processes;
+import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ class SupervisionTest {
     awaitReady();
     instruct(new Message(Kind.END, "g", 0, 0, ""));
     assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
-    assertTrue(!Await.isRunning(pid) && !Await.isRunning(below()));
+    assertTrue(!Processes.isRunning(pid) && !Processes.isRunning(below()));
   }
 
   @Test
@@ -102,7 +103,7 @@ class SupervisionTest {
     awaitReady();
     instruct(new Message(Kind.END, "g", 0, 0, ""));
     assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
-    assertTrue(!Await.isRunning(below()));
+    assertTrue(!Processes.isRunning(below()));
   }
 
   @Test
@@ -120,7 +121,7 @@ class SupervisionTest {
     awaitReady();
     instruct(new Message(Kind.END, "g", 0, 0, ""));
     assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
-    assertTrue(!Await.isRunning(below()));
+    assertTrue(!Processes.isRunning(below()));
   }
 
   @Test
@@ -130,7 +131,7 @@ class SupervisionTest {
     instruct(new Message(Kind.RUN, "g", 7, LONG_LEASE, ""));
     started();
     assertEquals(new Message(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
-    assertTrue(!Await.isRunning(below()));
+    assertTrue(!Processes.isRunning(below()));
   }
 
   private long below() throws IOException {
@@ -147,7 +148,7 @@ class SupervisionTest {
     awaitReady();
     instruct(new Message(Kind.END, "g", 0, 0, ""));
     assertEquals(new Message(Kind.ENDED, "g", 7, 137, Supervision.LOSS), next());
-    assertTrue(!Await.isRunning(pid));
+    assertTrue(!Processes.isRunning(pid));
   }
 
   @Test

@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import java.io.IOException;
@@ -23,8 +23,6 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -104,7 +102,7 @@ class InMemoryNetworkTest {
     assertEquals(List.of(), b.receivedRounds());
 
     assertTrue(b.misses(a));
-    awaitThat(() -> a.receivedRounds().equals(List.of(1L)));
+    Await.until("the request has arrived", () -> a.receivedRounds().equals(List.of(1L)));
 
     network.heal();
     assertTrue(a.reaches(b));
@@ -143,10 +141,14 @@ class InMemoryNetworkTest {
   void cutLosesWhatIsUnderWay() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withDelay(FOR_EVER, Duration.ZERO));
     FutureTask<Reply> underWay = a.callAsync(b, 1, Node.LONG);
-    awaitThat(() -> network.travelling.stream().map(Thread::getName).toList().size() == 1);
+    Await.until(
+        "a message is in flight",
+        () -> network.travelling.stream().map(Thread::getName).toList().size() == 1);
 
     network.cut("a", "b");
-    awaitThat(() -> network.travelling.stream().map(Thread::getName).toList().isEmpty());
+    Await.until(
+        "no message is in flight",
+        () -> network.travelling.stream().map(Thread::getName).toList().isEmpty());
     network.heal();
     network.quality(LinkQuality.PERFECT);
     assertTrue(a.reaches(c));
@@ -171,7 +173,7 @@ class InMemoryNetworkTest {
     assertTrue(a.misses(b));
     assertEquals(List.of(), b.receivedRounds());
     assertTrue(b.misses(a));
-    awaitThat(() -> a.receivedRounds().equals(List.of(1L)));
+    Await.until("the request has arrived", () -> a.receivedRounds().equals(List.of(1L)));
     assertTrue(a.reaches(c));
   }
 
@@ -188,7 +190,7 @@ class InMemoryNetworkTest {
   void duplication() throws Exception {
     network.quality("a", "b", LinkQuality.PERFECT.withDuplication(1));
     assertTrue(a.reaches(b));
-    awaitThat(() -> b.received.size() == 2);
+    Await.until("both requests have arrived", () -> b.received.size() == 2);
     assertTrue(a.reaches(c));
   }
 
@@ -197,7 +199,9 @@ class InMemoryNetworkTest {
   void reordering() throws Exception {
     network.quality(LinkQuality.PERFECT.withReordering(1, FOR_EVER));
     FutureTask<Reply> heldBack = a.callAsync(b, 1, Node.LONG);
-    awaitThat(() -> network.travelling.stream().map(Thread::getName).toList().size() == 1);
+    Await.until(
+        "a message is in flight",
+        () -> network.travelling.stream().map(Thread::getName).toList().size() == 1);
     network.quality(LinkQuality.PERFECT);
     a.call(b, 2, Node.LONG);
     assertEquals(List.of(2L), b.receivedRounds());
@@ -229,7 +233,7 @@ class InMemoryNetworkTest {
     network.kill("b");
     network.reportEvidence(true);
     network.kill("c");
-    awaitThat(() -> a.suspicions.size() == 1);
+    Await.until("the peer is suspected", () -> a.suspicions.size() == 1);
     assertEquals(List.of("c CONNECTION_ENDED"), List.copyOf(a.suspicions));
   }
 
@@ -242,7 +246,7 @@ class InMemoryNetworkTest {
     network.cutOneWay("b", "a");
     network.kill("b");
     network.kill("c");
-    awaitThat(() -> !a.suspicions.isEmpty());
+    Await.until("the peer is suspected", () -> !a.suspicions.isEmpty());
     assertTrue(a.misses(b));
     assertEquals(List.of("c CONNECTION_ENDED"), List.copyOf(a.suspicions));
   }
@@ -277,7 +281,9 @@ class InMemoryNetworkTest {
   private FutureTask<Reply> callThatWaits() {
     network.quality("a", "b", LinkQuality.PERFECT.withDelay(FOR_EVER, Duration.ZERO));
     FutureTask<Reply> call = a.callAsync(b, 1, FOR_EVER);
-    awaitThat(() -> network.travelling.stream().map(Thread::getName).toList().size() == 1);
+    Await.until(
+        "a message is in flight",
+        () -> network.travelling.stream().map(Thread::getName).toList().size() == 1);
     return call;
   }
 
@@ -289,7 +295,9 @@ class InMemoryNetworkTest {
       for (long round = 0; round < 64; round++) {
         sendAndForget(from, to, round);
       }
-      awaitThat(() -> lossy.travelling.stream().map(Thread::getName).toList().isEmpty());
+      Await.until(
+          "no message is in flight",
+          () -> lossy.travelling.stream().map(Thread::getName).toList().isEmpty());
       return to.receivedRounds().stream().sorted().toList();
     }
   }
@@ -306,15 +314,5 @@ class InMemoryNetworkTest {
     ExecutionException failed =
         assertThrows(ExecutionException.class, () -> call.get(20, TimeUnit.SECONDS));
     assertInstanceOf(IOException.class, failed.getCause());
-  }
-
-  private static void awaitThat(BooleanSupplier condition) {
-    long start = System.nanoTime();
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() - start > Node.LONG.toNanos()) {
-        fail("the condition did not come true");
-      }
-      LockSupport.parkNanos(1_000_000);
-    }
   }
 }
