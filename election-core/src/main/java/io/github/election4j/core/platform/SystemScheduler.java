@@ -138,7 +138,11 @@ final class SystemScheduler implements Scheduler {
       lock.unlock();
     }
     while (!due.isEmpty()) {
-      dueBatch.run(due.remove());
+      try {
+        dueBatch.run(due.remove());
+      } catch (Throwable failure) {
+        // The other tasks have no wake-up left, so they must run now.
+      }
     }
   }
 

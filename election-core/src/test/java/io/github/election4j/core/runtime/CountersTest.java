@@ -32,6 +32,7 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,6 +52,7 @@ class CountersTest {
 
   private final TestStore disk = new TestStore();
   private final AtomicInteger saves = new AtomicInteger();
+  private volatile Runnable duringSave = () -> {};
   private final HandDrivenGroup member = new HandDrivenGroup(new CountedStore());
 
   private final class CountedStore implements VoteStore {
@@ -63,6 +65,7 @@ class CountersTest {
     @Override
     public void save(VoteRecord record) throws IOException {
       disk.save(record);
+      duringSave.run();
       saves.incrementAndGet();
     }
 
@@ -309,6 +312,8 @@ class CountersTest {
   @Test
   @DisplayName("its forced writes, and how long they take")
   void writes() {
+    Duration fsync = Duration.ofMillis(3);
+    duringSave = () -> member.passUnnoticed(fsync);
     member.lead();
     member.answer("b", Heartbeat.class, Verdict.GRANTED);
     Await.until(
@@ -316,7 +321,7 @@ class CountersTest {
         () -> member.counters().writes().count() == saves.get(),
         member::counters);
     Writes writes = member.counters().writes();
-    assertTrue(writes.count() > 0 && !writes.worst().isZero(), writes::toString);
+    assertEquals(fsync, writes.worst());
     assertTrue(writes.mean().compareTo(writes.worst()) <= 0, writes::toString);
   }
 }
