@@ -15,7 +15,7 @@ import java.util.List;
  * lease up and not released it keeps others out, too. Whoever was elected last has to wait for the
  * others, unless its owner does not want it to.
  */
-final class Exclusivity {
+public final class Exclusivity {
 
   private final Roster roster;
   private final Timeline timeline;
@@ -23,11 +23,11 @@ final class Exclusivity {
   private final Shown[] shown;
   private final boolean demanded;
 
-  record Shown(long term, boolean waits, Lease lease) {
+  public record Shown(long term, boolean waits, Lease lease) {
     private static final Shown NOTHING = new Shown(0, true, Lease.NONE);
   }
 
-  Exclusivity(Roster roster, Timeline timeline, List<NodeClock> clocks, boolean demanded) {
+  public Exclusivity(Roster roster, Timeline timeline, List<NodeClock> clocks, boolean demanded) {
     this.roster = roster;
     this.timeline = timeline;
     this.clocks = List.copyOf(clocks);
@@ -36,7 +36,7 @@ final class Exclusivity {
     Arrays.fill(shown, Shown.NOTHING);
   }
 
-  void shows(int node, Shown now) {
+  public void shows(int node, Shown now) {
     if (now.equals(shown[node])) {
       return;
     }
@@ -45,16 +45,16 @@ final class Exclusivity {
   }
 
   /** A node's process is gone, and acts no more. */
-  void crashed(int node) {
+  public void crashed(int node) {
     shown[node] = Shown.NOTHING;
   }
 
   /** A node's clock runs at another rate. */
-  void clockChanged(int node) {
+  public void clockChanged(int node) {
     lookAt(node);
   }
 
-  boolean isActive(int node) {
+  public boolean isActive(int node) {
     Lease lease = shown[node].lease();
     return lease.held() && lease.isValid(clocks.get(node).read(timeline.now()));
   }

@@ -41,7 +41,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
       List<String> found = matcher.results().map(MatchResult::group).toList();
       if (found.size() != 1) {
         throw new IllegalStateException(
-            "%s.java has '%s' %d times; expected once: the mutant is stale, change it as the machine was changed"
+            "%s.java has '%s' %d times; expected once: the mutant is stale, change it as the code was changed"
                 .formatted(file, original, found.size()));
       }
       return matcher.replaceFirst(Matcher.quoteReplacement(mutated));
@@ -50,10 +50,15 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
 
   /** Reads the table, which says how it is written. */
   public static List<Mutant> all() throws IOException {
+    return all(TABLE);
+  }
+
+  /** Reads another table of the same form. */
+  public static List<Mutant> all(Path table) throws IOException {
     List<Mutant> all = new ArrayList<>();
     Ground ground = Ground.CLUSTER;
     String[] original = {};
-    for (String line : Files.readAllLines(TABLE)) {
+    for (String line : Files.readAllLines(table)) {
       String text = line.strip();
       if (text.isEmpty() || text.startsWith("//")) {
         continue;

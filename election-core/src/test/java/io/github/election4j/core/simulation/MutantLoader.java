@@ -31,8 +31,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 
 /**
  * Defines the machine once more, with the classes that a mutant changes instead of the real ones,
@@ -54,28 +56,47 @@ public final class MutantLoader extends ClassLoader {
           MachineSettings.class,
           NodeIdentity.class);
 
-  private static final Path SOURCES = Path.of("src", "main", "java");
+  private static final List<Path> SOURCES = List.of(Path.of("src", "main", "java"));
 
   private final Path mutated;
+  private final Predicate<String> redefined;
 
+  /** For a fault in the machine or the store. */
   public MutantLoader(Path folder, Mutant mutant) throws IOException {
-    super(RealMachine.class.getClassLoader());
-    mutated = compile(folder, mutant);
+    this(folder, mutant, SOURCES, MutantLoader::isRedefined);
     Module ours = RealMachine.class.getModule();
     ours.addExports(MACHINE_PACKAGE, getUnnamedModule());
     ours.addExports(MemberLog.class.getPackageName(), getUnnamedModule());
     ours.addExports(RealMachine.class.getPackageName(), getUnnamedModule());
   }
 
-  private static Path compile(Path folder, Mutant mutant) throws IOException {
-    Path sources = Files.createDirectories(folder.resolve("sources"));
+  /**
+   * For a fault in any class below the source roots. Needs the class path, not the module path.
+   *
+   * @param redefined chooses the classes to define again, by name. It must hold for the changed
+   *     ones, for the rest of their packages, and for every class that uses one of those
+   */
+  public MutantLoader(Path folder, Mutant mutant, List<Path> roots, Predicate<String> redefined)
+      throws IOException {
+    super(MutantLoader.class.getClassLoader());
+    this.mutated = compile(folder, mutant, roots);
+    this.redefined = redefined;
+  }
+
+  private static Path compile(Path folder, Mutant mutant, List<Path> roots) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
-    String classPath = placeOf(ElectionMachine.class) + File.pathSeparator + placeOf(Message.class);
+    String classPath =
+        String.join(
+            File.pathSeparator,
+            placeOf(ElectionMachine.class),
+            placeOf(Message.class),
+            System.getProperty("java.class.path"));
     List<String> arguments =
         new ArrayList<>(
             List.of("-proc:none", "-nowarn", "-cp", classPath, "-d", classes.toString()));
-    for (Map.Entry<String, String> changed : changedSources(mutant).entrySet()) {
-      Path file = sources.resolve(changed.getKey() + ".java");
+    for (Map.Entry<String, String> changed : changedSources(mutant, roots).entrySet()) {
+      Path file = folder.resolve("sources").resolve(changed.getKey() + ".java");
+      Files.createDirectories(file.getParent());
       arguments.add(Files.writeString(file, changed.getValue()).toString());
     }
     StringWriter messages = new StringWriter();
@@ -92,20 +113,42 @@ public final class MutantLoader extends ClassLoader {
     return new File(type.getProtectionDomain().getCodeSource().getLocation().getPath()).toString();
   }
 
-  /** The sources that a mutant changes, with the fault in them, by the names of their classes. */
   static Map<String, String> changedSources(Mutant mutant) throws IOException {
-    boolean ofStore = mutant.ground() == Mutant.Ground.VOTE_FILE;
-    String changedPackage = ofStore ? STORE_PACKAGE : MACHINE_PACKAGE;
-    Path folder = SOURCES.resolve(changedPackage.replace('.', '/'));
+    return changedSources(mutant, SOURCES);
+  }
+
+  /** The sources that a mutant changes, with the fault in them, by the names in its edits. */
+  public static Map<String, String> changedSources(Mutant mutant, List<Path> roots)
+      throws IOException {
     Map<String, String> changed = new LinkedHashMap<>();
     for (Mutant.Edit edit : mutant.edits()) {
       String source = changed.get(edit.file());
       if (source == null) {
-        source = Files.readString(folder.resolve(edit.file() + ".java"));
+        source = Files.readString(find(edit.file(), roots));
       }
       changed.put(edit.file(), edit.apply(source));
     }
     return changed;
+  }
+
+  /** A name that two packages have needs its folder, as in {@code driver/Peer}. */
+  private static Path find(String name, List<Path> roots) throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path root : roots) {
+      try (Stream<Path> files = Files.walk(root)) {
+        files.filter(file -> file.endsWith(name + ".java")).forEach(found::add);
+      }
+    }
+    if (found.size() != 1) {
+      throw new IllegalStateException("'%s' names %s; expected one file".formatted(name, found));
+    }
+    return found.getFirst();
+  }
+
+  /** An instance of this loader's copy of a public class, as a type that is not redefined. */
+  public <T> T newInstance(Class<? extends T> original, Class<T> shared)
+      throws ReflectiveOperationException {
+    return loadClass(original.getName()).asSubclass(shared).getConstructor().newInstance();
   }
 
   public MachineUnderTest.Factory factory() throws ReflectiveOperationException {
@@ -146,7 +189,7 @@ public final class MutantLoader extends ClassLoader {
       if (known != null) {
         return known;
       }
-      return isRedefined(name) ? define(name) : super.loadClass(name, resolve);
+      return redefined.test(name) ? define(name) : super.loadClass(name, resolve);
     }
   }
 

@@ -18,17 +18,23 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The table of faults, with the seed that found each. */
-final class MutantTable {
+public final class MutantTable {
 
   private static final Path FILE =
       Path.of("src/test/resources/io/github/election4j/core/simulation/mutants.md");
   private static final String HEAD = "| Fault ";
 
+  private final Path file;
   private final Map<String, String> written = new HashMap<>();
   private final List<String> lines = new ArrayList<>();
 
-  MutantTable() throws IOException {
-    for (String line : Files.readAllLines(FILE)) {
+  public MutantTable() throws IOException {
+    this(FILE);
+  }
+
+  public MutantTable(Path file) throws IOException {
+    this.file = file;
+    for (String line : Files.readAllLines(file)) {
       if (line.startsWith("| ") && !line.startsWith(HEAD)) {
         written.put(line.substring(2, line.indexOf(" | ")), line);
       } else {
@@ -37,13 +43,13 @@ final class MutantTable {
     }
   }
 
-  OptionalLong knownSeed(Mutant mutant) {
+  public OptionalLong knownSeed(Mutant mutant) {
     return Optional.ofNullable(written.get(mutant.fault())).stream()
         .mapToLong(row -> Long.parseLong(row.split(" \\| ")[1]))
         .findFirst();
   }
 
-  static Set<Invariant> broken() throws IOException {
+  public static Set<Invariant> broken() throws IOException {
     String table = Files.readString(FILE);
     return Arrays.stream(Invariant.values())
         .filter(each -> table.contains("| %s |".formatted(each.sentence())))
@@ -51,17 +57,17 @@ final class MutantTable {
   }
 
   /** The seed that is known still finds the fault. */
-  void keep(Mutant mutant) {
+  public void keep(Mutant mutant) {
     lines.add(written.get(mutant.fault()));
   }
 
-  void add(Mutant mutant, long seed, long events, Violation broken) {
+  public void add(Mutant mutant, long seed, long events, Violation broken) {
     lines.add(
         "| %s | %d | %d | %s |"
             .formatted(mutant.fault(), seed, events, broken.invariant().sentence()));
   }
 
-  void write() throws IOException {
-    Files.writeString(FILE, String.join("\n", lines) + "\n");
+  public void write() throws IOException {
+    Files.writeString(file, String.join("\n", lines) + "\n");
   }
 }

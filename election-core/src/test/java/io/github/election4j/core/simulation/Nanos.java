@@ -5,10 +5,10 @@
 package io.github.election4j.core.simulation;
 
 /** Units of time, in nanoseconds. */
-final class Nanos {
+public final class Nanos {
 
-  static final long MILLISECOND = 1_000_000L;
-  static final long SECOND = 1_000_000_000L;
+  public static final long MILLISECOND = 1_000_000L;
+  public static final long SECOND = 1_000_000_000L;
 
   private Nanos() {}
 }

@@ -8,13 +8,13 @@ package io.github.election4j.core.simulation;
  * The monotonic clock of one node: a piecewise linear function of true time. It may start near the
  * overflow of {@code long}, and its rate may change, but it never goes back.
  */
-final class NodeClock {
+public final class NodeClock {
 
   /** The rate of true time. Integers let both ways to read a clock agree exactly. */
-  static final long TRUE_RATE = 1L << 20;
+  public static final long TRUE_RATE = 1L << 20;
 
   /** When a clock reads what is too far away to matter. */
-  static final long NEVER = Long.MAX_VALUE;
+  public static final long NEVER = Long.MAX_VALUE;
 
   private static final int RATE_BITS = 20;
   private static final long HORIZON = 1L << 43;
@@ -23,25 +23,25 @@ final class NodeClock {
   private long localBase;
   private long rate;
 
-  NodeClock(long localStart, long rate) {
+  public NodeClock(long localStart, long rate) {
     this.localBase = localStart;
     this.rate = rate;
   }
 
   /** The rate that is that much off, rounded so that a bound is never exceeded. */
-  static long rateOff(double fraction) {
+  public static long rateOff(double fraction) {
     return TRUE_RATE + (long) (fraction * TRUE_RATE);
   }
 
   /** What the clock reads at a true moment that is not before the last change of its rate. */
-  long read(long trueNanos) {
+  public long read(long trueNanos) {
     long elapsed = trueNanos - trueBase;
     long high = Math.multiplyHigh(elapsed, rate);
     return localBase + ((high << (Long.SIZE - RATE_BITS)) | ((elapsed * rate) >>> RATE_BITS));
   }
 
   /** The first true moment at which the clock reads at least that, if its rate stays. */
-  long whenItReads(long local) {
+  public long whenItReads(long local) {
     long delta = local - localBase;
     if (delta <= 0) {
       return trueBase;
@@ -52,11 +52,11 @@ final class NodeClock {
     return trueBase + ((delta << RATE_BITS) + rate - 1) / rate;
   }
 
-  long rate() {
+  public long rate() {
     return rate;
   }
 
-  void changeRate(long trueNanos, long newRate) {
+  public void changeRate(long trueNanos, long newRate) {
     localBase = read(trueNanos);
     trueBase = trueNanos;
     rate = newRate;

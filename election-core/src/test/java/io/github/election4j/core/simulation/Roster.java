@@ -12,33 +12,33 @@ import java.util.List;
 import java.util.Map;
 
 /** The nodes by index and by id. Sets of nodes are bit sets of their indexes. */
-final class Roster {
+public final class Roster {
 
-  static final int UNKNOWN = -1;
+  public static final int UNKNOWN = -1;
 
   private final List<String> ids;
   private final Map<String, Integer> indexes = new HashMap<>();
 
-  Roster(List<Member> members) {
+  public Roster(List<Member> members) {
     ids = members.stream().map(Member::id).toList();
     for (int index = 0; index < ids.size(); index++) {
       indexes.putIfAbsent(ids.get(index), index);
     }
   }
 
-  int size() {
+  public int size() {
     return ids.size();
   }
 
-  String id(int index) {
+  public String id(int index) {
     return index == UNKNOWN ? "-" : ids.get(index);
   }
 
-  int index(String id) {
+  public int index(String id) {
     return indexes.getOrDefault(id, UNKNOWN);
   }
 
-  long voters(Configuration configuration) {
+  public long voters(Configuration configuration) {
     long voters = 0;
     for (ConfigurationMember member : configuration.members()) {
       int index = index(member.id());
@@ -50,13 +50,13 @@ final class Roster {
   }
 
   /** Whether some of these voters are more than half, and as many as a quorum needs. */
-  static boolean isQuorum(long voters, long some, int minimumQuorum) {
+  public static boolean isQuorum(long voters, long some, int minimumQuorum) {
     int agreeing = Long.bitCount(voters & some);
     return 2 * agreeing > Long.bitCount(voters) && agreeing >= minimumQuorum;
   }
 
   /** A bit set in words. */
-  String names(long nodes) {
+  public String names(long nodes) {
     StringBuilder names = new StringBuilder("{");
     for (int index = 0; index < ids.size(); index++) {
       if ((nodes & (1L << index)) != 0) {

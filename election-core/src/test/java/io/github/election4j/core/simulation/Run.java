@@ -7,7 +7,7 @@ package io.github.election4j.core.simulation;
 import java.util.Optional;
 
 /** A simulated cluster, from its start to its end. */
-interface Run {
+public interface Run {
 
   /** Runs to the end. Throws {@link Violation}. */
   void run();

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.NoSuchElementException;
 
 /** True time, in nanoseconds from 0, which no node sees: it jumps between occurrences. */
-final class Timeline {
+public final class Timeline {
 
   private static final int MOST_AT_AN_INSTANT = 50_000;
 
@@ -17,25 +17,25 @@ final class Timeline {
   private long happened;
   private int atThisInstant;
 
-  long now() {
+  public long now() {
     return now;
   }
 
   /** When the next occurrence is due; {@link Long#MAX_VALUE} if nothing is planned. */
-  long nextTime() {
+  public long nextTime() {
     return queue.nextTime();
   }
 
-  long happened() {
+  public long happened() {
     return happened;
   }
 
   /** Plans an occurrence; one of the past happens at once, after those that are due. */
-  void at(long time, Runnable occurrence) {
+  public void at(long time, Runnable occurrence) {
     queue.add(Math.max(now, time), occurrence);
   }
 
-  void after(long delay, Runnable occurrence) {
+  public void after(long delay, Runnable occurrence) {
     at(now + delay, occurrence);
   }
 
@@ -48,14 +48,17 @@ final class Timeline {
     now = next;
   }
 
-  /** Lets everything happen that is due until a moment, that moment included, and stops there. */
-  void runUntil(long time) {
+  /**
+   * Lets everything happen that is due until a moment, that moment included, and stops there. An
+   * occurrence may call it to be paused half way; the outer call may then return later than asked.
+   */
+  public void runUntil(long time) {
     while (queue.nextTime() <= time) {
       advance(queue.nextTime());
       happened++;
       queue.poll().run();
     }
-    now = time;
+    now = Math.max(now, time);
   }
 
   /**

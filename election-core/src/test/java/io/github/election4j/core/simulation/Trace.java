@@ -20,9 +20,9 @@ import java.util.Optional;
  * if somebody asks. It also keeps a digest of everything that ever happened, by which two runs are
  * told to be the same.
  */
-final class Trace {
+public final class Trace {
 
-  enum Verb {
+  public enum Verb {
     STARTS,
     TAKES,
     DOES,
@@ -43,7 +43,7 @@ final class Trace {
   private long count;
   private long digest;
 
-  Trace(Timeline timeline, int capacity) {
+  public Trace(Timeline timeline, int capacity) {
     this.timeline = timeline;
     this.times = new long[capacity];
     this.nodes = new int[capacity];
@@ -51,7 +51,7 @@ final class Trace {
     this.whats = new Object[capacity];
   }
 
-  void add(int node, Verb verb, Object what) {
+  public void add(int node, Verb verb, Object what) {
     int slot = (int) (count++ % times.length);
     times[slot] = timeline.now();
     nodes[slot] = node;
@@ -63,16 +63,16 @@ final class Trace {
   }
 
   /** Differs, most probably, between runs that differ. */
-  long digest() {
+  public long digest() {
     return digest;
   }
 
-  long count() {
+  public long count() {
     return count;
   }
 
   /** The last of what happened, oldest first, one line each. */
-  List<String> lines(Roster roster, int last) {
+  public List<String> lines(Roster roster, int last) {
     int shown = (int) Math.min(Math.min(last, count), times.length);
     List<String> lines = new ArrayList<>(shown);
     for (long position = count - shown; position < count; position++) {

@@ -18,12 +18,12 @@ public final class Violation extends RuntimeException {
     this.invariant = invariant;
   }
 
-  Violation(Invariant invariant, String found, Throwable cause) {
+  public Violation(Invariant invariant, String found, Throwable cause) {
     this(invariant, found);
     initCause(cause);
   }
 
-  static Optional<Violation> of(Runnable run) {
+  public static Optional<Violation> of(Runnable run) {
     try {
       run.run();
       return Optional.empty();
