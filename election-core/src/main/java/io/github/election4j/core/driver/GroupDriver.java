@@ -323,6 +323,7 @@ public final class GroupDriver {
     heartbeats.markRunning(now);
     List<Effect> effects = machine.step(input, now);
     timerSlides = machine.repetition().timerSlides(now);
+    context.listener().onStep(input, now, effects);
     for (Effect effect : effects) {
       context.listener().onEffect(effect);
       switch (effect) {
@@ -341,6 +342,7 @@ public final class GroupDriver {
     }
     // After all effects, so that a caller finds the view that belongs to its outcome.
     commands.completeBy(effects);
+    context.listener().onStepEnded();
   }
 
   private void publish(NodeView next) {

@@ -7,17 +7,25 @@ package io.github.election4j.core.driver;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Verdict;
 import java.util.Collection;
+import java.util.List;
 
 /**
  * Observes one driver, for counters, health and the log. Nothing that it does or returns steers the
  * election. No method may block. They are called within steps, except where it says otherwise.
  */
 public interface GroupListener {
+
+  /** The machine has taken an input at {@code nowNanos}. None of its effects is executed yet. */
+  default void onStep(Input input, long nowNanos, List<Effect> effects) {}
+
+  /** All effects of the latest {@link #onStep} have been executed. */
+  default void onStepEnded() {}
 
   /** The driver is about to execute an effect. */
   void onEffect(Effect effect);
