@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 
 /**
  * The first election of a cluster. Founders with different lists could elect two leaders in one
- * term. So they agree before one is active (design, section 5 rule 12).
+ * term. So they agree before one is active (design, section 5 rule 12, Founders agree).
  */
 final class BootstrapRules {
 

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /**
  * The lists of the other founders, until the first configuration is confirmed (design, section 5
- * rule 12). Immutable.
+ * rule 12, Founders agree). Immutable.
  */
 record BootstrapState(
     Set<String> agreed, Map<String, Disagreement> disagreements, boolean yielded) {

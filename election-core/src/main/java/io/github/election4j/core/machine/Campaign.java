@@ -144,7 +144,8 @@ final class Campaign {
 
   /**
    * Begins the first election when all founders have shown the same list. Then there is nobody to
-   * listen for, and the highest in rank waits for no timeout (design, section 5 rule 12).
+   * listen for, and the highest in rank waits for no timeout (design, section 5 rule 12, Founders
+   * agree).
    */
   void beginFirstElection(long nowNanos) {
     if (state.term() > 0
@@ -270,7 +271,8 @@ final class Campaign {
 
   /**
    * Lets another candidate go first, so that simultaneous timeouts do not split the vote. This
-   * happens once before the next heartbeat, and for a bounded time (design, section 3 rule 5).
+   * happens once before the next heartbeat, and for a bounded time (design, section 3 rule 5,
+   * Ties).
    */
   void holdBackFor(String other, long nowNanos) {
     if (state.holds().heldBack()) {
@@ -288,7 +290,7 @@ final class Campaign {
 
   /**
    * Begins a new term and asks for votes in it. The other members are asked while the own vote is
-   * being written (design, section 3 rule 3).
+   * being written (design, section 3 rule 3, Counting).
    */
   void beginVote(long nowNanos, Cause cause, String reason) {
     beginVote(nowNanos, cause, reason, state.settings.timing().heartbeatNanos());

@@ -24,8 +24,8 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * Installs a newer configuration and its term in one write (design, section 5 rule 7). This ends
-   * a candidacy, because its votes belong to the old configuration.
+   * Installs a newer configuration and its term in one write (design, section 5 rule 7, Term). This
+   * ends a candidacy, because its votes belong to the old configuration.
    */
   void install(Configuration newer, long nowNanos) {
     terms.follow(newer.id().term(), nowNanos);

@@ -11,9 +11,9 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
 
 /**
- * Founders without a list find each other (design, section 5 rule 16). They may find different
- * members at first. So a gathered list can be replaced until it has begun, and it founds a cluster
- * only if all its members keep it.
+ * Founders without a list find each other (design, section 5 rule 16, Founders that find each
+ * other). They may find different members at first. So a gathered list can be replaced until it has
+ * begun, and it founds a cluster only if all its members keep it.
  */
 final class DiscoveredBootstrap {
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Refuses a later start of a member while an earlier one is heard, because a restarted process is
- * silent first (design, section 5 rule 14).
+ * silent first (design, section 5 rule 14, Two processes with one id).
  */
 final class DuplicatePeerCheck {
 

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 /**
  * Ends a node if another process uses a copy of its state directory, because both could vote
- * (design, section 5 rule 14). One peer may be wrong or late. So a quorum must say so for longer
- * than a start takes, or the leader with enough followers: only the leader knows whether a follower
- * is alive.
+ * (design, section 5 rule 14, Two processes with one id). One peer may be wrong or late. So a
+ * quorum must say so for longer than a start takes, or the leader with enough followers: only the
+ * leader knows whether a follower is alive.
  */
 final class DuplicateSelfCheck {
 

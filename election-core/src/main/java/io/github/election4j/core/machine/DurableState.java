@@ -109,7 +109,7 @@ final class DurableState {
 
   /**
    * Replaces a gathered first configuration, or none. Nobody has led with either, so nothing goes
-   * back (design, section 5 rule 16).
+   * back (design, section 5 rule 16, Founders that find each other).
    */
   void replaceFirst(Configuration other) {
     Invariants.check(

@@ -77,7 +77,7 @@ public final class ElectionMachine {
 
   /**
    * Takes an input. Never throws: a broken invariant or another fault fails the node (design,
-   * section 3 rule 9).
+   * section 3 rule 9, Invariants).
    */
   public List<Effect> step(Input input, long nowNanos) {
     try {
@@ -273,8 +273,9 @@ public final class ElectionMachine {
   /**
    * A very late wake-up means that this process stood still. It first processes the received
    * messages, and waits for one heartbeat before it considers its leader silent (design, section 4
-   * rule 11). It does not wait for a leader that it suspects or has only been told of: no heartbeat
-   * is expected, and nodes that are always late would refuse each other's pre-votes without end.
+   * rule 11, Late wake-ups). It does not wait for a leader that it suspects or has only been told
+   * of: no heartbeat is expected, and nodes that are always late would refuse each other's
+   * pre-votes without end.
    */
   private void noteLateness(long nowNanos) {
     long limit = state.settings.timing().heartbeatNanos();

@@ -7,9 +7,9 @@ package io.github.election4j.core.machine;
 import io.github.election4j.wire.WireLimits;
 
 /**
- * Terms are divided into eras, and a recovery begins the next one (design, section 5 rule 15). No
- * cluster uses up the terms of an era. So the fencing tokens of a lost cluster are lower than those
- * of the recovered one. 2^22 recoveries are possible.
+ * Terms are divided into eras, and a recovery begins the next one (design, section 5 rule 15,
+ * Recovery). No cluster uses up the terms of an era. So the fencing tokens of a lost cluster are
+ * lower than those of the recovered one. 2^22 recoveries are possible.
  */
 public final class Era {
 
@@ -47,7 +47,9 @@ public final class Era {
     return Math.max(0, last - 1 - term);
   }
 
-  /** The highest term that a node of this term adopts at once (design, section 3 rule 8). */
+  /**
+   * The highest term that a node of this term adopts at once (design, section 3 rule 8, Bounds).
+   */
   public static long highestPlausible(long term) {
     long left = leftAfter(term);
     return term + Math.min(left, Math.max(1, left / PARTS));

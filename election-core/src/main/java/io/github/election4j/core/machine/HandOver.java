@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a leader hands over (thesis 3.10; design, section 4 rule 8). It stops being active, its tasks
- * end, and then it sends its release to a successor. Afterwards it lets others lead for a while.
+ * How a leader hands over (thesis 3.10; design, section 4 rule 8, Hand-over). It stops being
+ * active, its tasks end, and then it sends its release to a successor. Afterwards it lets others
+ * lead for a while.
  */
 final class HandOver {
 
@@ -240,7 +241,10 @@ final class HandOver {
         && leading.handOver().tried().contains(peer);
   }
 
-  /** Priority decides, then the latest answer, then the fastest (design, section 6 rule 6). */
+  /**
+   * Priority decides, then the latest answer, then the fastest (design, section 6 rule 6, Orderly
+   * end).
+   */
   private Optional<String> bestSuccessor(Leader leading, HandOverProgress handOver, long nowNanos) {
     return possibleSuccessors(handOver)
         .filter(member -> isReady(leading, member.id(), nowNanos))

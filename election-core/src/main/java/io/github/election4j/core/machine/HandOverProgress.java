@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /**
  * The progress of a hand-over: a successor is ready, the tasks end, and one successor after another
- * gets the release until one campaigns (design, section 4 rule 8). Immutable.
+ * gets the release until one campaigns (design, section 4 rule 8, Hand-over). Immutable.
  */
 record HandOverProgress(
     Phase phase, Optional<String> wanted, Set<String> tried, long deadlineNanos) {

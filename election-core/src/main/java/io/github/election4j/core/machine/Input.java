@@ -66,7 +66,7 @@ public sealed interface Input {
 
   /**
    * A process has certainly ended: its own host refused a connect, and the user has stated that
-   * this proves it (design, section 6 rule 7). No message is such a proof.
+   * this proves it (design, section 6 rule 7, Proof of death). No message is such a proof.
    */
   record ProcessDead(String peer, long incarnation) implements Input {}
 

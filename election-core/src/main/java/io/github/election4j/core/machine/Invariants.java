@@ -6,7 +6,7 @@ package io.github.election4j.core.machine;
 
 /**
  * Checks that are always on. A violation fails the node, never the process (design, section 3 rule
- * 9).
+ * 9, Invariants).
  */
 final class Invariants {
 

@@ -45,7 +45,7 @@ final class LeaderDuties {
 
   /**
    * Begins to lead after a won election. It writes the configuration again under the new term, so
-   * that holders of an older one can no longer win (design, section 5 rule 3).
+   * that holders of an older one can no longer win (design, section 5 rule 3, New leader).
    */
   void begin(Candidate candidate, long nowNanos) {
     Invariants.check(

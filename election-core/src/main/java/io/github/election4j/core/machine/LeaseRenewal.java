@@ -6,7 +6,8 @@ package io.github.election4j.core.machine;
 
 /**
  * The rule by which confirmations of repeated heartbeats extend a published lease between two steps
- * of the machine (design, section 4 rule 16). Immutable and pure, so any thread may apply it.
+ * of the machine (design, section 4 rule 16, Repetition). Immutable and pure, so any thread may
+ * apply it.
  *
  * <p>The voters and the size of their quorum come from the view whose lease is extended. A caller
  * that replaces exactly that view, by compare-and-set, therefore cannot mix two configurations.

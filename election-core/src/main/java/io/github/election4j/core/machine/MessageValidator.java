@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Refuses values that no correct member sends. A term never goes back and a promise must be kept,
- * so an implausible message changes nothing (design, section 3 rule 8).
+ * so an implausible message changes nothing (design, section 3 rule 8, Bounds).
  */
 final class MessageValidator {
 
@@ -117,7 +117,9 @@ final class MessageValidator {
         || (state.isSoleVoter() && state.knowsNobody());
   }
 
-  /** No member holds a configuration of a later term than its own (design, section 5 rule 7). */
+  /**
+   * No member holds a configuration of a later term than its own (design, section 5 rule 7, Term).
+   */
   private Optional<String> validate(ConfigurationId configuration, long term) {
     if (configuration.term() > term) {
       return Optional.of(

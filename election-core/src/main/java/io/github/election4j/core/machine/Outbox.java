@@ -87,7 +87,7 @@ final class Outbox {
     };
   }
 
-  /** After a crash another start would have the same number (design, section 3 rule 1). */
+  /** After a crash another start would have the same number (design, section 3 rule 1, Terms). */
   private boolean isOfDurableStart(PeerRequest request) {
     return request.header().sender().incarnation() == durable.durable().incarnation();
   }

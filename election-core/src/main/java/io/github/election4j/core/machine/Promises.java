@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * The promises of a voter: until a moment of its own clock it helps no other member to become
- * active (design, section 4 rule 1). It may still vote, and the winner waits. Immutable. Until
- * {@code forgottenUntilNanos} a promise from before a restart may be outstanding.
+ * active (design, section 4 rule 1, Promise). It may still vote, and the winner waits. Immutable.
+ * Until {@code forgottenUntilNanos} a promise from before a restart may be outstanding.
  */
 record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgottenLengthNanos) {
 

@@ -6,7 +6,7 @@ package io.github.election4j.core.machine;
 
 import io.github.election4j.wire.ConfigurationMember;
 
-/** The order of candidates: priority, then id (design, section 3 rule 5). */
+/** The order of candidates: priority, then id (design, section 3 rule 5, Ties). */
 final class Rank {
 
   private Rank() {}

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the next step from the current members to the wanted ones. Each step adds or removes at
- * most one voter, so that both quorums share one (design, section 5 rule 2). New members listen
- * before they vote, silent voters leave first, and the leader leaves last.
+ * most one voter, so that both quorums share one (design, section 5 rule 2, Change). New members
+ * listen before they vote, silent voters leave first, and the leader leaves last.
  */
 final class ReconfigurationPlanner {
 

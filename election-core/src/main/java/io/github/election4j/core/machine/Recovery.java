@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Gives new members to a cluster that has lost its majority (design, section 5 rule 15). */
+/**
+ * Gives new members to a cluster that has lost its majority (design, section 5 rule 15, Recovery).
+ */
 public final class Recovery {
 
   /** A version after the first, so that no founding begins. */

@@ -22,7 +22,7 @@ import io.github.election4j.wire.Verdict;
 
 /**
  * Takes the replies. A reply counts only for the request that it answers, in the same start, term,
- * role and round (design, section 3 rule 6).
+ * role and round (design, section 3 rule 6, Replies).
  */
 final class Replies {
 
@@ -106,7 +106,10 @@ final class Replies {
         && input.reply().header().round() == input.request().header().round();
   }
 
-  /** A node that does not hear the leader learns of it from others (design, section 3 rule 4). */
+  /**
+   * A node that does not hear the leader learns of it from others (design, section 3 rule 4,
+   * Pre-vote).
+   */
   private void onLeaderHint(LeaderHint hint, long nowNanos) {
     boolean news =
         state

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 
 /**
  * A round of questions to all voters, with their grants. Immutable. Replies to other rounds do not
- * count (design, section 3 rule 6). The time is read before the first question leaves, and a
- * repetition does not change it. The pauses between repetitions double.
+ * count (design, section 3 rule 6, Replies). The time is read before the first question leaves, and
+ * a repetition does not change it. The pauses between repetitions double.
  */
 record Round(
     long number, long sentAtNanos, Set<String> granted, long resendAtNanos, long pauseNanos) {

@@ -218,9 +218,9 @@ final class SenderCheck {
   }
 
   /**
-   * Whether a sender may bring a newer configuration (design, section 5 rule 4). It is a member,
-   * has proved its id, or knows this node's own identity, which only members learn. The last case
-   * is for a node whose peers were all replaced while it was down.
+   * Whether a sender may bring a newer configuration (design, section 5 rule 4, Who may bring one).
+   * It is a member, has proved its id, or knows this node's own identity, which only members learn.
+   * The last case is for a node whose peers were all replaced while it was down.
    */
   private boolean mayBring(Sender sender, Configuration newer, Input.Caller caller) {
     Configuration inForce = state.configuration();
@@ -349,7 +349,7 @@ final class SenderCheck {
 
   /**
    * Only a leader that this node has heard itself. Two nodes that passed on what the other one said
-   * would name a dead leader without end (design, section 3 rule 4).
+   * would name a dead leader without end (design, section 3 rule 4, Pre-vote).
    */
   private Optional<LeaderHint> leaderHint() {
     return state

@@ -10,7 +10,9 @@ import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import java.util.Optional;
 
-/** Compares terms before anything else is considered (Raft 5.1; design, section 3 rule 1). */
+/**
+ * Compares terms before anything else is considered (Raft 5.1; design, section 3 rule 1, Terms).
+ */
 final class Terms {
 
   private final RaftState state;

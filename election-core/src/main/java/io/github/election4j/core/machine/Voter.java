@@ -214,8 +214,8 @@ final class Voter {
   /**
    * A node votes in a term only if its own term is lower, or again for the same candidate. Raft
    * also grants in the own term, which would elect two leaders during a change of members (design,
-   * section 5 rule 8). Another start of the candidate is another candidate, because both would
-   * count the vote.
+   * section 5 rule 8, The trap). Another start of the candidate is another candidate, because both
+   * would count the vote.
    */
   private Verdict judgeVote(VoteRequest request) {
     String candidate = request.header().sender().id();
@@ -295,7 +295,7 @@ final class Voter {
 
   /**
    * Whether this heartbeat, or a later one of the same start of the leader, was heard before. So a
-   * repeated heartbeat keeps no dead leader alive (design, section 3 rule 10).
+   * repeated heartbeat keeps no dead leader alive (design, section 3 rule 10, Repeated heartbeats).
    */
   private boolean wasHeard(RequestHeader header) {
     if (lastHeartbeat.isEmpty()) {

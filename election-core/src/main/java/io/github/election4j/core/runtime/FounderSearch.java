@@ -18,7 +18,7 @@ import java.util.List;
 
 /**
  * Finds the founders of a cluster that was given only their number, until this member belongs to a
- * cluster (design, section 5 rule 16).
+ * cluster (design, section 5 rule 16, Founders that find each other).
  */
 final class FounderSearch implements Discovery.Purpose {
 

@@ -25,8 +25,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Warms the code of a failover, which would otherwise run cold the first time (design, section 6
- * rule 8). When a leader has been stable for a second, a member in memory loses its leader and is
- * elected, several times. It stops at the first sign of a real election, or after a timeout.
+ * rule 8, Rehearsal). When a leader has been stable for a second, a member in memory loses its
+ * leader and is elected, several times. It stops at the first sign of a real election, or after a
+ * timeout.
  */
 final class Rehearsal {
 
