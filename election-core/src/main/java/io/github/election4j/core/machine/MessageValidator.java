@@ -110,11 +110,13 @@ final class MessageValidator {
 
   /**
    * A joining node adopts the era of its cluster. So does a node that is alone, because it may have
-   * lost its disk, and its cluster may have been recovered.
+   * lost its disk, and its cluster may have been recovered. A node with cofounders is not alone
+   * after such a loss. It must keep its era, or a forged configuration could lead it into the last
+   * one.
    */
   private boolean isJoining() {
     return state.configuration().id().equals(ConfigurationId.NONE)
-        || (state.isSoleVoter() && state.knowsNobody());
+        || (state.isSoleVoter() && state.knowsNobody() && !state.hasCofounders);
   }
 
   /**

@@ -38,6 +38,9 @@ final class RaftState {
   final DurableState durable;
   private final Outbox outbox;
 
+  /** Whether the founders that this process was given have more than one voter. */
+  final boolean hasCofounders;
+
   private RoleState role;
   private Promises promises = Promises.NONE;
   private Optional<LeaderContact> leader = Optional.empty();
@@ -63,6 +66,7 @@ final class RaftState {
     this.settings = settings;
     this.random = random;
     this.firstStart = loaded.isEmpty();
+    this.hasCofounders = founders.voterCount() > 1;
     VoteRecord record = BootstrapState.record(loaded, founders, identity.identityHint());
     long incarnation = Math.max(identity.incarnationHint(), record.incarnation() + 1);
     this.durable =

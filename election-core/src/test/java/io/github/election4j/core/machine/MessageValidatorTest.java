@@ -121,6 +121,24 @@ class MessageValidatorTest {
   }
 
   @Test
+  @DisplayName("A founder among several keeps its era when a configuration makes it the sole voter")
+  void soleVoterWithCofounders() {
+    List<Member> founders = MachineDriver.membersOf("a", "b", "c");
+    List<Member> forged = List.of(founders.getFirst(), founders.get(1).asObserver());
+    Configuration alone =
+        new Configuration(
+            new ConfigurationId(3, 4),
+            MachineDriver.founded(founders).origin(),
+            Configurations.founding(forged).members());
+    VoteRecord record = new VoteRecord(new VoteRecord.Ballot(3, Optional.empty()), alone, 0, 7, 99);
+    MachineDriver a =
+        MachineDriver.of(
+            founders, MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1), Optional.of(record));
+
+    requests(a, a.peer("b"), Recovery.LAST_ERA * ERA).forEach(request -> assertRefused(a, request));
+  }
+
+  @Test
   @DisplayName("The last term of an era is neither followed nor begun, and an operator is told")
   void lastTerm() {
     MachineDriver last = MachineDriver.restarted(ERA - 2, Optional.empty(), "a", "b", "c");
