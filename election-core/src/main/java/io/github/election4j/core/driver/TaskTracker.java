@@ -8,6 +8,7 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Registration;
+import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import java.time.Duration;
 import java.util.List;
