@@ -17,7 +17,7 @@ final class TaskBatch {
   /** Long enough for the heartbeats of hundreds of elections, and short beside a lease. */
   static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  private static final Runnable NOTHING = () -> {};
+  private static final Runnable NOTHING = TaskBatch::doNothing;
 
   private final Queue<Runnable> queue;
   private final Runnable batch = this::runBatch;
@@ -46,4 +46,6 @@ final class TaskBatch {
       next = System.nanoTime() - end < 0 ? queue.poll() : null;
     }
   }
+
+  private static void doNothing() {}
 }
