@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The first election of a cluster. Founders with different lists could elect two leaders in one
- * term. So they agree before one is active (design, section 5 rule 12, Founders agree).
+ * The rules for a cluster's first election. Safety: founders with different member lists could
+ * elect two leaders in one term, so they compare lists before a leader becomes active (design,
+ * section 5 rule 12, Founders agree).
  */
 final class BootstrapRules {
 
@@ -65,8 +66,8 @@ final class BootstrapRules {
   }
 
   /**
-   * Founders with gathered lists need not abstain, because they look again, and a winner needs all
-   * founders on its list.
+   * Whether a disagreement makes this node abstain. It does not if both lists were discovered:
+   * discovery runs again, and a winner needs every founder on its list anyway.
    */
   private boolean keepsAside(Disagreement disagreement) {
     return !BootstrapState.isGathered(state.configuration())
@@ -74,9 +75,10 @@ final class BootstrapRules {
   }
 
   /**
-   * Whether a won pre-vote leads to a candidacy. A gathered list needs all its founders first, or a
-   * candidate could bind them to a list that others have replaced. Before the first record is
-   * durable no answer leaves, so no leader could have shown itself.
+   * Whether a won pre-vote may lead to a candidacy. A discovered list needs the agreement of all
+   * its founders, or a candidate could bind them to a list that others have replaced. In term 0 the
+   * first record must be durable too: until then no reply leaves, so an existing leader may not
+   * have shown itself.
    */
   boolean letCampaign() {
     boolean answers = state.term() > 0 || state.isBallotDurable();
@@ -134,10 +136,10 @@ final class BootstrapRules {
     return true;
   }
 
-  /** Takes an answer with a different list: that of the peer, or one that the peer has met. */
+  /** Handles a reply that carries a different list: the peer's own, or one that it passes on. */
   void isTold(PeerReply reply, Configuration theirs, long nowNanos) {
     Sender sender = reply.header().sender();
-    // Members of a founded cluster do not tell strangers their start number.
+    // A bootstrapped cluster hides its incarnations from non-members, so NO_START is not stale.
     boolean stale =
         sender.incarnation() != Incarnations.NO_START && state.incarnations().isStale(sender);
     if (isOpen() && !stale) {
@@ -183,9 +185,7 @@ final class BootstrapRules {
     }
   }
 
-  /**
-   * A member has seen our list, and its answer shows that it has the same one and has met no other.
-   */
+  /** Records that a peer agrees with our list, given a reply that carries no different one. */
   void answers(PeerRequest request, PeerReply reply) {
     // This node may have replaced its gathered list since.
     Optional<Configuration> shown = listIn(request);
@@ -248,7 +248,7 @@ final class BootstrapRules {
         .findFirst();
   }
 
-  /** After the founding, the peer may be a stranger. */
+  /** Strips the addresses, because after the bootstrap the peer may not be a member. */
   private static Configuration withoutAddresses(Configuration list) {
     return list.mapMembers(
         member ->
@@ -264,8 +264,9 @@ final class BootstrapRules {
   // ---- the winner
 
   /**
-   * Whether the founders let a leader become active. All have shown the same list, or had the
-   * longest election timeout to show another one. A gathered list must be kept by all.
+   * Whether the bootstrap allows a leader to become active. With a configured list, all founders
+   * have shown the same one, or have had the longest election timeout to show another. A discovered
+   * list must be durable at all its members.
    */
   boolean letBegin(Leader leading, long nowNanos) {
     if (!isOpen()) {

@@ -48,16 +48,16 @@ record BootstrapState(
   }
 
   /**
-   * Whether a quorum has not yet confirmed the first configuration. An active leader then writes
-   * the next version, and no version is written again. So the number tells it at every member, also
-   * after a restart. Lists of unknown origin cannot differ.
+   * Whether the bootstrap is still in progress. It ends when an active leader writes the second
+   * version, and versions never go back, so the version shows this at every member, also after a
+   * restart. A configuration of unknown origin has no bootstrap.
    */
   static boolean isOpen(Configuration configuration) {
     return configuration.id().version() == ConfigurationId.FIRST.version()
         && configuration.origin() != Configuration.UNKNOWN_ORIGIN;
   }
 
-  /** Whether the founders have found each other, and were given no list. */
+  /** Whether the founders were discovered rather than configured. */
   static boolean isGathered(Configuration configuration) {
     return configuration.origin() < 0;
   }
@@ -73,9 +73,9 @@ record BootstrapState(
   }
 
   /**
-   * Whether another configuration of the same cluster replaces ours. Only a founder that was always
-   * alone can write the next version. If there is one, the founder has lost its record, even if its
-   * own terms have come further.
+   * Whether {@code other}, a configuration of the same cluster, replaces {@code ours}. Normally the
+   * newer id wins. A founder that was always alone also accepts a higher version from a lower term:
+   * only it could have written that version, so it must have lost its record.
    */
   static boolean isOutdated(Configuration ours, Configuration other) {
     boolean alwaysAlone =

@@ -24,7 +24,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The way to leadership: silence or evidence, then a pre-vote, then a vote (Raft 5.2, thesis 9.6).
+ * Runs this node's candidacy: an election timeout or evidence of the leader's failure starts a
+ * pre-vote, and a won pre-vote starts a vote (Raft 5.2, thesis 9.6).
  */
 final class Campaign {
 
@@ -92,9 +93,9 @@ final class Campaign {
   }
 
   /**
-   * A node that hears no leader and may not campaign asks the members that it knows. Their answers
-   * bring a newer configuration and the leader. A new founder asks, too, so that all learn of its
-   * list. The question proposes no later term, so nobody grants it.
+   * Polls the known members for the leader and a newer configuration, on behalf of a node that
+   * hears no leader and may not campaign. A new founder also uses it to show its list. The request
+   * is a pre-vote for the current term rather than the next, so it cannot start an election.
    */
   void askForNews(long nowNanos) {
     Round round = Round.begin(state.nextRound(), nowNanos, 0);
@@ -122,7 +123,7 @@ final class Campaign {
       if (state.isBallotDurable()) {
         beginPreVote(nowNanos, Cause.TIMED_OUT, "the votes did not come in time");
       } else {
-        // Another term would wait for the same write.
+        // The own vote is not durable yet, and a new term would only queue behind the same write.
         state.updateRoleState(candidate.until(state.drawDeadline(nowNanos)));
       }
     } else if (NanoTime.isDue(candidate.round().resendAtNanos(), nowNanos)) {
@@ -296,7 +297,7 @@ final class Campaign {
     beginVote(nowNanos, cause, reason, state.settings.timing().heartbeatNanos());
   }
 
-  /** A short interval suits voters that are about to get the same proof. */
+  /** A short {@code resendNanos} suits voters that will soon have the same proof of death. */
   private void beginVote(long nowNanos, Cause cause, String reason, long resendNanos) {
     state.beginTerm(state.nextTerm(), Optional.of(state.self));
     Round round = Round.begin(state.nextRound(), nowNanos, resendNanos);
@@ -319,7 +320,7 @@ final class Campaign {
       return;
     }
     if (candidate.round().granted().contains(state.self)) {
-      // The vote was durable before, and now the later start number is durable.
+      // The vote is already counted. This write may have made a raised incarnation durable.
       beginToLeadIfWon(candidate, nowNanos);
       return;
     }
@@ -330,8 +331,8 @@ final class Campaign {
   }
 
   /**
-   * The vote leaves now, so the candidate gets a whole timeout from now on. A lone founder listens
-   * from now on, because its answers did not leave before.
+   * Restarts the election timeout, because the reply with this node's vote leaves only now. A lone
+   * founder starts listening now, because none of its replies could leave earlier.
    */
   void onDurable(Follower follower, long nowNanos) {
     long listening = bootstrap.listeningAloneNanos();
@@ -417,7 +418,10 @@ final class Campaign {
     return Quorum.isReached(state.configuration(), state.settings.minimumQuorum(), round.granted());
   }
 
-  /** Observers have no vote, but show their list while a cluster is founded. */
+  /**
+   * Sends a request to the voters that have not granted it. During the bootstrap, pre-votes also go
+   * to observers, whose replies show their lists.
+   */
   private void ask(Round round, PeerRequest request, long patienceNanos) {
     boolean asksObservers = bootstrap.isOpen() && request instanceof PreVoteRequest;
     for (ConfigurationMember member : state.configuration().members()) {

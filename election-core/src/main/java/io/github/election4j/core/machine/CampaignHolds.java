@@ -5,8 +5,9 @@
 package io.github.election4j.core.machine;
 
 /**
- * Reasons not to campaign for a while. The node is quiet and does not vote either, because a leader
- * may be alive. Or it has resigned, or has let another candidate go first. Immutable.
+ * The reasons not to campaign for a while. Immutable. While {@code quiet}, the node does not vote
+ * either, because a leader may be alive. It is {@code backingOff} after it has resigned, and {@code
+ * heldBack} once it has let another pre-candidate go first.
  */
 record CampaignHolds(
     boolean quiet,

@@ -27,7 +27,7 @@ public enum Cause {
   RESIGNED,
   /** A user has reset this node. */
   RESET,
-  /** The machine below was suspended. */
+  /** The host was suspended. */
   SUSPENDED,
   /** Another configuration is in force. */
   RECONFIGURED,

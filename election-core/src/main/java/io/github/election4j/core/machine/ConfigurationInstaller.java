@@ -41,8 +41,8 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * Only a sole voter can write a newer configuration of its cluster. If it does not know that
-   * configuration, its state directory was lost, and others have led since.
+   * Rejoins the cluster as a sole voter that is shown a newer configuration. Only the sole voter
+   * could have written one, so its state directory was lost, and others may have led since.
    */
   void joinAgain(Configuration newer, long nowNanos) {
     stepDown.stepDown(

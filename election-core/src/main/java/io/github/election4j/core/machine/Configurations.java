@@ -54,9 +54,9 @@ public final class Configurations {
   }
 
   /**
-   * Whether two lists mean the same members in other words: host names in other letters, or IPv6
-   * addresses with other zeros. The origins still differ, because all releases know them. All
-   * members take that of the winner.
+   * Whether two lists name the same founders, ignoring the case of host names and the spelling of
+   * IPv6 addresses. Their origins still differ, because the hash must stay the same across
+   * releases. All members adopt the winner's origin.
    */
   static boolean areSameFounders(Configuration one, Configuration other) {
     return BootstrapState.isOpen(one)

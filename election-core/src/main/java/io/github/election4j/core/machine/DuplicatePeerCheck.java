@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Refuses a later start of a member while an earlier one is heard, because a restarted process is
- * silent first (design, section 5 rule 14, Two processes with one id).
+ * Detects two processes with one peer's id. It refuses a later incarnation while an earlier one is
+ * still heard; a real restart passes, because a restarted process is silent at first (design,
+ * section 5 rule 14, Two processes with one id).
  */
 final class DuplicatePeerCheck {
 
   private final RaftState state;
 
-  /** When the earlier start was last heard, at the last message of the later one. */
+  /** By peer: when the earlier incarnation was last heard, as of the later one's last request. */
   private Map<String, Long> heardAtNanos = Map.of();
 
   DuplicatePeerCheck(RaftState state) {
@@ -27,9 +28,9 @@ final class DuplicatePeerCheck {
   }
 
   /**
-   * {@code GRANTED} if no earlier start is heard. {@code UNAVAILABLE} while it may have ended
-   * since. {@code ANOTHER_ALIVE} if it was heard again after the later one had spoken: only that
-   * proves that both live.
+   * Returns {@code GRANTED} if no earlier incarnation is heard, and {@code UNAVAILABLE} while it
+   * may have ended since it was last heard. Returns {@code ANOTHER_ALIVE} if it was heard again
+   * after the later one's previous request, which alone proves that both run.
    */
   Verdict judge(Sender sender, long nowNanos) {
     long known = state.incarnations().startOf(sender.id());

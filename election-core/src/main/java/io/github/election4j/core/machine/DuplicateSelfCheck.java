@@ -14,10 +14,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Ends a node if another process uses a copy of its state directory, because both could vote
- * (design, section 5 rule 14, Two processes with one id). One peer may be wrong or late. So a
- * quorum must say so for longer than a start takes, or the leader with enough followers: only the
- * leader knows whether a follower is alive.
+ * Fails this node if another process runs on a copy of its state directory, because both could vote
+ * (design, section 5 rule 14, Two processes with one id). One peer may be wrong or late, so a
+ * quorum must report the duplicate for longer than a restart takes. Only the leader knows whether a
+ * follower is alive, so peers that follow a reporting leader count as reporting too.
  */
 final class DuplicateSelfCheck {
 
@@ -25,8 +25,9 @@ final class DuplicateSelfCheck {
   private Optional<Told> told = Optional.empty();
 
   /**
-   * The members that say so, and since when. One answer may arrive twice. So after enough time only
-   * answers to new questions count.
+   * The {@code peers} that report a duplicate, and those {@code hearing} such a peer as their
+   * leader, each with its latest round. A reply may be delivered twice, so only rounds from {@code
+   * countedFrom} count, which is set once the reports have lasted long enough.
    */
   private record Told(
       long sinceNanos, long countedFrom, Map<String, Long> peers, Map<String, Long> hearing) {
@@ -69,10 +70,10 @@ final class DuplicateSelfCheck {
     this.state = state;
   }
 
-  /** Takes a member's verdict on this node's own start. */
+  /** Handles a peer's verdict on this node's incarnation. */
   void onReply(PeerReply reply, long nowNanos) {
     Verdict verdict = reply.header().verdict();
-    // A node with a new record takes a higher start number instead.
+    // On its first start a node raises its incarnation instead: see RaftState.incarnateAfter.
     boolean outdated = verdict == Verdict.STALE_INCARNATION && !state.isFirstStart();
     String peer = reply.header().sender().id();
     long round = reply.header().round();

@@ -13,13 +13,13 @@ import io.github.election4j.wire.WireLimits;
 import java.util.Optional;
 
 /**
- * The state that survives a crash: ballot, configuration and longest promise. It also knows which
- * part is durable, and which part the present write makes durable. Later changes share the next
- * write.
+ * The state that survives a crash: ballot, configuration and longest promise. Tracks how many
+ * writes each part still needs to be durable, by which {@link Outbox} holds effects back. One write
+ * is in flight at a time, and changes made meanwhile share the next one.
  */
 final class DurableState {
 
-  /** The parts of the record. Messages to others rest on some of them. */
+  /** A selection of the record's parts, such as those that must be durable before an effect. */
   record Parts(boolean ballot, boolean configuration, boolean promise) {
 
     static final Parts NONE = new Parts(false, false, false);
@@ -184,7 +184,10 @@ final class DurableState {
     ballotWrites = nextWrite();
   }
 
-  /** A change belongs to the write after the one under way. */
+  /**
+   * Marks the record unsaved, and returns how many writes must end until a change made now is
+   * durable. A write in flight does not contain the change.
+   */
   private int nextWrite() {
     unsaved = true;
     return underWay.isPresent() ? 2 : 1;

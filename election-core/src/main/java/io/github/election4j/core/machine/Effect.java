@@ -12,9 +12,9 @@ import io.github.election4j.wire.VoteRecord;
 import java.util.Optional;
 
 /**
- * An action for the runtime. It begins the effects in the given order, and those of one step before
- * those of the next. No effect blocks. If one must wait for the disk, the machine gives it out
- * later.
+ * An action for the driver, which starts effects in list order, and those of one step before those
+ * of the next. No effect blocks. The machine holds back an effect that depends on a write, and
+ * emits it in a later step.
  */
 public sealed interface Effect {
 
@@ -28,8 +28,8 @@ public sealed interface Effect {
   record Respond(long number, PeerReply reply) implements Effect {}
 
   /**
-   * Sends a request, and returns {@link Input.ReplyReceived} or {@link Input.CallFailed} with this
-   * request. The answer is of use for that long; 0 means the usual time limit.
+   * Sends a request. The driver reports the result as {@link Input.ReplyReceived} or {@link
+   * Input.CallFailed}. A {@code timeoutNanos} of 0 means the default timeout.
    */
   record Call(String peer, PeerRequest request, long timeoutNanos) implements Effect {}
 

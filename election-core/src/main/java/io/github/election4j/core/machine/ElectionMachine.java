@@ -271,11 +271,11 @@ public final class ElectionMachine {
   }
 
   /**
-   * A very late wake-up means that this process stood still. It first processes the received
-   * messages, and waits for one heartbeat before it considers its leader silent (design, section 4
-   * rule 11, Late wake-ups). It does not wait for a leader that it suspects or has only been told
-   * of: no heartbeat is expected, and nodes that are always late would refuse each other's
-   * pre-votes without end.
+   * Detects a pause of this process by a very late timer. The leader's messages may still be
+   * queued, so the node stays quiet for one heartbeat interval before it treats the leader as
+   * silent (design, section 4 rule 11, Late wake-ups). It does not wait for a leader that it
+   * suspects or knows only from hints: no heartbeat is expected, and nodes that are always late
+   * would refuse each other's pre-votes forever.
    */
   private void noteLateness(long nowNanos) {
     long limit = state.settings.timing().heartbeatNanos();
@@ -292,8 +292,8 @@ public final class ElectionMachine {
   }
 
   /**
-   * There is one timer, which moves only to an earlier moment. If it fires too early, it is armed
-   * again. An input that comes in place of a heartbeat moves it to a later one, too.
+   * Arms the single timer. An armed timer only moves earlier; one that fires too early is armed
+   * again. Inputs that report beats clear {@code armedNanos}, so they can also move it later.
    */
   private void rearm(long nowNanos) {
     if (state.isEnded()) {

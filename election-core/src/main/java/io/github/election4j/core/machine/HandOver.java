@@ -46,7 +46,7 @@ final class HandOver {
   }
 
   private void ask(Leader leading, Optional<String> wanted, long nowNanos) {
-    // A disk may take longer than a heartbeat.
+    // A staged configuration must become durable first, which may outlast a heartbeat interval.
     long patience =
         state.durable.isStaging()
             ? state.settings.timing().handOverNanos()
@@ -55,7 +55,10 @@ final class HandOver {
     tryToBegin(nowNanos);
   }
 
-  /** A hand-over has waited for this configuration, and others must first receive it. */
+  /**
+   * Restarts the deadline of a hand-over that has waited for the new configuration, which the
+   * successor must still receive.
+   */
   void onConfigured(long nowNanos) {
     if (state.role() instanceof Leader leading
         && leading.handOver().phase() == HandOverProgress.Phase.SUCCESSOR_CATCHING_UP) {
@@ -173,7 +176,7 @@ final class HandOver {
     }
   }
 
-  /** The task may still act for the old leader. So nothing is released, and the lease runs out. */
+  /** Safety: a task may still act as the leader, so nothing is released and the lease runs out. */
   void onTasksOverran(long term, long nowNanos) {
     if (isWaitingForTasks(term)) {
       giveWay(
@@ -203,7 +206,7 @@ final class HandOver {
       return;
     }
     state.updateRoleState(leading.with(leading.handOver().trying(successor.get())));
-    // The node's own readers must see the end of the lease before the release leaves.
+    // Safety: local readers must see the end of the lease before the release is sent.
     state.publishChanges();
     Release release = new Release(state.self, state.term());
     state.emit(

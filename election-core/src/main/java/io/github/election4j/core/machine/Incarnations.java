@@ -11,10 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The latest known start of each peer. Immutable. */
+/** The latest known incarnation of each peer. Immutable. */
 record Incarnations(Map<String, Sender> latest) {
 
-  /** Starts are counted from 1. */
+  /** Stands for an unknown incarnation; real ones count from 1. */
   static final long NO_START = 0;
 
   static final Incarnations NONE = new Incarnations(Map.of());
@@ -23,7 +23,7 @@ record Incarnations(Map<String, Sender> latest) {
     return Optional.ofNullable(latest.get(peer));
   }
 
-  /** The latest known start of a peer; none if it has never proved one. */
+  /** The latest known incarnation of a peer, or {@link #NO_START} if it has proved none. */
   long startOf(String peer) {
     Sender known = latest.get(peer);
     return known == null ? NO_START : known.incarnation();
@@ -33,7 +33,7 @@ record Incarnations(Map<String, Sender> latest) {
     return peer.incarnation() < startOf(peer.id());
   }
 
-  /** The later known start, if the peer's is an earlier one. */
+  /** The known incarnation, if it is later than the one that {@code peer} presents. */
   Optional<Long> newerThan(Sender peer) {
     return isStale(peer) ? of(peer.id()).map(Sender::incarnation) : Optional.empty();
   }
@@ -45,8 +45,8 @@ record Incarnations(Map<String, Sender> latest) {
   }
 
   /**
-   * Notes a peer without proof. Its priority counts. Its start number and identity do not, because
-   * false ones would silence the real member.
+   * Records only the priority of an unverified sender. A forged incarnation or identity would
+   * silence the real member.
    */
   Incarnations withWordOf(Sender peer) {
     String id = peer.id();

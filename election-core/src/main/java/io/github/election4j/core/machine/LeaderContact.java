@@ -11,7 +11,10 @@ import io.github.election4j.wire.Sender;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The known leader. {@code heardAs} is empty if others have only told of it. */
+/**
+ * The leader that this node knows. {@code heardAs} is the incarnation in its heartbeats, and is
+ * empty if the leader is known only from other members' hints.
+ */
 record LeaderContact(
     long term, String id, OptionalLong heardAs, long heardAtNanos, boolean suspected) {
 

@@ -86,7 +86,10 @@ final class LeaderDuties {
                     : member);
   }
 
-  /** A granted vote is a promise, too. So the election itself gives the first lease. */
+  /**
+   * Seeds the progress with the votes. A granted vote is also a promise, so the election itself
+   * gives the first lease.
+   */
   private ProgressTracker votesAsAnswers(Candidate candidate, long nowNanos) {
     Round votes = candidate.round();
     SentRound round = new SentRound(votes.number(), votes.sentAtNanos());
@@ -100,7 +103,10 @@ final class LeaderDuties {
 
   // ---- heartbeats
 
-  /** Sends the next round to all members. The time is read before any byte is sent. */
+  /**
+   * Sends the next round to all members. Safety: the lease counts from {@code nowNanos}, which must
+   * have been read before any byte of the round is sent.
+   */
   void sendHeartbeats(long nowNanos) {
     Leader leading = leading();
     state.forgetLongPromises(nowNanos);
@@ -160,7 +166,9 @@ final class LeaderDuties {
         Optional.of(state.configuration()));
   }
 
-  /** Takes an answer. Refusals and answers to old rounds give no lease. */
+  /**
+   * Handles a heartbeat reply. A refusal, or a reply to a round no longer tracked, gives no lease.
+   */
   void onAnswer(HeartbeatReply reply, long nowNanos) {
     Leader leading = leading();
     Optional<SentRound> round = leading.progress().sentRound(reply.header().round());
@@ -181,8 +189,8 @@ final class LeaderDuties {
   }
 
   /**
-   * Takes answers that peers have given again. Each counts from the moment at which the heartbeat
-   * was sent again.
+   * Handles confirmations of repeated heartbeats. Each counts from the time at which its beat was
+   * sent (design, section 4 rule 16, Repetition).
    */
   void onHeartbeatsAcked(Map<String, Beat> beats, long nowNanos) {
     if (!(state.role() instanceof Leader leading)) {
@@ -253,9 +261,9 @@ final class LeaderDuties {
   }
 
   /**
-   * Announces the leadership when it is active. Promises to others have run out, the founders
-   * agree, and the lease lasts until the answers to the next heartbeats. A shorter lease would be
-   * lost while they are under way.
+   * Makes an elected leader active, once the promises to other leaders have run out (unless
+   * activation is {@code WHEN_ELECTED}), the bootstrap allows it, and the lease will last until the
+   * replies to the next heartbeats. A shorter lease would expire while they are in flight.
    */
   void noteGain(long nowNanos) {
     Leader leading = leading();
@@ -288,8 +296,9 @@ final class LeaderDuties {
   }
 
   /**
-   * When this leader sends heartbeats itself. It sends none while the transport repeats them to all
-   * peers, and fewer if the others are silent: they have given up this leader already.
+   * When this leader must next send plain heartbeats. It sends none while the transport repeats
+   * them to all peers, and one per shortest election timeout if all peers without a repetition have
+   * been silent for that long.
    */
   private long heartbeatDueNanos(Leader leading, long nowNanos) {
     ProgressTracker progress = leading.progress();
@@ -333,7 +342,10 @@ final class LeaderDuties {
         && leading.progress().isHeldBy(peer, inForce.id());
   }
 
-  /** Whether it is active with a lease that ends, and has no farewell to send. */
+  /**
+   * Whether the leader is active, has a lease that needs renewal, and owes no heartbeats to removed
+   * members.
+   */
   boolean onlyBeats(Leader leading, long nowNanos) {
     return leading.tenure().wasAnnounced()
         && !state.isSoleVoter()

@@ -21,7 +21,9 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
 
   public static final Lease NONE = new Lease(false, 0, 0);
 
-  /** Written out, because each beat compares it: what a record inherits is slow when cold. */
+  /**
+   * Hand-written, because every beat calls it and a record's generated method is slow when cold.
+   */
   @Override
   public boolean equals(Object other) {
     return other instanceof Lease lease
@@ -59,8 +61,9 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
   }
 
   /**
-   * Likewise during an unconfirmed change of voters, which needs a quorum of both configurations.
-   * Promises from before the change keep their length.
+   * The end of the lease during an unconfirmed change of voters. Safety: it grows only with a
+   * quorum of both configurations. It never falls below {@code frozenNanos}, the end of the lease
+   * from before the change (design, section 5 rule 6, The lease during a change).
    */
   public static long untilNanosDuringChange(
       long momentNanos, long previousMomentNanos, long lengthNanos, long frozenNanos) {

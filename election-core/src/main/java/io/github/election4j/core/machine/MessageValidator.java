@@ -26,8 +26,7 @@ final class MessageValidator {
   private static final long MAX_MISSED_CHANGES = 1L << 20;
 
   /**
-   * A member with volatile votes draws a start number below 2^40, because no record tells it the
-   * last one.
+   * A member with volatile votes has no record of its last incarnation, and draws one below 2^40.
    */
   private static final long WIDEST_DRAW = 1L << 40;
 
@@ -43,7 +42,7 @@ final class MessageValidator {
     this.state = state;
   }
 
-  /** The fault of a request, in words. */
+  /** Returns why a request is implausible, or empty if it is plausible. */
   Optional<String> validate(PeerRequest request) {
     long term = request.header().term();
     Optional<String> ofSender =
@@ -68,7 +67,7 @@ final class MessageValidator {
         });
   }
 
-  /** The fault of a reply, in words. */
+  /** Returns why a reply is implausible, or empty if it is plausible. */
   Optional<String> validate(PeerReply reply) {
     long term = reply.header().term();
     Optional<Long> ownStart = reply.header().hints().incarnation();
@@ -156,7 +155,7 @@ final class MessageValidator {
                 .formatted(promiseNanos / 1_000_000, longest / 1_000_000));
   }
 
-  /** Otherwise a false voter could make a winner wait. */
+  /** Bounds the promise that a voter reports, with which it could otherwise stall the winner. */
   private Optional<String> validateRemainingPromise(PeerReply.VoteReply vote) {
     return state.settings.activation() == Activation.WHEN_EXCLUSIVE
         ? validatePromise(vote.remainingPromiseNanos())

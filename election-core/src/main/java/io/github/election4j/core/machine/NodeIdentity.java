@@ -6,5 +6,8 @@ package io.github.election4j.core.machine;
 
 import io.github.election4j.Member;
 
-/** The hints count unless the record has an identity and a higher start number. */
+/**
+ * This member, with its initial incarnation and identity. A stored identity wins over the hint, and
+ * the incarnation is always above the stored one.
+ */
 public record NodeIdentity(Member self, long incarnationHint, long identityHint) {}

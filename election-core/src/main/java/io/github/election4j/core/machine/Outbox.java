@@ -29,7 +29,7 @@ final class Outbox {
   /** The effects that wait for the disk, in order. */
   private List<Held> held = List.of();
 
-  /** So many writes must end first. */
+  /** An effect, and the number of writes that must complete before it is released. */
   private record Held(Effect effect, int writes) {}
 
   Outbox(DurableState durable) {
@@ -53,7 +53,10 @@ final class Outbox {
     }
   }
 
-  /** Shows the loss of a leadership at once, and no earlier view after it. */
+  /**
+   * Publishes the loss of leadership without waiting for the disk. Safety: held views are dropped,
+   * because one released later could show the lease again.
+   */
   void publishNow(NodeView view) {
     held = held.stream().filter(each -> !(each.effect instanceof Effect.Publish)).toList();
     effects.add(new Effect.Publish(view));
@@ -62,14 +65,14 @@ final class Outbox {
   private Parts dependsOn(Effect effect) {
     return switch (effect) {
       case Effect.Respond respond -> dependsOn(respond.reply());
-      // Two majorities of a term share a voter. A crash could take back only the candidate's own
-      // vote, and the candidate counts it when it is durable.
+      // Safety: a vote request need not wait for the ballot. A crash could lose only the
+      // candidate's own vote, and the candidate does not count that until it is durable.
       case Effect.Call call when call.request() instanceof PeerRequest.VoteRequest vote ->
           isOfDurableStart(vote) ? Parts.NONE : Parts.BALLOT;
       // The loss is real, whatever happens to the disk.
       case Effect.Announce told when told.event() instanceof ElectionEvent.LeadershipLost ->
           Parts.NONE;
-      // It comes first and shows the loaded record.
+      // Started is the first event, and reports only what was loaded.
       case Effect.Announce told when told.event() instanceof ElectionEvent.Started -> Parts.NONE;
       case Effect.Announce told when told.event() instanceof ElectionEvent.MembersChanged ->
           Parts.BALLOT_AND_CONFIGURATION;
@@ -87,17 +90,20 @@ final class Outbox {
     };
   }
 
-  /** After a crash another start would have the same number (design, section 3 rule 1, Terms). */
+  /**
+   * Whether the request's incarnation is durable. If it is not, a restart would reuse the number
+   * (design, section 3 rule 1, Terms).
+   */
   private boolean isOfDurableStart(PeerRequest request) {
     return request.header().sender().incarnation() == durable.durable().incarnation();
   }
 
   private Parts dependsOn(PeerReply reply) {
     return switch (reply) {
-      // One record holds term, vote and configuration. The promise is part of the answer.
+      // Safety: a granted vote waits for term, vote, configuration and promise length. A restart
+      // that forgot one of them could vote twice or break the promise.
       case PeerReply.VoteReply vote when vote.granted() -> Parts.ALL;
-      // The reply confirms only the configuration that it names, which may be older than the
-      // present write.
+      // A reply that confirms the durable configuration need not wait for the write of a newer one.
       case PeerReply.HeartbeatReply heartbeat when heartbeat.granted() ->
           heartbeat.configurationId().equals(durable.durable().configuration().id())
               ? Parts.BALLOT_AND_PROMISE

@@ -15,9 +15,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The rounds of heartbeats that a leader has sent, and the newest one that each peer has answered.
- * Immutable. Answers to rounds before {@code electorateSince} belong to another configuration. The
- * {@code repeating} peers have confirmed a repeated heartbeat since their last plain reply.
+ * The heartbeat rounds that a leader has sent, and the newest one that each peer has granted.
+ * Immutable. Rounds before {@code electorateSince} predate the last change of voters, and renew no
+ * lease. The {@code repeating} peers have confirmed a repeated heartbeat since their last plain
+ * reply.
  */
 record ProgressTracker(
     List<SentRound> sent,
@@ -62,7 +63,7 @@ record ProgressTracker(
     return new ProgressTracker(List.of(kept), electorateSince, answered, dueNanos, repeating);
   }
 
-  /** No heartbeat is repeated, and the next one is due then, if it is not due earlier. */
+  /** Marks all repetitions as ended, and makes the next heartbeat due by {@code nanos}. */
   ProgressTracker dueAt(long nanos) {
     return new ProgressTracker(
         sent, electorateSince, answered, NanoTime.earlier(heartbeatDueNanos, nanos), Set.of());
@@ -76,7 +77,7 @@ record ProgressTracker(
     return index < 0 ? Optional.empty() : Optional.of(sent.get(index));
   }
 
-  /** An answer to a heartbeat that was sent once: the next one must be sent, too. */
+  /** Records the reply to a plain heartbeat. The peer no longer counts as {@code repeating}. */
   ProgressTracker withAnswer(Answer answer) {
     int known = indexOf(answer.peer);
     return withAnswers(known < 0 ? inserted(answer) : replaced(known, answer))
@@ -115,9 +116,9 @@ record ProgressTracker(
   }
 
   /**
-   * Peers have given their answers to these rounds again, which then count from when they were sent
-   * again. If this node has accepted none since that round, it has refused the one that is
-   * repeated.
+   * Advances each peer's send time to that of its confirmed beat. Safety: a beat counts only if
+   * this leader has accepted the peer's reply to that round or a later one. Otherwise the transport
+   * is repeating a reply that the machine refused.
    */
   ProgressTracker withAcks(Map<String, Beat> beats, long gapNanos) {
     Answer[] all = answered.toArray(new Answer[answered.size()]);

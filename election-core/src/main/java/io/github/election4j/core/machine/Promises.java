@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The promises of a voter: until a moment of its own clock it helps no other member to become
- * active (design, section 4 rule 1, Promise). It may still vote, and the winner waits. Immutable.
- * Until {@code forgottenUntilNanos} a promise from before a restart may be outstanding.
+ * A voter's outstanding promises. Until a promise ends on the voter's clock, it helps no other
+ * member to become active (design, section 4 rule 1, Promise). It may still vote, and the winner
+ * waits. Immutable. Until {@code forgottenUntilNanos} a promise from before a restart may be
+ * outstanding.
  */
 record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgottenLengthNanos) {
 
@@ -23,7 +24,10 @@ record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgot
    */
   record Promise(long term, String holder, long untilNanos, long lengthNanos) {}
 
-  /** A restarted voter assumes that it made its longest promise at the last moment. */
+  /**
+   * Safety: promises are not persisted, so a restarted voter assumes that it has just made the
+   * longest one that it may owe (design, section 4 rule 5, Restart).
+   */
   static Promises afterRestart(long nowNanos, long longestPromiseNanos) {
     return longestPromiseNanos == 0
         ? NONE
@@ -53,7 +57,10 @@ record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgot
     return some.isEmpty() ? List.of(one) : Stream.concat(some.stream(), Stream.of(one)).toList();
   }
 
-  /** Voids the promise to this leader in the released term only. */
+  /**
+   * Voids the promise to the releasing leader. Safety: in the released term only, because a release
+   * may arrive late, when a leader of another term is active.
+   */
   Promises released(Release release) {
     List<Promise> kept =
         outstanding.stream()

@@ -30,8 +30,9 @@ final class Quorum {
   }
 
   /**
-   * When the newest round was sent that a quorum has answered. The leader's own answer counts from
-   * {@code leaderNanos}. {@code never} stands for a voter without an answer, and for no quorum.
+   * The latest send time that a quorum has confirmed, from which the lease counts. The leader
+   * confirms itself at {@code leaderNanos}. {@code never} stands for a voter without a
+   * confirmation, and is the result if there is no quorum.
    */
   static long latestMoment(
       Configuration configuration,

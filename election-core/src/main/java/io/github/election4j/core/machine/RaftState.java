@@ -190,8 +190,8 @@ final class RaftState {
   }
 
   /**
-   * Whether the configuration has no identity of another member, so that their word counts without
-   * proof.
+   * Whether the configuration records no other member's identity, so that this node cannot verify
+   * any sender by it.
    */
   boolean knowsNobody() {
     for (ConfigurationMember member : configuration().members()) {
@@ -214,7 +214,7 @@ final class RaftState {
     return "this member does not lead: its role is %s; ask the leader".formatted(role.role());
   }
 
-  // ---- the one door for role changes
+  // ---- role changes
 
   /** Changes the role. The old lease ends first, before any other effect. */
   void become(RoleState next, Cause cause, String reason) {
@@ -270,7 +270,10 @@ final class RaftState {
     publishLoss(leading, cause, reason);
   }
 
-  /** No reader may see a valid lease after this, whatever follows. */
+  /**
+   * Publishes the view without a lease ahead of all later effects. Safety: no peer may learn that
+   * this node has stopped leading while local readers still see a valid lease.
+   */
   private void publishLoss(RoleState.Leader leading, Cause cause, String reason) {
     NodeView view = view();
     published = Optional.of(view);
@@ -308,7 +311,10 @@ final class RaftState {
     }
   }
 
-  /** A node with a new record continues with a higher start number than others know. */
+  /**
+   * On a first start, raises the incarnation above the one that a peer remembers. Safety: a node
+   * with a loaded record must not, because that record may be an old copy that lacks a vote.
+   */
   void incarnateAfter(long incarnation) {
     if (firstStart && incarnation >= sender().incarnation()) {
       durable.incarnate(incarnation + 1);
@@ -399,8 +405,8 @@ final class RaftState {
   }
 
   /**
-   * With the timeout that was drawn last. So a heartbeat only ever postpones the deadline, and no
-   * earlier timer has to be set.
+   * The next deadline, with the timeout that was drawn last. A heartbeat therefore only postpones
+   * the deadline, and never needs an earlier timer.
    */
   long nextDeadline(long nowNanos) {
     return holds.backingOff()

@@ -103,8 +103,9 @@ final class Reconfiguration {
   }
 
   /**
-   * Whether a change may begin. The current configuration is confirmed, and the promises to earlier
-   * leaders have run out. After two steps their quorums might share no voter with the new ones.
+   * Whether a change may begin: the current configuration is confirmed, and the promises to earlier
+   * leaders have run out. Safety: after two more steps, the quorums of those leaders might share no
+   * voter with the new ones (design, section 5 rule 2, Change).
    */
   private boolean mayChange(Leader leading, long nowNanos) {
     return leading.tenure().isActive(nowNanos)
@@ -228,7 +229,7 @@ final class Reconfiguration {
               .with(unconfirmed)
               .with(leading.progress().withElectorateSince(state.peekNextRound())));
     }
-    // Confirmations of older heartbeats would renew the lease without a quorum of both
+    // Safety: confirmations of older heartbeats would renew the lease without a quorum of both
     // configurations (design, section 5 rule 6, The lease during a change).
     state.emit(new Effect.StopRepeating());
     state.emit(new Effect.Announce(Configurations.changed(state.term(), state.configuration())));

@@ -88,7 +88,8 @@ final class ReconfigurationPlanner {
   }
 
   /**
-   * All changes without a voter in one step: addresses, priorities, and observers that come or go.
+   * Applies, in one step, the changes that leave the set of voters as it is: addresses, priorities,
+   * and added or removed observers.
    */
   private Configuration prepared() {
     List<ConfigurationMember> members = new ArrayList<>();

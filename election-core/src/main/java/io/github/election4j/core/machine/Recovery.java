@@ -24,7 +24,7 @@ public final class Recovery {
   /** The last era with elections. */
   public static final int LAST_ERA = Era.LAST;
 
-  /** Peers with a later number have ended with the lost cluster. */
+  /** The incarnation can start over, because the peers that remember a later one have stopped. */
   private static final long FIRST_INCARNATION = 1;
 
   private Recovery() {}

@@ -21,8 +21,8 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 
 /**
- * Takes the replies. A reply counts only for the request that it answers, in the same start, term,
- * role and round (design, section 3 rule 6, Replies).
+ * Handles replies. A reply counts only for its own request, in the same incarnation, term, role and
+ * round (design, section 3 rule 6, Replies).
  */
 final class Replies {
 
@@ -60,7 +60,7 @@ final class Replies {
       return;
     }
     if (reply.header().verdict() != Verdict.UNAVAILABLE) {
-      // This node could not write down its start number.
+      // An UNAVAILABLE peer may not have persisted its incarnation, so do not record it.
       state.noteIncarnation(reply.header().sender(), true);
     }
     duplicateSelfCheck.onReply(reply, nowNanos);
@@ -83,8 +83,9 @@ final class Replies {
   }
 
   /**
-   * A member with a wiped disk learns from the configuration that its word does not count. A late
-   * reply, after answers to newer rounds, comes from an earlier process or disk.
+   * Makes the leader resend the configuration to a peer with a wiped disk, which learns from it
+   * that it has no vote. Skipped if the peer has replied to a newer round: the reply is then a late
+   * one from an earlier process or disk.
    */
   private void resendConfigurationIfWiped(ReplyHeader reply) {
     Sender peer = reply.sender();

@@ -9,9 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A round of questions to all voters, with their grants. Immutable. Replies to other rounds do not
- * count (design, section 3 rule 6, Replies). The time is read before the first question leaves, and
- * a repetition does not change it. The pauses between repetitions double.
+ * One round of pre-vote or vote requests, with the voters that have granted it. Immutable. Replies
+ * to other rounds do not count (design, section 3 rule 6, Replies). The pause between resends
+ * doubles, up to a limit. Safety: a resend keeps {@code sentAtNanos}, because the first lease
+ * counts from it and a grant may belong to the first request.
  */
 record Round(
     long number, long sentAtNanos, Set<String> granted, long resendAtNanos, long pauseNanos) {

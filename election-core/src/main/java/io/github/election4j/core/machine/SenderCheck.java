@@ -18,9 +18,9 @@ import io.github.election4j.wire.Verdict;
 import java.util.Optional;
 
 /**
- * Decides whose messages count: those of members of the newest configuration, in their latest
- * start, with the state directory of their first confirmation (design, section 3 rule 1 and section
- * 5).
+ * Decides whose messages count: those from a member of the newest configuration, in its latest
+ * incarnation, with the state directory that the configuration records (design, section 3 rule 1,
+ * Terms, and section 5).
  */
 final class SenderCheck {
 
@@ -89,8 +89,9 @@ final class SenderCheck {
   }
 
   /**
-   * Notes the sender of a request. Its start number counts only if the request is not turned away.
-   * Otherwise a copy of a state directory could silence the real member.
+   * Records the sender of a request. Its incarnation counts only if the sender is verified and the
+   * request is not turned away. Otherwise a copy of a state directory could silence the real
+   * member.
    */
   void note(Sender sender, Input.Caller caller, boolean turnedAway) {
     boolean known = caller.proved() || isIdentified(sender);
@@ -175,7 +176,7 @@ final class SenderCheck {
             && leading.change().previous().map(before -> before.names(peer)).orElse(false));
   }
 
-  /** Whether the peer refused the request because it does not know this node. */
+  /** Whether the reply has a {@link #bareHeader}, which a peer sends to unknown senders. */
   private static boolean isBare(PeerReply reply) {
     return reply.header().sender().identity() == ConfigurationMember.UNKNOWN_IDENTITY;
   }
@@ -255,7 +256,7 @@ final class SenderCheck {
         && member.get().identity() == sender.identity();
   }
 
-  /** Everybody knows the identity of volatile votes. */
+  /** Whether the member's identity proves anything. That of volatile votes is a public constant. */
   private static boolean isSecret(ConfigurationMember member) {
     return member.isIdentified() && member.identity() != ConfigurationMember.VOLATILE_IDENTITY;
   }
@@ -297,7 +298,10 @@ final class SenderCheck {
         .orElse("an unknown address");
   }
 
-  /** A member with a new state directory has forgotten its votes and could vote twice. */
+  /**
+   * Whether the sender has the recorded identity, if there is one; warns if it has another. Safety:
+   * a member with a new state directory has forgotten its votes and could vote twice.
+   */
   boolean isKnownDisk(ConfigurationMember member, Sender sender) {
     boolean known = !member.isIdentified() || member.identity() == sender.identity();
     if (!known && sender.identity() != ConfigurationMember.UNKNOWN_IDENTITY) {
@@ -336,7 +340,8 @@ final class SenderCheck {
    * member.
    */
   ReplyHeader bareHeader(PeerRequest request, Verdict verdict) {
-    // Founders with other lists must learn this while the cluster is founded.
+    // The incarnation is shown only during the bootstrap, so that founders can discard stale
+    // replies.
     long start = bootstrap.isOpen() ? state.sender().incarnation() : 0;
     Sender unnamed = new Sender(state.self, start, ConfigurationMember.UNKNOWN_IDENTITY);
     return new ReplyHeader(

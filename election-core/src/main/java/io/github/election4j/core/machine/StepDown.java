@@ -51,7 +51,9 @@ final class StepDown {
     return state.isVoter() ? new Follower(deadlineNanos) : new Observer(deadlineNanos);
   }
 
-  /** After a long silence this node names no leader to others. */
+  /**
+   * Forgets the leader after a timeout, unless it is known from a recent hint of another member.
+   */
   void forgetSilentLeader(long nowNanos) {
     long longest = state.settings.timing().maxElectionNanos();
     if (!state.leader().map(contact -> contact.isHintedLately(nowNanos, longest)).orElse(false)) {

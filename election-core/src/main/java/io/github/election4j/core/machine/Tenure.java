@@ -67,8 +67,9 @@ record Tenure(Start start, long leaseUntilNanos, Stage stage) {
   }
 
   /**
-   * When a leader without answers of a quorum steps down (check-quorum, thesis 6.2). If its votes
-   * took too long to give a lease, it has the length of one to get its first.
+   * When a leader steps down unless a quorum replies (check-quorum, thesis 6.2). A leader that is
+   * not active gets at least one lease length from its election, because its votes may have taken
+   * too long to give it a lease.
    */
   long stepDownAtNanos(long leaseNanos) {
     return stage == Stage.GAINED

@@ -34,7 +34,8 @@ final class Terms {
       return true;
     }
     long term = request.header().term();
-    // A vote begins its term in the same write. After two writes a crash could forget the vote.
+    // Safety: Voter adopts the term of a vote request together with the vote, in one write. With
+    // two writes a crash could keep the term and lose the vote.
     if (!(request instanceof PeerRequest.VoteRequest)) {
       follow(term, nowNanos);
     }

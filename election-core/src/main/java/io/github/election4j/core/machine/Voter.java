@@ -26,7 +26,10 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.util.Optional;
 
-/** The answers to requests (Raft 5.1 and 5.2, thesis 4.2.3 and 9.6; design, sections 3 and 4). */
+/**
+ * Decides the reply to each request (Raft 5.1 and 5.2, thesis 4.2.3 and 9.6; design, sections 3 and
+ * 4).
+ */
 final class Voter {
 
   private final RaftState state;
@@ -40,7 +43,7 @@ final class Voter {
 
   private Optional<GrantedStart> granted = Optional.empty();
 
-  /** The start of the candidate that got the vote of a term. */
+  /** The incarnation of the candidate that received this node's vote in a term. */
   private record GrantedStart(long term, long incarnation) {}
 
   Voter(RaftState state, Terms terms, SenderCheck senders, StepDown stepDown, Campaign campaign) {
@@ -51,7 +54,7 @@ final class Voter {
     this.campaign = campaign;
   }
 
-  /** The answer leaves when the promise and the vote in it are durable. */
+  /** Returns the reply, which {@link Outbox} holds until its vote and promise are durable. */
   PeerReply answer(PeerRequest request, Input.Caller caller, long nowNanos) {
     Verdict sender = senders.check(request, caller, nowNanos);
     if (sender != Verdict.GRANTED) {
@@ -128,7 +131,8 @@ final class Voter {
     }
     Verdict turnedAway = isTurnedAway(Optional.empty(), nowNanos);
     boolean later = request.proposedTerm() > state.term();
-    // A founder that still listens also answers a question for news, which shows its list.
+    // A founder that is still quiet returns TERM_NOT_NEWER to Campaign.askForNews, not UNAVAILABLE,
+    // so that the reply counts as agreement with the sender's list.
     return later || turnedAway == Verdict.LEADER_ALIVE ? turnedAway : Verdict.TERM_NOT_NEWER;
   }
 
@@ -212,10 +216,10 @@ final class Voter {
   }
 
   /**
-   * A node votes in a term only if its own term is lower, or again for the same candidate. Raft
-   * also grants in the own term, which would elect two leaders during a change of members (design,
-   * section 5 rule 8, The trap). Another start of the candidate is another candidate, because both
-   * would count the vote.
+   * Safety: a node grants a vote only if its own term is lower, or again to the same candidate.
+   * Raft also grants a first vote in the current term, which here could elect two leaders during a
+   * reconfiguration (design, section 5 rule 8, The trap). Another incarnation of the candidate is
+   * another candidate, because both would count the vote.
    */
   private Verdict judgeVote(VoteRequest request) {
     String candidate = request.header().sender().id();
@@ -253,9 +257,9 @@ final class Voter {
   // ---- heartbeat
 
   /**
-   * The answer to a heartbeat with a configuration waits until that is durable, and confirms it.
-   * Later answers do not wait and confirm the durable one, because the leader's lease must not
-   * depend on this disk.
+   * Accepts a heartbeat. If it installs a configuration, the reply confirms that one and waits
+   * until it is durable. Other replies confirm the configuration that is already durable, so that
+   * the leader's lease does not depend on this disk.
    */
   private PeerReply answer(Heartbeat request, long nowNanos) {
     lastHeartbeat = Optional.of(request);
@@ -277,7 +281,10 @@ final class Voter {
     state.promise(state.term(), leader.id(), nowNanos, request.promiseNanos());
   }
 
-  /** The last heartbeat counts again from this time, because its reply was repeated. */
+  /**
+   * Renews the promise of the last heartbeat from {@code heardNanos}, when the transport last
+   * repeated it. Safety: the leader may have extended its lease by that beat.
+   */
   void onLeaderHeard(long heardNanos) {
     Heartbeat last = lastHeartbeat.orElseThrow();
     Sender sender = last.header().sender();

@@ -9,10 +9,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Tells an operator of each fault once, until it is settled. */
+/** Emits each warning for the operator once, until its cause is resolved. */
 final class Warnings {
 
-  /** Bounds the memory for invented names. */
+  /** Bounds the memory that senders with made-up ids can consume. */
   private static final int MAX_REMEMBERED = 512;
 
   private final RaftState state;
