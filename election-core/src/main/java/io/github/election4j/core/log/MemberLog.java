@@ -37,7 +37,7 @@ public final class MemberLog {
   private static final LogQueue QUEUE =
       new LogQueue(() -> System.getLogger("io.github.election4j.core"));
 
-  /** Whether a thread writes nothing; threads have it from those that start them. */
+  /** Whether the current thread's lines are discarded. Inherited by the threads that it starts. */
   private static final InheritableThreadLocal<Boolean> SILENT = new InheritableThreadLocal<>();
 
   private static final String UNKNOWN = "-";
@@ -151,19 +151,17 @@ public final class MemberLog {
 
     private static final long IDLE_SECONDS = 10;
 
-    /**
-     * An unwanted line asks the logger again after this time, since each question wakes a thread.
-     */
+    /** How long the logger's level is cached, because checking it wakes the log thread. */
     static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Supplier<Logger> loggers;
 
-    /** One that takes no lock. */
+    /** A {@link LinkedTransferQueue}, because adding to it takes no lock. */
     private final BlockingQueue<Runnable> lines = new LinkedTransferQueue<>();
 
     private final AtomicLong leftOut = new AtomicLong();
 
-    /** The lines so far, and those of the latest flush: a thousand closes need not each wait. */
+    /** The number of lines queued. A flush returns at once if {@code flushed} has reached it. */
     private final AtomicLong added = new AtomicLong();
 
     private volatile long flushed;
@@ -243,10 +241,10 @@ public final class MemberLog {
         do {
           writeUntilIdle();
           alive.set(false);
-          // A line that came between these two lines found a thread that was about to end.
+          // A line queued just before alive was cleared started no thread, so check again.
         } while (!lines.isEmpty() && alive.compareAndSet(false, true));
       } catch (Throwable noMemory) {
-        // To wait takes memory, too. The thread ends, and the next line starts another one.
+        // Even polling allocates. This thread ends, and the next line starts another.
         leftOut.incrementAndGet();
         alive.set(false);
       }
@@ -292,7 +290,7 @@ public final class MemberLog {
       if (level == Level.WARNING && !repetitions.isNew(line, System.nanoTime())) {
         return;
       }
-      // Without a lambda, since the JDK's own format names the method that calls.
+      // No lambda here, because the JDK's default format prints the name of the calling method.
       if (cause.isPresent()) {
         logger.log(level, line, cause.get());
       } else {

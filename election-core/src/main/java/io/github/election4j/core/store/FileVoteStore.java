@@ -90,7 +90,7 @@ public final class FileVoteStore implements NonBlockingVoteStore {
     }
   }
 
-  /** Idempotent. What was saved is durable already, so that nothing can fail that matters. */
+  /** Idempotent. A failure to close loses nothing, because completed saves are already durable. */
   @Override
   public CompletableFuture<Void> closeLater() {
     return closed.compareAndSet(false, true)

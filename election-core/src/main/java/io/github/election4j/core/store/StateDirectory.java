@@ -28,15 +28,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The state directory of a member, held by one process until it is closed or the process ends.
+ * A member's state directory, locked by one process until it is closed or the process ends.
  *
- * <p>It belongs to the user that this process runs as. A user that can read the record knows the
- * identity by which peers recognize this member. A user that can write there, or change a link that
- * leads there, can give the member a wrong record, and then it votes twice.
+ * <p>Safety: it must belong to the user that this process runs as. A user who can read the record
+ * learns the identity by which peers recognize this member. One who can write there, or change a
+ * link that leads there, can substitute a record and make the member vote twice.
  *
- * <p>The lock lies on a file of its own, which stays: it is there before the vote file is made,
- * names the process that holds it, and remembers that a vote file was made, so that one that has
- * vanished is missed. Deleting this file admits no other process: the vote file is locked as well.
+ * <p>The lock is on a separate file that is never deleted. That file exists before the vote file,
+ * names the holding process, and records that a vote file was created, so that a missing one is
+ * detected. Deleting it admits no other process, because the vote file is locked as well.
  */
 final class StateDirectory implements Closeable {
 
@@ -60,10 +60,12 @@ final class StateDirectory implements Closeable {
   /** The name of a temporary file that shows the user of this process. */
   private static final String PROBE = "owner";
 
-  /** The text of the lock file is written over as a whole, so that it never says less. */
+  /**
+   * The lock file's text is padded to this size, so that one write replaces it without truncation.
+   */
   private static final int TEXT_SIZE = 64;
 
-  /** Follows the holder until a vote file was made. */
+  /** The lock file's second line, until a vote file has been created. */
   private static final String NOTHING_MADE = "no votes yet";
 
   /** Beyond the text, so that others can read it where locks are mandatory. */
@@ -130,9 +132,9 @@ final class StateDirectory implements Closeable {
   }
 
   /**
-   * Locks a byte of a file, which keeps other processes out, and other class loaders of this one,
-   * until the channel is closed; false if another one has it. The byte lies beyond what others
-   * read, since locks are mandatory on some systems.
+   * Tries to lock one byte of a file until the channel is closed. Returns false if another process,
+   * or another class loader of this one, holds it. Callers choose a byte beyond what others read,
+   * because locks are mandatory on some systems.
    */
   static boolean isLocked(FileChannel channel, long position) throws IOException {
     try {
@@ -182,8 +184,8 @@ final class StateDirectory implements Closeable {
   }
 
   /**
-   * Remembers, durably, that a vote file was made: from now on it is missed if it vanishes. Its
-   * name is durable first.
+   * Durably records that a vote file exists, so that its loss is detected. The directory is fsynced
+   * first, or a crash could leave this mark without the file.
    */
   void rememberVoteFile() throws IOException {
     if (voteFileMade) {
@@ -207,9 +209,9 @@ final class StateDirectory implements Closeable {
   // ---- directories whose entries survive a crash of the machine
 
   /**
-   * Makes a state directory, for this user alone, and those above it, and forces each new entry.
+   * Creates a state directory for this user alone, with missing parents, and fsyncs each new entry.
    *
-   * @throws IOException if it cannot be made; the message says what to do
+   * @throws IOException if it cannot be created; the message says what to do
    */
   static Path make(Path directory) throws IOException {
     try {
@@ -279,7 +281,7 @@ final class StateDirectory implements Closeable {
     UserPrincipal self = owner(directory);
     PosixFileAttributes found = read(directory);
     boolean own = found.owner().equals(self);
-    // The administrator can do everything in any case, and lends directories to groups, as volumes.
+    // Accept root as the owner: it has full access anyway, and often owns volumes shared by group.
     if (!own && !Set.of("root", "0").contains(found.owner().getName())) {
       throw foreign("state directory", directory, found.owner(), self);
     }
@@ -319,7 +321,7 @@ final class StateDirectory implements Closeable {
         || (own && permissions.contains(PosixFilePermission.GROUP_WRITE));
   }
 
-  /** So that no permission is taken from a directory that serves other ends as well. */
+  /** Whether the directory holds only our files. Permissions of a shared one are left unchanged. */
   private static boolean holdsNothingElse(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
       return entries

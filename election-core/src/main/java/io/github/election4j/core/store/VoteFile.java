@@ -28,7 +28,7 @@ public interface VoteFile extends Closeable {
   /** Reads all that is in the file. */
   byte[] read() throws IOException;
 
-  /** Writes all of the bytes, without forcing them. The buffer is used again afterwards. */
+  /** Writes all of the bytes, without an fsync. The caller may reuse the buffer afterwards. */
   void write(ByteBuffer bytes, long position) throws IOException;
 
   /** Returns when everything that was written is on the device. */

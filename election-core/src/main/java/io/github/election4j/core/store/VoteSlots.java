@@ -76,10 +76,10 @@ public final class VoteSlots implements Closeable {
   private int limit;
 
   /**
-   * Reads the newest records, and writes them again: after a failed force they may be in the cache
-   * alone.
+   * Reads the newest records, and writes and fsyncs them again. Safety: after a failed fsync they
+   * may be in the page cache only, and a vote based on them could be lost.
    *
-   * @throws IOException if there is none, or if the file shows that a save was lost
+   * @throws IOException if no save is readable, or if the file shows that a save was lost
    */
   public VoteSlots(Path path, VoteFile file) throws IOException {
     this(path, file, warning -> MemberLog.ofNobody().warning(warning));
@@ -140,8 +140,8 @@ public final class VoteSlots implements Closeable {
   }
 
   /**
-   * Returns when these records are durable. After a crash before that, all are, or none. After a
-   * failure this still has the records before it.
+   * Returns when these records are durable. A crash before that keeps all of them or none. After a
+   * failure, {@link #record} still returns the previous records.
    */
   void save(Map<String, VoteRecord> changed) throws IOException {
     Map<String, byte[]> before = new HashMap<>();
@@ -153,7 +153,8 @@ public final class VoteSlots implements Closeable {
     records.putAll(changes);
     boolean saved = false;
     try {
-      // A first record is there twice, so that damage to one of them cannot hide it.
+      // A group's first record is written twice, so that damage to one copy cannot look like no
+      // record.
       boolean first = before.values().stream().anyMatch(record -> record.length == 0);
       write(changes, first ? 2 : 1);
       saved = true;
@@ -292,7 +293,7 @@ public final class VoteSlots implements Closeable {
     Save even = saves.getFirst();
     Save odd = saves.getLast();
     if (saves.size() == 2 && Math.abs(odd.sequence() - even.sequence()) != 1) {
-      // A torn write leaves a slot that cannot be read: one that is left behind was never written.
+      // A torn write leaves an unreadable slot. Two readable slots with a gap mean a lost write.
       throw damaged(
           "its slots have the saves %d and %d; expected two that follow each other"
               .formatted(even.sequence(), odd.sequence()));
@@ -328,7 +329,10 @@ public final class VoteSlots implements Closeable {
     return read(slot, position).filter(change -> change.sequence() == sequence);
   }
 
-  /** Changes are written in their order, so one that follows a gap shows that the gap was one. */
+  /**
+   * Refuses the file if it has a change of save {@code ofSave} at or after {@code from}. Changes
+   * are written in order, so one behind a gap proves that a durable write was lost.
+   */
   private void requireNoChange(ByteBuffer slot, int from, long ofSave) throws IOException {
     for (int position = from; position < slot.capacity(); position += PAGE) {
       if (read(slot, position).filter(change -> change.sequence() == ofSave).isPresent()) {
@@ -355,7 +359,7 @@ public final class VoteSlots implements Closeable {
     return lost(path, "is damaged: " + fault);
   }
 
-  /** What to do without a record. */
+  /** The exception for a lost record, with instructions for the operator. */
   static IOException lost(Path path, String fault) {
     return new IOException(
         """
