@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Says how the lists of members of two founders differ. */
+/** Builds the operator's messages about founders with different member lists. */
 final class BootstrapMessages {
 
-  /** A running cluster is not founded again: new members join. */
+  /** The remedy if a cluster is already bootstrapped: new members must join it. */
   private static final String RUNS_ALREADY =
       "the cluster runs already, with the members on its record: start a new member to join"
           + " instead, with an empty state directory, and add it where the leader runs: election"
@@ -22,13 +22,13 @@ final class BootstrapMessages {
 
   private BootstrapMessages() {}
 
-  /** For a founded cluster: it goes on without the member that has another list. */
+  /** The warning of a node that ignores the other list and carries on without that peer. */
   static String describe(Configuration ours, Configuration theirs, String peer) {
     return "this member and '%s' were given different members for configuration %s, so they do not elect each other: %s; %s"
         .formatted(peer, ours.id(), between(ours, theirs), remedy(ours, theirs));
   }
 
-  /** For a founder that abstains until this is settled. */
+  /** The warning of a founder that abstains until the lists agree. */
   static String warning(
       String differences, String peer, BootstrapState.Ground ground, Configuration theirs) {
     String which =
@@ -80,7 +80,10 @@ final class BootstrapMessages {
         : "give all founders the same members";
   }
 
-  /** Founders need not know each other's priorities. A founded cluster does not tell addresses. */
+  /**
+   * Ignores priorities, which founders need not know of each other, and an empty address, because a
+   * bootstrapped cluster withholds its addresses.
+   */
   private static boolean isSame(
       Optional<ConfigurationMember> here, Optional<ConfigurationMember> there) {
     if (here.isEmpty() || there.isEmpty()) {

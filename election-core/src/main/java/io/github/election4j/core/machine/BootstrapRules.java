@@ -25,8 +25,8 @@ import java.util.OptionalLong;
 final class BootstrapRules {
 
   /**
-   * After its first start a founder listens for so many heartbeats before it votes. By then it has
-   * heard a leader that already names it.
+   * After its first start a founder waits this many heartbeat intervals before it votes, so that it
+   * hears an existing leader that already names it.
    */
   private static final int LISTENING_HEARTBEATS = 2;
 
@@ -88,7 +88,7 @@ final class BootstrapRules {
   }
 
   /**
-   * Forgets the agreement to a gathered list before a new pre-vote, because a founder may have
+   * Before a new pre-vote, forgets who agreed to a discovered list, because a founder may have
    * replaced its list since.
    */
   void askAnew() {
@@ -108,8 +108,8 @@ final class BootstrapRules {
   }
 
   /**
-   * How much longer than an election timeout a lone founder listens; 0 for others. It may have lost
-   * the record of a cluster, and its leader must first reach it again.
+   * How long a lone founder listens in addition to an election timeout; 0 for other nodes. It may
+   * have lost its record of a larger cluster, whose leader needs time to reconnect.
    */
   long listeningAloneNanos() {
     return state.term() == 0 && state.isSoleVoter() ? RECONNECT_NANOS : 0;
@@ -124,8 +124,8 @@ final class BootstrapRules {
   // ---- lists of others
 
   /**
-   * Takes the different list of a peer that asks. Returns whether it concerns this node: the first
-   * configuration is not confirmed, and one of the two lists names the other member.
+   * Handles a request with a different list. Returns whether that list concerns this node: the
+   * bootstrap is in progress, and either list names the other's owner.
    */
   boolean meets(String peer, Configuration theirs, long nowNanos) {
     boolean named = state.configuration().names(peer);
@@ -187,7 +187,7 @@ final class BootstrapRules {
 
   /** Records that a peer agrees with our list, given a reply that carries no different one. */
   void answers(PeerRequest request, PeerReply reply) {
-    // This node may have replaced its gathered list since.
+    // This node may have replaced its discovered list since it sent the request.
     Optional<Configuration> shown = listIn(request);
     boolean ours = shown.isPresent() && shown.get().origin() == state.configuration().origin();
     if (ours && isOpen()) {
@@ -216,7 +216,10 @@ final class BootstrapRules {
     };
   }
 
-  /** The list for a peer with another list, or for a peer with our list that must be warned. */
+  /**
+   * The list to attach to a refusal: ours for a peer with a different one, or the conflicting one
+   * for a peer that shares ours and must abstain too.
+   */
   Optional<Configuration> listFor(PeerRequest request, Verdict verdict) {
     return switch (verdict) {
       case FOUNDERS_DIFFER ->
@@ -238,8 +241,8 @@ final class BootstrapRules {
   }
 
   /**
-   * A node passes on only lists that it has met itself. Otherwise two founders could make each
-   * other abstain for ever.
+   * The first conflicting list that this node has seen first-hand. If it passed on second-hand
+   * ones, two founders could make each other abstain forever.
    */
   private Optional<Configuration> firstMet() {
     return state.bootstrap().disagreements().values().stream()
@@ -278,9 +281,7 @@ final class BootstrapRules {
         : haveAllAgreed() || NanoTime.isDue(until.getAsLong(), nowNanos);
   }
 
-  /**
-   * When a leader has waited long enough for the founders. With a gathered list it waits for all.
-   */
+  /** When a leader stops waiting for the founders. Empty for a discovered list, which needs all. */
   OptionalLong waitUntil(long electedAtNanos) {
     return BootstrapState.isGathered(state.configuration())
         ? OptionalLong.empty()

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The lists of the other founders, until the first configuration is confirmed (design, section 5
- * rule 12, Founders agree). Immutable.
+ * What this node knows of the other founders' lists, until the first configuration is confirmed
+ * (design, section 5 rule 12, Founders agree). Immutable.
  */
 record BootstrapState(
     Set<String> agreed, Map<String, Disagreement> disagreements, boolean yielded) {
@@ -27,16 +27,18 @@ record BootstrapState(
   /** No list is known, or the first configuration is confirmed. */
   static final BootstrapState NONE = new BootstrapState(Set.of(), Map.of(), false);
 
-  /** Likewise, and this node has given up its own list. */
+  /** As {@link #NONE}, for a node that has given up its own list to join another cluster. */
   static final BootstrapState YIELDED = new BootstrapState(Set.of(), Map.of(), true);
 
   /** Why another list counts, and for how long. */
   enum Ground {
     /** A member of our list has it. It counts until that member shows ours. */
     MEMBER,
-    /** It names us, but its owner is not on our list. It counts while that is repeated. */
+    /**
+     * The list names this node, but its owner is not on ours. It expires unless it is seen again.
+     */
     STRANGER,
-    /** A member with our list has met it. It counts while that is repeated. */
+    /** A member with our list has reported it. It expires unless it is reported again. */
     PASSED_ON
   }
 
@@ -101,9 +103,9 @@ record BootstrapState(
   }
 
   /**
-   * A restarted founder takes its new list if nobody has confirmed the old one. So a mistyped list
-   * can be corrected without a new disk. Vote and promise stay. A gathered list that has begun is
-   * kept, because its leader may be active and counts on it.
+   * Gives a restarted founder its new list if the stored one is unconfirmed, so that a mistyped
+   * list can be corrected without a new state directory. Vote and promise are kept. Safety: a
+   * discovered list with which a leader was elected stays, because that leader may be active.
    */
   private static VoteRecord asGiven(VoteRecord kept, Configuration given) {
     boolean bound = isGathered(kept.configuration()) && isBegun(kept.configuration());
@@ -119,7 +121,8 @@ record BootstrapState(
   }
 
   /**
-   * A member has shown our list. This replaces its own list, but not another one that it has met.
+   * Records that a member has shown our list. That clears a disagreement about its own list, but
+   * not one that it has passed on.
    */
   BootstrapState withAgreed(String member) {
     if (agreed.contains(member)) {
@@ -132,7 +135,7 @@ record BootstrapState(
     return passesOn(member) ? now : now.without(member);
   }
 
-  /** The member with our list has met no other one. */
+  /** Records that a member with our list no longer reports a conflicting one. */
   BootstrapState withNonePassedOn(String member) {
     return passesOn(member) ? without(member) : this;
   }
@@ -152,7 +155,7 @@ record BootstrapState(
         Collections.unmodifiableSet(agreeing), Collections.unmodifiableMap(all), yielded);
   }
 
-  /** Forgets lists that were not repeated for long enough. */
+  /** Drops the disagreements that have expired. */
   BootstrapState at(long nowNanos) {
     if (disagreements.isEmpty()) {
       return this;

@@ -185,12 +185,12 @@ final class Campaign {
   }
 
   /**
-   * The leader's process has ended. This voids the promise to it. The first in rank asks for votes
-   * without a pre-vote, because there is no healthy leader to disturb (design, section 6 rules 5
-   * and 7). The others begin with a pre-vote, because two candidates in one term would split the
-   * votes.
+   * Handles proof that the leader's process has ended, which voids the promise to it. The first in
+   * rank skips the pre-vote, because there is no healthy leader to disturb (design, section 6 rule
+   * 7, Proof of death). The others begin with a pre-vote, because two candidates in one term would
+   * split the votes.
    *
-   * <p>The end of another start of the same member proves nothing.
+   * <p>Safety: the death of another incarnation of the same member proves nothing.
    */
   void onProofOfDeath(String peer, long incarnation, long nowNanos) {
     Optional<LeaderContact> dead =
@@ -236,7 +236,7 @@ final class Campaign {
       return;
     }
     boolean evidence = state.leader().map(LeaderContact::suspected).orElse(false);
-    // The others get the same evidence, or meet the same founders, within a few round trips.
+    // Resend early: the others will soon have the same evidence, or have met the same founders.
     boolean soon = evidence || (state.term() == 0 && bootstrap.haveMet());
     bootstrap.askAnew();
     long resend = soon ? staggerNanos() : state.settings.timing().heartbeatNanos();
@@ -312,8 +312,8 @@ final class Campaign {
   }
 
   /**
-   * Counts the own vote when it is durable. Other disks may be slow, too, so the voters get a new
-   * deadline.
+   * Counts the own vote once it is durable. Also restarts the election timeout, because the voters'
+   * disks may be as slow as this one.
    */
   void onDurable(Candidate candidate, long nowNanos) {
     if (!state.isBallotDurable()) {
@@ -408,7 +408,7 @@ final class Campaign {
     beginVote(nowNanos, Cause.CONSENT, "leader '" + consent.release().leader() + "' hands over");
   }
 
-  /** A peer may not bring a change that an operator could not ask for. */
+  /** Validates an inherited reconfiguration by the same rules as an operator's proposal. */
   private boolean isAllowed(List<ConfigurationMember> wanted) {
     List<Member> members = wanted.stream().map(Configurations::member).toList();
     return ReconfigurationPlanner.validate(members, state.settings.minimumQuorum()).isEmpty();

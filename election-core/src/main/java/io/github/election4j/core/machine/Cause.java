@@ -21,7 +21,7 @@ public enum Cause {
   BEFORE_OWN_VOTE,
   /** Another member leads, or has begun a later term. */
   OVERTAKEN,
-  /** No quorum has answered for the length of the lease. */
+  /** No quorum has replied for the length of the lease. */
   LEASE_ENDED,
   /** This leader hands over, or gives way although nobody can take over. */
   RESIGNED,

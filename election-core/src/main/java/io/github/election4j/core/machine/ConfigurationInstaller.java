@@ -52,7 +52,7 @@ final class ConfigurationInstaller {
     install(newer, nowNanos);
   }
 
-  /** Replaces a gathered list, or no list, by another one or by none. */
+  /** Replaces a discovered, given or empty first configuration with which no leader was elected. */
   void replaceFirst(Configuration other, long nowNanos) {
     boolean votedBefore = state.isVoter();
     state.durable.replaceFirst(other);
@@ -62,8 +62,8 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * A leader stepped down while the next configuration was being written. A restart would find it,
-   * so it comes into force when it is durable.
+   * Puts in force a configuration whose write was in flight when this node stepped down as leader.
+   * A restart would find it, so it cannot be dropped.
    */
   void onDurable(long nowNanos) {
     boolean votedBefore = state.isVoter();
@@ -85,7 +85,7 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * Members may have different minimum quorums. So a leader can leave voters that never campaign.
+   * Warns if this voter can never campaign, which a leader with a lower minimum quorum can cause.
    */
   private void warnOfTooFewVoters() {
     int voters = state.configuration().voterCount();

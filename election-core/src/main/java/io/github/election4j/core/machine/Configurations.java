@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Converts between the members of users and those of configurations. */
+/** Converts between the API's {@link Member} lists and {@link Configuration}s. */
 public final class Configurations {
 
   /** FNV-1a with 64 bits is enough to tell mistyped lists apart. */
@@ -34,21 +34,21 @@ public final class Configurations {
   }
 
   /**
-   * The first configuration of founders that have found each other. The negative origin tells it
-   * from a given list with the same members, because other rules apply.
+   * The first configuration of discovered founders. Its negative origin distinguishes it from a
+   * configured list with the same members, to which other rules apply.
    */
   public static Configuration gathered(List<Member> founders) {
     Configuration first = founding(founders);
     return new Configuration(first.id(), first.origin() | Long.MIN_VALUE, first.members());
   }
 
-  /** Whether a member without a list may still look for founders. */
+  /** Whether discovery may still set or replace this configuration. */
   public static boolean mayGather(Configuration held) {
     return held.equals(Configuration.NONE)
         || (BootstrapState.isGathered(held) && !BootstrapState.isBegun(held));
   }
 
-  /** Whether founders that have found each other have not founded their cluster yet. */
+  /** Whether this is a discovered list whose bootstrap is still in progress. */
   public static boolean areGathering(Configuration held) {
     return BootstrapState.isGathered(held) && BootstrapState.isOpen(held);
   }

@@ -11,9 +11,10 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
 
 /**
- * Founders without a list find each other (design, section 5 rule 16, Founders that find each
- * other). They may find different members at first. So a gathered list can be replaced until it has
- * begun, and it founds a cluster only if all its members keep it.
+ * The bootstrap of founders that discover each other instead of being given a list (design, section
+ * 5 rule 16, Founders that find each other). They may discover different members at first. A
+ * discovered ("gathered") list can therefore be replaced until a leader is elected with it, and
+ * that leader is active only when every member of the list is bound to it.
  */
 final class DiscoveredBootstrap {
 
@@ -72,8 +73,8 @@ final class DiscoveredBootstrap {
   }
 
   /**
-   * Whether all members of a gathered list have the leader's configuration on disk. They are bound
-   * to it. So of two lists with a common member, at most one ever has an active leader.
+   * Whether every member of a discovered list has the leader's configuration on disk, and is thus
+   * bound to it. Safety: of two lists that share a member, at most one gets an active leader.
    */
   boolean isKeptByAll(Leader leading) {
     Configuration ours = state.configuration();

@@ -108,8 +108,8 @@ final class DurableState {
   }
 
   /**
-   * Replaces a gathered first configuration, or none. Nobody has led with either, so nothing goes
-   * back (design, section 5 rule 16, Founders that find each other).
+   * Replaces the first configuration. No leader was elected with the old or the new one, so nothing
+   * is rolled back (design, section 5 rule 16, Founders that find each other).
    */
   void replaceFirst(Configuration other) {
     Invariants.check(
@@ -171,7 +171,9 @@ final class DurableState {
     }
   }
 
-  /** Longer promises have run out. Nothing waits for this write. */
+  /**
+   * Lowers the stored promise length after longer promises have run out. No effect waits for it.
+   */
   void lowerLongestPromise(long promiseNanos) {
     if (promiseNanos < longestPromiseNanos) {
       longestPromiseNanos = promiseNanos;

@@ -19,12 +19,12 @@ import java.util.Optional;
 public sealed interface Effect {
 
   /**
-   * Begins to make a record durable, and returns {@link Input.RecordDurable} or {@link
-   * Input.Failed}. One write is under way at a time.
+   * Starts to make a record durable. The driver reports the result as {@link Input.RecordDurable}
+   * or {@link Input.Failed}. One write is in flight at a time.
    */
   record Persist(VoteRecord record) implements Effect {}
 
-  /** Answers a request of this step or of an earlier one. */
+  /** Replies to a request of this step or of an earlier one. */
   record Respond(long number, PeerReply reply) implements Effect {}
 
   /**
@@ -33,10 +33,7 @@ public sealed interface Effect {
    */
   record Call(String peer, PeerRequest request, long timeoutNanos) implements Effect {}
 
-  /**
-   * Asks for {@link Input.TimerFired} at a moment. This replaces the earlier moment, because each
-   * node has one timer.
-   */
+  /** Requests {@link Input.TimerFired} at {@code atNanos}, replacing any earlier request. */
   record ArmTimer(long atNanos) implements Effect {}
 
   /** Shows the node's state to readers that take no lock. */
@@ -49,10 +46,10 @@ public sealed interface Effect {
    */
   record StopRepeating() implements Effect {}
 
-  /** Tells the listeners. */
+  /** Notifies the listeners. */
   record Announce(ElectionEvent event, Cause cause) implements Effect {
 
-    /** Of an event without a cause. */
+    /** For an event without a cause. */
     public Announce(ElectionEvent event) {
       this(event, Cause.NONE);
     }

@@ -173,7 +173,7 @@ public final class ElectionMachine {
     started = true;
     state.rememberPromisesOfEarlierStart(nowNanos);
     state.emit(new Effect.Announce(new ElectionEvent.Started(state.term(), state.role().role())));
-    // Before its first term, a founder may have lost the record of a cluster with more members.
+    // In term 0, a sole voter may have lost its record of a larger cluster.
     boolean alone = state.isSoleVoter() && state.term() > 0;
     if (!alone) {
       // A leader may be alive. A vote now could disturb it (thesis 4.2.3), or found a second
@@ -204,8 +204,8 @@ public final class ElectionMachine {
   }
 
   /**
-   * The monotonic clock stood still while other clocks went on. So the lease may be over, and votes
-   * for an earlier request may no longer last.
+   * Handles a suspension during which the monotonic clock stood still. Safety: the voters' clocks
+   * ran on, so the promises behind a lease or a candidacy may have ended unnoticed.
    */
   private void onClockJump(long nanos, long nowNanos) {
     boolean leads = state.role() instanceof Leader && !state.isSoleVoter();

@@ -18,7 +18,7 @@ public final class Era {
   /** The last era with elections, because the highest term begins no other. */
   static final int LAST = (int) (WireLimits.MAX_TERM >> BITS) - 1;
 
-  /** One message uses up at most this part of the terms that are left. */
+  /** One message may advance the term by at most the era's remaining terms divided by this. */
   private static final long PARTS = 1_000_000;
 
   private Era() {}

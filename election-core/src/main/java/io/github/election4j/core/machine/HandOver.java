@@ -67,9 +67,9 @@ final class HandOver {
   }
 
   /**
-   * Begins when a successor is ready. A new leader waits up to one heartbeat for the answers to its
-   * first heartbeats. If the leader is writing a configuration, that comes into force first: voters
-   * would refuse a successor with an older one.
+   * Begins the hand-over once a successor is ready. A new leader waits up to one heartbeat interval
+   * for the replies to its first heartbeats. A staged configuration comes into force first, because
+   * voters would refuse a successor with an older one.
    */
   void tryToBegin(long nowNanos) {
     if (!(state.role() instanceof Leader leading)
@@ -113,10 +113,10 @@ final class HandOver {
   }
 
   /**
-   * Hands over to the voter of the highest priority, if the user wants that. The voter must first
-   * answer for long enough without a gap, so leadership does not follow a member that comes and
-   * goes. A voter that has answered for half of that time is waited for, so leadership moves once,
-   * not twice.
+   * Hands over to the voter of the highest priority, if {@code yieldAfter} is set (design, section
+   * 6 rule 9, Return to the preferred member). The voter must have replied for that long without a
+   * gap, so leadership does not follow a flapping member. A voter that has replied for half of that
+   * time is waited for, so leadership moves once, not twice.
    */
   void yieldToPriority(long nowNanos) {
     long steadyNanos = state.settings.timing().yieldNanos();
@@ -221,7 +221,7 @@ final class HandOver {
       return;
     }
     if (reply.granted()) {
-      // This also answers the callers that wait for the hand-over or for a change of members.
+      // Stepping down also reports the outcome of the hand-over and of a pending reconfiguration.
       backOff(nowNanos);
       stepDown.stepDown(
           nowNanos,
@@ -245,8 +245,8 @@ final class HandOver {
   }
 
   /**
-   * Priority decides, then the latest answer, then the fastest (design, section 6 rule 6, Orderly
-   * end).
+   * Picks by priority, then the newest granted round, then the shortest round trip (design, section
+   * 6 rule 6, Orderly end).
    */
   private Optional<String> bestSuccessor(Leader leading, HandOverProgress handOver, long nowNanos) {
     return possibleSuccessors(handOver)
@@ -258,7 +258,10 @@ final class HandOver {
         .map(ConfigurationMember::id);
   }
 
-  /** During its first heartbeat a leader may not know yet which members are well. */
+  /**
+   * Whether a successor may yet become ready: it has replied recently, or the leader is in its
+   * first heartbeat interval and cannot know.
+   */
   private boolean mayCatchUp(Leader leading, HandOverProgress handOver, long nowNanos) {
     boolean isNew =
         nowNanos - leading.tenure().start().electedAtNanos()
@@ -282,8 +285,8 @@ final class HandOver {
   }
 
   /**
-   * Whether a member is well, and holds the configuration. Voters with it would refuse a candidate
-   * with an older one.
+   * Whether a member has replied recently and holds the current configuration. Voters would refuse
+   * a candidate with an older one.
    */
   boolean isReady(Leader leading, String peer, long nowNanos) {
     return hasAnsweredLately(leading, peer, nowNanos)

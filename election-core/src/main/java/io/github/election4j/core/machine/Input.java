@@ -17,7 +17,7 @@ public sealed interface Input {
   /** The process has started. This is the first input and comes once. */
   record Started() implements Input {}
 
-  /** The moment of the last {@link Effect.ArmTimer} has come. It may come too early or too late. */
+  /** The time of the last {@link Effect.ArmTimer} has come. The timer may fire early or late. */
   record TimerFired() implements Input {}
 
   /**
@@ -27,8 +27,8 @@ public sealed interface Input {
   record RequestReceived(long number, PeerRequest request, Caller caller) implements Input {}
 
   /**
-   * The peer that brings a request. The runtime has checked that it is the sender (design, section
-   * 12 rule 4).
+   * The peer that delivered a request. The runtime has checked that it is the request's sender
+   * (design, section 12 rule 4, A transport reports its caller).
    */
   record Caller(String address, boolean proved) {
 
@@ -58,7 +58,7 @@ public sealed interface Input {
   /** The transport has stopped repeating this leader's heartbeat to a peer. */
   record RepetitionEnded() implements Input {}
 
-  /** A request gets no answer. */
+  /** A request has failed, and will get no reply. */
   record CallFailed(String peer, PeerRequest request) implements Input {}
 
   /** The transport has evidence that a peer's process is gone (design, section 6). */
@@ -73,12 +73,12 @@ public sealed interface Input {
   /** The leader must hand over. */
   record ResignAsked(Optional<String> successor) implements Input {}
 
-  /** All tasks of a tenure have ended: answers {@link Effect.EndTasks}. */
+  /** All tasks of a term's leadership have ended, in response to {@link Effect.EndTasks}. */
   record TasksEnded(long term) implements Input {}
 
   /**
-   * A task did not end within its grace, which answers {@link Effect.EndTasks}. Nothing is released
-   * in that term.
+   * A task did not end within its grace after {@link Effect.EndTasks}. Nothing is released in that
+   * term.
    */
   record TasksOverran(long term) implements Input {}
 
@@ -107,7 +107,7 @@ public sealed interface Input {
   record ResetAsked() implements Input {}
 
   /**
-   * The wall clock has advanced much further than the monotonic clock, because the machine was
+   * The wall clock has advanced much further than the monotonic clock, as when the host was
    * suspended.
    */
   record ClockJumped(long nanos) implements Input {}

@@ -20,7 +20,7 @@ final class Invariants {
     }
   }
 
-  /** Likewise. */
+  /** The overload for two details, also without an array. */
   @SuppressWarnings("AnnotateFormatMethod")
   static void check(boolean holds, String message, Object detail, Object another) {
     if (!holds) {

@@ -35,7 +35,7 @@ record LeaderContact(
     return heardAs.isPresent();
   }
 
-  /** The leader for users. It is the last object again if nothing has changed. */
+  /** The leader as the API reports it. Returns {@code last} itself if nothing has changed. */
   Optional<Leader> asTold(Configuration configuration, Optional<Leader> last) {
     String address = configuration.member(id).map(ConfigurationMember::address).orElse("");
     boolean same =
@@ -46,7 +46,7 @@ record LeaderContact(
     return same ? last : Optional.of(new Leader(id, address, term));
   }
 
-  /** Whether this start of the member leads, not an earlier or later one. */
+  /** Whether the leader was heard with exactly this id and incarnation. */
   boolean isProcess(String member, long incarnation) {
     return id.equals(member) && heardAs.equals(OptionalLong.of(incarnation));
   }

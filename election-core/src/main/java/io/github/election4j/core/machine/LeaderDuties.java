@@ -25,12 +25,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The work of a leader: it sends heartbeats, and renews its lease while a quorum answers (Raft 5.2;
+ * The work of a leader: it sends heartbeats, and renews its lease while a quorum replies (Raft 5.2;
  * design, section 4).
  */
 final class LeaderDuties {
 
-  /** After a repetition has ended, rounds are apart by at least this part of the interval. */
+  /** After a repetition ends, rounds are at least the heartbeat interval divided by this apart. */
   private static final int MIN_SPACING_DIVISOR = 4;
 
   private final RaftState state;
@@ -215,7 +215,10 @@ final class LeaderDuties {
 
   // ---- lease
 
-  /** Steps down before anything else in this step if the lease is over (check-quorum). */
+  /**
+   * Steps down if the lease has expired (check-quorum). Safety: this runs before any input other
+   * than a report of beats, so that a late reply cannot revive an expired lease.
+   */
   void endIfLeaseIsOver(long nowNanos) {
     if (state.role() instanceof Leader leading && NanoTime.isDue(stepDownAt(leading), nowNanos)) {
       stepDown.stepDown(
@@ -227,7 +230,7 @@ final class LeaderDuties {
     return leading.tenure().stepDownAtNanos(state.settings.leaseNanos());
   }
 
-  /** Computes the lease from the answers of the quorum. Nothing else extends it. */
+  /** Recomputes the lease from the send times that a quorum has confirmed. */
   void renewLease(long nowNanos) {
     Leader leading = leading();
     state.updateRoleState(
@@ -254,7 +257,7 @@ final class LeaderDuties {
 
   private long latestQuorumMoment(
       Configuration configuration, ProgressTracker progress, long never) {
-    // The leader answers its own rounds at once.
+    // The leader confirms its own rounds as it sends them.
     long own = progress.sent().getLast().sentAtNanos();
     return Quorum.latestMoment(
         configuration, state.settings.minimumQuorum(), progress, state.self, own, never);
@@ -278,8 +281,8 @@ final class LeaderDuties {
   }
 
   /**
-   * A heartbeat interval, or the time that the votes took if that is longer. Voters write the
-   * configuration of the first heartbeats before they answer, as they wrote their votes.
+   * Estimates the time until the next heartbeat replies: one interval, or as long as the votes took
+   * if that is longer. Voters fsync the first heartbeat's configuration as they did the vote.
    */
   private long untilNextAnswersNanos(Tenure tenure) {
     long votesTook = tenure.votesTookNanos(state.settings.leaseNanos());
@@ -325,9 +328,9 @@ final class LeaderDuties {
   }
 
   /**
-   * Whether the transport still repeats the heartbeat to a peer. A leader that took an ended
-   * repetition for running would fall silent, and lose its followers while its tasks still use
-   * their grace.
+   * Whether the transport still repeats the heartbeat to a peer. A leader that mistook an ended
+   * repetition for a running one would fall silent, and lose its followers while its tasks are
+   * still within their grace.
    */
   private boolean isRepeatedTo(Leader leading, String peer) {
     return leading.progress().repeating().contains(peer) && isRepeatable(leading, peer);

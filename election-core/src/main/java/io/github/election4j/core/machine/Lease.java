@@ -5,11 +5,11 @@
 package io.github.election4j.core.machine;
 
 /**
- * The time in which a node may act as the leader, on its own monotonic clock (design, section 4).
- * It begins when all promises to others have run out, and ends with those of its quorum. Validity
- * is never a flag: readers compare both moments with the clock. {@code held} is false if there is
- * no lease, or if the leader has given it up. In the second case nobody else is active before its
- * end.
+ * The interval in which a node may act as the leader, on its own monotonic clock (design, section
+ * 4). It begins when all promises to other leaders have run out, and ends before those of its
+ * quorum do. Safety: validity is never a stored flag, which a paused process could not clear;
+ * readers compare both ends with the clock. {@code held} is false if there is no lease, or if the
+ * leader has given it up. In the second case nobody else is active before its end.
  */
 public record Lease(boolean held, long fromNanos, long untilNanos) {
 
@@ -55,7 +55,7 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
     return (long) (promiseNanos * (1 - maxClockDrift) / (1 + maxClockDrift));
   }
 
-  /** The end of the promises of the quorum. */
+  /** The end of a lease that counts from the latest send time that a quorum has confirmed. */
   public static long untilNanos(long quorumMomentNanos, long lengthNanos) {
     return quorumMomentNanos + lengthNanos;
   }

@@ -17,8 +17,8 @@ public record MachineSettings(
     Activation activation) {
 
   /**
-   * A leader hands over to a voter of higher priority that has been well for {@code yieldNanos}; 0
-   * means never.
+   * The timeouts. A leader hands over to a voter of higher priority that has replied without a gap
+   * for {@code yieldNanos}; 0 means never.
    */
   public record Timing(
       long heartbeatNanos,

@@ -31,8 +31,8 @@ final class MessageValidator {
   private static final long WIDEST_DRAW = 1L << 40;
 
   /**
-   * Any number up to this one passes, because the first release used a clock in milliseconds. A
-   * false number uses up only one part in two million of all numbers.
+   * Any incarnation up to this one is accepted, because the first release used a clock in
+   * milliseconds. A forged one uses up only one part in two million of the range.
    */
   private static final long CLOCK_STARTS = 1L << 42;
 
@@ -145,7 +145,7 @@ final class MessageValidator {
   }
 
   private Optional<String> validatePromise(long promiseNanos) {
-    // The rules for settings keep the own promise shorter.
+    // Valid settings keep the own promise within twice the longest election timeout.
     long longest =
         Math.max(state.settings.promiseNanos(), 2 * state.settings.timing().maxElectionNanos());
     return promiseNanos <= longest

@@ -37,7 +37,7 @@ public record NodeView(
     return isActive(nowNanos) ? lease.untilNanos() - nowNanos : 0;
   }
 
-  /** Compares without making a view, because most steps change nothing visible. */
+  /** Compares the fields without allocating a view, because most steps change nothing visible. */
   public boolean shows(Role itsRole, long itsTerm, Optional<Leader> itsLeader, Lease itsLease) {
     return role == itsRole && term == itsTerm && leader.equals(itsLeader) && lease.equals(itsLease);
   }
@@ -56,7 +56,9 @@ public record NodeView(
       otherFounders = List.copyOf(otherFounders);
     }
 
-    /** Nearly always it is the same configuration, and a record's own comparison is slow. */
+    /**
+     * Compares the fields. The configuration is nearly always the same instance, which is cheap.
+     */
     public boolean shows(Configuration members, Optional<String> why, List<OtherFounders> others) {
       return Objects.equals(configuration, members)
           && failure.equals(why)

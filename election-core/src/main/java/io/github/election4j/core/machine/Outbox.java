@@ -20,7 +20,7 @@ import java.util.Optional;
 /** Collects the effects of a step in order, and keeps those back that must wait for the disk. */
 final class Outbox {
 
-  /** Bounds the requests that wait for a disk that does not answer. */
+  /** Bounds the held effects while the disk is stalled. Beyond it, requests are refused. */
   private static final int MAX_HELD = 1_024;
 
   private final DurableState durable;
@@ -112,7 +112,9 @@ final class Outbox {
     };
   }
 
-  /** Refuses a request at once, and shows no more than a restart would know. */
+  /**
+   * Replaces a reply by an immediate {@code UNAVAILABLE}, with the durable term and configuration.
+   */
   void refuse(Effect.Respond respond) {
     PeerReply reply = respond.reply();
     ReplyHeader header =
@@ -179,8 +181,8 @@ final class Outbox {
   }
 
   /**
-   * Drops the actions of the step, and keeps its reports. An announced loss of leadership is never
-   * dropped.
+   * On a failure, drops the step's effects except events, views and the outcomes of commands. An
+   * announced loss of leadership is thus never dropped.
    */
   void keepReports() {
     effects.removeIf(

@@ -35,8 +35,8 @@ record ProgressTracker(
   record SentRound(long number, long sentAtNanos) {}
 
   /**
-   * The newest round that a peer has granted, its configuration at its newest answer, and since
-   * when its answers have come without a gap.
+   * The newest round that a peer has granted, the configuration that it confirmed in that reply,
+   * and since when its replies have come without a gap.
    */
   record Answer(
       String peer,
@@ -142,7 +142,7 @@ record ProgressTracker(
         sent, electorateSince, List.of(all), heartbeatDueNanos, Set.copyOf(counted));
   }
 
-  /** Forgets which configuration a peer holds. Its earlier answers are promises that last. */
+  /** Forgets which configuration a peer holds. Its earlier replies still count as promises. */
   ProgressTracker withNothingHeldBy(String peer) {
     return withAnswers(
         answered.stream()
@@ -171,7 +171,7 @@ record ProgressTracker(
     return index;
   }
 
-  /** Whether the newest answer of a peer names this configuration. */
+  /** Whether a peer's newest reply confirms this configuration. */
   boolean isHeldBy(String peer, ConfigurationId configuration) {
     int index = indexOf(peer);
     return index >= 0 && answered.get(index).held.equals(configuration);
@@ -183,7 +183,8 @@ record ProgressTracker(
   }
 
   /**
-   * Since when a peer has answered without a gap of that length; now if it has not answered before.
+   * Since when a peer has replied without a gap of {@code gapNanos}; {@code nowNanos} after a gap,
+   * or if it has never replied.
    */
   long steadySinceNanos(String peer, long gapNanos, long nowNanos) {
     int index = indexOf(peer);
@@ -195,13 +196,13 @@ record ProgressTracker(
     return hasAnswered(round + 1, peer);
   }
 
-  /** Whether a peer has answered this round or a newer one. */
+  /** Whether a peer has granted this round or a newer one. */
   boolean hasAnswered(long round, String peer) {
     int index = indexOf(peer);
     return index >= 0 && answered.get(index).round.number >= round;
   }
 
-  /** An answer from before the last change of voters does not count. */
+  /** A reply to a round from before the last change of voters does not count. */
   @Override
   public long confirmedSentNanos(String peer, long never) {
     int index = indexOf(peer);

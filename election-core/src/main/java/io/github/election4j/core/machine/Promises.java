@@ -41,7 +41,7 @@ record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgot
     List<Promise> kept = List.of();
     for (Promise promise : outstanding) {
       if (promise.term == term) {
-        // The remaining time is never more than the length of the promise that lasts longer.
+        // Keep the length of the promise that ends later, so that it covers the remaining time.
         length = NanoTime.isDue(promise.untilNanos, until) ? length : promise.lengthNanos;
         until = NanoTime.later(until, promise.untilNanos);
       } else if (!NanoTime.isDue(promise.untilNanos, nowNanos)) {
@@ -52,7 +52,7 @@ record Promises(List<Promise> outstanding, long forgottenUntilNanos, long forgot
     return new Promises(kept, forgottenUntilNanos, forgottenLengthNanos);
   }
 
-  /** There is hardly ever more than one promise. */
+  /** Appends to a list that is nearly always empty. */
   private static List<Promise> and(List<Promise> some, Promise one) {
     return some.isEmpty() ? List.of(one) : Stream.concat(some.stream(), Stream.of(one)).toList();
   }

@@ -141,7 +141,7 @@ final class RaftState {
     return firstStart;
   }
 
-  /** Whether this node is a voter, and has the state directory of its first confirmation. */
+  /** Whether this node is a voter whose state directory matches the recorded identity, if any. */
   boolean isVoter() {
     return isVoterIn(configuration());
   }
@@ -379,7 +379,7 @@ final class RaftState {
     return ++lastRound;
   }
 
-  /** Remembers the term of an answer to a pre-vote, without adopting it. */
+  /** Remembers the term of a pre-vote reply for the next candidacy, without adopting it. */
   void noteTerm(long term) {
     seenTerm = Math.max(seenTerm, term);
   }

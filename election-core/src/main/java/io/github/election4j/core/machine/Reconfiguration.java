@@ -19,7 +19,7 @@ import java.util.Set;
 
 /**
  * How a leader changes the members without a log, after Schultz et al. (design, section 5). A
- * quorum must first confirm, in one answer, the leader's term and exactly the current
+ * quorum must first confirm, each in one reply, the leader's term and exactly the current
  * configuration. Then one voter changes at a time.
  */
 final class Reconfiguration {
@@ -129,7 +129,7 @@ final class Reconfiguration {
     return Quorum.isReached(state.configuration(), state.settings.minimumQuorum(), confirming);
   }
 
-  /** An answer counts only for the configuration that it names. */
+  /** A reply confirms only the configuration that it names. */
   private boolean holdsCurrent(Leader leading, String peer) {
     return leading.progress().isHeldBy(peer, state.configuration().id());
   }
@@ -159,8 +159,9 @@ final class Reconfiguration {
   }
 
   /**
-   * A founder is identified when it has answered, so that one version has them all. A later member
-   * must hold the configuration first: it may have left, and come back with another directory.
+   * Whether to record a member's identity now. A founder's is recorded as soon as it is known, so
+   * that one version covers all founders. A later member must first hold the current configuration,
+   * because it may have left and returned with another state directory.
    */
   private boolean isToBeIdentified(Leader leading, ConfigurationMember member) {
     return !member.isIdentified()
@@ -240,8 +241,8 @@ final class Reconfiguration {
   }
 
   /**
-   * The change does not shorten earlier promises. A sole voter needed none, so its lease ends like
-   * one that begins now.
+   * The end of the lease before a change of voters, which the change does not shorten. A sole
+   * voter's endless lease becomes an ordinary one that begins now.
    */
   private long leaseBefore(Leader leading, Configuration before, long nowNanos) {
     return before.voterCount() == 1

@@ -50,7 +50,7 @@ final class ReconfigurationPlanner {
   /** Writes this configuration. The writer sets its id. */
   record Step(Configuration configuration) implements Next {}
 
-  /** A new member must answer first, or enough voters for the next step. */
+  /** The next step must wait until a new member, or enough voters, have replied. */
   record Wait() implements Next {}
 
   /**

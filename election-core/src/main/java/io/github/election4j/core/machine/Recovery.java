@@ -18,7 +18,7 @@ import java.util.OptionalInt;
  */
 public final class Recovery {
 
-  /** A version after the first, so that no founding begins. */
+  /** A version after the first, so that the recovered cluster does not bootstrap again. */
   private static final int FOUNDED = 2;
 
   /** The last era with elections. */

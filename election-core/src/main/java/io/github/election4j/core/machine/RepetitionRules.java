@@ -72,9 +72,10 @@ public final class RepetitionRules {
   }
 
   /**
-   * Whether a follower must end its repeated reply before this input. Only another member's
-   * pre-vote is known to leave the reply as it is. So a process that returns and asks in a thousand
-   * elections costs their leaders no heartbeats.
+   * Whether a follower must end its repeated reply before this input. Safety: it must unless the
+   * input is known to leave the reply unchanged, which holds only for certain pre-votes of members
+   * other than the leader. The exception keeps a returning process from interrupting the
+   * repetitions of all its elections.
    */
   public boolean endsRepeatedReply(Input input) {
     boolean keepsReply =
@@ -87,8 +88,8 @@ public final class RepetitionRules {
   }
 
   /**
-   * Whether the timer that is armed now serves only heartbeats, so that beats postpone it without a
-   * step. A wrong answer delays an action of the timer, and extends no lease.
+   * Whether the armed timer serves only heartbeats, so that beats postpone it without a step. A
+   * wrong result delays a timed action, but extends no lease.
    */
   public boolean timerSlides(long nowNanos) {
     return state.role() instanceof Leader leading

@@ -91,13 +91,13 @@ sealed interface RoleState {
       return Role.LEADER;
     }
 
-    /** A granted vote is the first answer that a leader has. */
+    /** Valid at the election, when the granted votes are the only entries of {@code progress}. */
     @Override
     public List<String> votes() {
       return progress.answered().stream().map(ProgressTracker.Answer::peer).toList();
     }
 
-    /** A released lease keeps nobody out. */
+    /** After the release another member may become active, so not even the lease's end is shown. */
     @Override
     public Lease lease() {
       boolean released = handOver.phase() == HandOverProgress.Phase.RELEASED;

@@ -110,7 +110,7 @@ final class SenderCheck {
     Optional<Configuration> shown = reply.header().hints().configuration();
     boolean others = shown.isPresent() && !isOfOurCluster(shown.get());
     if (others) {
-      // Founders that are still looking may have different lists.
+      // Not reported during discovery, where different lists are normal.
       if (!Configurations.areGathering(state.configuration())) {
         state.emit(new Effect.ReplyRefused(Refusal.OTHER_FOUNDERS));
       }
@@ -315,8 +315,8 @@ final class SenderCheck {
   }
 
   /**
-   * A gathered list is not newer, because each founder gathers its own. Otherwise a founder would
-   * get back a list that it has given up.
+   * Whether a configuration replaces ours. A replaceable discovered list never does: each founder
+   * discovers its own, and could otherwise get back a list that it has given up.
    */
   private boolean isNewer(Configuration configuration) {
     return BootstrapState.isOutdated(state.configuration(), configuration)
@@ -335,8 +335,8 @@ final class SenderCheck {
   }
 
   /**
-   * The answer to an unknown sender: the refusal, the term and the leader. Identities and addresses
-   * are for members only, because on a plain connection a stranger could use them to pose as a
+   * The reply header for an unknown sender: the verdict, the term and the leader. Identities and
+   * addresses are withheld, because on a plain connection an outsider could use them to pose as a
    * member.
    */
   ReplyHeader bareHeader(PeerRequest request, Verdict verdict) {
@@ -363,7 +363,10 @@ final class SenderCheck {
         .map(contact -> new LeaderHint(contact.term(), contact.id()));
   }
 
-  /** The answer to a member, with the leader and a newer configuration if it may not know them. */
+  /**
+   * The reply header for a member, with hints of the leader, configuration and incarnation that it
+   * may not know.
+   */
   ReplyHeader header(PeerRequest request, Verdict verdict) {
     Optional<LeaderHint> leader = verdict == Verdict.GRANTED ? Optional.empty() : leaderHint();
     boolean behind =

@@ -27,9 +27,7 @@ final class StepDown {
     }
   }
 
-  /**
-   * Likewise, because a leader was heard. The reason is put into words only if the role changes.
-   */
+  /** Steps down because a leader was heard. A node that already follows keeps its drawn timeout. */
   void follow(String leader, long nowNanos) {
     boolean follows = state.role() instanceof Follower || state.role() instanceof Observer;
     RoleState next =

@@ -8,8 +8,8 @@ package io.github.election4j.core.machine;
 record Tenure(Start start, long leaseUntilNanos, Stage stage) {
 
   /**
-   * The fixed moments of an election: from when the leader may be active by its settings, and from
-   * when no promise to another leader is left.
+   * The fixed times of a leadership. {@code exclusiveFromNanos} is when the last promise to another
+   * leader ends. {@code activeFromNanos} is the same, or the election with {@code WHEN_ELECTED}.
    */
   record Start(long electedAtNanos, long activeFromNanos, long exclusiveFromNanos) {}
 
@@ -38,7 +38,7 @@ record Tenure(Start start, long leaseUntilNanos, Stage stage) {
     return stage == Stage.GAINED;
   }
 
-  /** Whether no promise to others is left, and the own lease lasts for a while. */
+  /** Whether the activation time has come, and the lease lasts longer than {@code whileNanos}. */
   boolean mayBecomeActive(long nowNanos, long whileNanos) {
     return NanoTime.isDue(start.activeFromNanos, nowNanos)
         && !NanoTime.isDue(leaseUntilNanos, nowNanos + whileNanos);

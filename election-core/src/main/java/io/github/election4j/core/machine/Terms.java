@@ -24,8 +24,8 @@ final class Terms {
   }
 
   /**
-   * Compares the term of a request. Returns false if it is lower than ours: the answer then shows
-   * ours, and nothing changes.
+   * Applies the term of a request. Returns false if it is lower than ours; the reply then carries
+   * our term, and nothing changes.
    */
   boolean isCurrent(PeerRequest request, boolean turnedAway, long nowNanos) {
     // A pre-vote only asks about a later term (thesis 9.6). A vote request that is turned away

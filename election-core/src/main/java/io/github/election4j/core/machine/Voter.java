@@ -38,7 +38,9 @@ final class Voter {
   private final StepDown stepDown;
   private final Campaign campaign;
 
-  /** The newest heartbeat that was heard. A campaign keeps it, and a restart loses it. */
+  /**
+   * The newest accepted heartbeat, for detecting replays. It survives a campaign, not a restart.
+   */
   private Optional<Heartbeat> lastHeartbeat = Optional.empty();
 
   private Optional<GrantedStart> granted = Optional.empty();
@@ -301,8 +303,9 @@ final class Voter {
   }
 
   /**
-   * Whether this heartbeat, or a later one of the same start of the leader, was heard before. So a
-   * repeated heartbeat keeps no dead leader alive (design, section 3 rule 10, Repeated heartbeats).
+   * Whether this heartbeat, or a later one of the same incarnation of the leader, was already
+   * accepted. Otherwise a replay could keep a dead leader alive (design, section 3 rule 10,
+   * Repeated heartbeats).
    */
   private boolean wasHeard(RequestHeader header) {
     if (lastHeartbeat.isEmpty()) {

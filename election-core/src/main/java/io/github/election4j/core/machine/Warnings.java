@@ -22,7 +22,7 @@ final class Warnings {
     this.state = state;
   }
 
-  /** Warns of a fault that exists, and settles one that does not. */
+  /** Warns once if {@code holds}; otherwise settles the warning. */
   void whether(boolean holds, String peer, String subject, Supplier<String> message) {
     if (holds) {
       once(peer, subject, message.get());
@@ -31,7 +31,9 @@ final class Warnings {
     }
   }
 
-  /** The fault is over, and is told again if it comes back. */
+  /**
+   * Forgets a warning whose cause is resolved, so that it is emitted again if the cause returns.
+   */
   void settle(String peer, String subject) {
     given.removeIf(said -> said.startsWith(peer + '/' + subject));
   }
