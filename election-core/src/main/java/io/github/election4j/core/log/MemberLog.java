@@ -83,7 +83,7 @@ public final class MemberLog {
     return member;
   }
 
-  /** Writes what an operator likes to know. */
+  /** Logs at INFO. */
   public void info(String line) {
     add(Level.INFO, () -> line, Optional.empty());
   }
@@ -108,7 +108,9 @@ public final class MemberLog {
     }
   }
 
-  /** Writes what helps to find a fault; the line is made later, and only if it is wanted. */
+  /**
+   * Logs at DEBUG. The supplier runs later on the log thread, and only if that level is enabled.
+   */
   public void debug(Supplier<String> line) {
     add(Level.DEBUG, line, Optional.empty());
   }
@@ -146,7 +148,7 @@ public final class MemberLog {
 
     static final int MAX_LINES = 1_024;
 
-    /** Chatter takes no more than this, so that it never keeps out a warning. */
+    /** Debug lines may fill only half of the queue, so that they cannot displace a warning. */
     static final int MAX_DEBUG_LINES = MAX_LINES / 2;
 
     private static final long IDLE_SECONDS = 10;
@@ -168,7 +170,9 @@ public final class MemberLog {
 
     private final AtomicBoolean alive = new AtomicBoolean();
 
-    /** The lowest severity that the logger takes, as the latest line has shown, and when. */
+    /**
+     * The lowest severity that the logger accepted when it was last checked, at {@code askedNanos}.
+     */
     private volatile int wanted = Level.ALL.getSeverity();
 
     private volatile long askedNanos;
@@ -204,7 +208,7 @@ public final class MemberLog {
       enqueue(
           () -> {
             try {
-              // The process may end when this is told, so the counts are written first.
+              // The process may exit once the latch opens, so write the pending counts first.
               writeCounts(repetitions.counted(System.nanoTime(), true));
             } finally {
               flushed = earlier;
@@ -230,7 +234,7 @@ public final class MemberLog {
         started = true;
       } finally {
         if (!started) {
-          // There is no thread to be had at the moment: the next line tries again.
+          // No thread could be started. The next line tries again.
           alive.set(false);
         }
       }
@@ -306,16 +310,16 @@ public final class MemberLog {
     }
 
     /**
-     * The lines of the last minute. A line that comes again is counted, and its count is written
-     * when the minute is over, so a repeated fault does not hide the others. So are lines of the
-     * same kind after the first few: one late process may be a fault of a thousand elections. Used
-     * by one thread.
+     * Suppresses repeated warnings, so that one fault does not hide the others. A line that recurs
+     * within a minute is counted, and the count is written when the minute is over. So are similar
+     * lines after the first {@link #MAX_OF_A_KIND}, because one slow process may cause a warning in
+     * each of a thousand elections. Confined to the log thread.
      */
     static final class Repetitions {
 
       static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-      /** Invented names must not fill the memory: lines beyond this are written as they come. */
+      /** Bounds the memory that made-up names can consume. Further lines are written uncounted. */
       static final int MAX_REMEMBERED = 256;
 
       static final int MAX_OF_A_KIND = 10;
@@ -323,7 +327,7 @@ public final class MemberLog {
       /** A line with another term and the same words is a repetition. */
       private static final Pattern TERM = Pattern.compile(" term=\\S+");
 
-      /** Lines of a kind differ in nothing else. */
+      /** The group and all numbers. Lines that differ only in these are of one kind. */
       private static final Pattern DETAILS = Pattern.compile("^group=\\S+|\\d+");
 
       private final Map<String, Said> lately = new LinkedHashMap<>();
@@ -368,7 +372,9 @@ public final class MemberLog {
         return said;
       }
 
-      /** The counts of lines that were counted for a minute; or of all, which are new then. */
+      /**
+       * Returns and resets the counts whose period is over, or all counts if {@code all} is set.
+       */
       List<String> counted(long nowNanos, boolean all) {
         List<String> counts = new ArrayList<>();
         lately
@@ -383,7 +389,8 @@ public final class MemberLog {
                     said.sinceNanos = nowNanos;
                     said.count = 0;
                   }
-                  // Many elections may close, and their kinds of lines stay few.
+                  // A flush keeps the entries of kinds, so that their limit holds while many
+                  // elections close.
                   return (old && silent) || (all && said.written == 0);
                 });
         return counts;

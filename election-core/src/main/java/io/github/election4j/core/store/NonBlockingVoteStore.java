@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 public interface NonBlockingVoteStore extends VoteStore {
 
   /**
-   * Begins to save a record. The result is how long the write took, in nanoseconds, without the
-   * time before it.
+   * Starts to save a record. The result is the duration of the write in nanoseconds, without the
+   * time spent queued.
    */
   CompletableFuture<Long> saveLater(VoteRecord record);
 
@@ -62,7 +62,7 @@ public interface NonBlockingVoteStore extends VoteStore {
     }
   }
 
-  /** A store of the application, which may block: a thread of its own uses it. */
+  /** Adapts an application's store, which may block, by calling it on a dedicated thread. */
   final class Blocking implements NonBlockingVoteStore {
 
     private final Clock clock;

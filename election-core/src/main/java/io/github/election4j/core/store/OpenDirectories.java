@@ -27,7 +27,7 @@ final class OpenDirectories {
     this.platform = platform;
   }
 
-  /** Creates a directory on a thread that nobody interrupts, because that takes an fsync. */
+  /** Creates a directory on a separate thread, because an interrupt would abort its fsync. */
   void create(Path directory) throws IOException {
     try (StoreThread thread = new StoreThread(platform, OpenDirectories.class.getClassLoader())) {
       thread.call(() -> StateDirectory.make(directory));

@@ -62,7 +62,7 @@ final class SharedDirectory {
     this.opener = opener;
     this.onClosed = onClosed;
     file = directory.resolve(StateDirectory.VOTES);
-    // The library's loader: the application of the first election may end before the others.
+    // Use the library's loader: the first election's application may stop before the others do.
     thread = new StoreThread(platform, SharedDirectory.class.getClassLoader());
     commit = new GroupCommit(file, thread, platform);
   }

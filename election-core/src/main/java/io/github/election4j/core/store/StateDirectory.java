@@ -53,7 +53,7 @@ final class StateDirectory implements Closeable {
   private static final Set<PosixFilePermission> OWN_FILE =
       PosixFilePermissions.fromString("rw-------");
 
-  /** No other user may rename what is below. Other files there stay readable. */
+  /** The permissions of created parents: others may read them, but cannot rename their entries. */
   private static final Set<PosixFilePermission> PARENT =
       PosixFilePermissions.fromString("rwxr-xr-x");
 
@@ -125,7 +125,7 @@ final class StateDirectory implements Closeable {
     }
     if (!free) {
       channel.close();
-      // The holder may not have come to write its number yet.
+      // The holder may not have written its pid yet.
       throw inUse(path, before.lines().findFirst().orElse("another process"));
     }
     return new StateDirectory(path, channel, voteFileMade);
@@ -159,7 +159,7 @@ final class StateDirectory implements Closeable {
     return new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).strip();
   }
 
-  /** What two paths to the same directory have in common. */
+  /** A key that is equal for all paths to the same directory. */
   static Object identify(Path directory) throws IOException {
     requireNoLink("state directory", directory);
     Object key = Files.readAttributes(directory, BasicFileAttributes.class).fileKey();
@@ -305,9 +305,9 @@ final class StateDirectory implements Closeable {
     }
   }
 
-  /** The user whose files this process makes, as this file system tells users apart. */
+  /** The owner of the files that this process creates, found by creating one. */
   private static UserPrincipal owner(Path directory) throws IOException {
-    // The JDK's own names for such files need its secure random numbers, which take 15 ms to load.
+    // Not Files.createTempFile, whose SecureRandom takes 15 ms to load.
     Path probe = Files.createFile(directory.resolve(PROBE + SystemPlatform.INSTANCE.nanoTime()));
     try {
       return Files.getOwner(probe, LinkOption.NOFOLLOW_LINKS);

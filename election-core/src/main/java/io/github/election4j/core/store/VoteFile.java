@@ -16,7 +16,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The bytes of a vote store on disk. A seam: tests hand in files that fail or tear. */
+/** The file of a vote store. An interface so that tests can inject failed and torn writes. */
 public interface VoteFile extends Closeable {
 
   @FunctionalInterface
@@ -82,7 +82,7 @@ public interface VoteFile extends Closeable {
     public byte[] read() throws IOException {
       ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(channel.size()));
       while (buffer.hasRemaining() && channel.read(buffer, buffer.position()) >= 0) {
-        // Each turn has moved the position of the buffer.
+        // Each read advances the buffer's position.
       }
       return Arrays.copyOf(buffer.array(), buffer.position());
     }
@@ -100,13 +100,13 @@ public interface VoteFile extends Closeable {
       // force(false) is fdatasync: it makes a grown file's size durable too, and skips only
       // metadata that a read does not need, such as the modification time.
       channel.force(false);
-      // Data in a file without a name is lost after a restart.
+      // Safety: a vote written to a deleted or replaced file would be gone after a restart.
       if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS) || !key(path).equals(key)) {
         throw new IOException("the file was deleted or replaced while it was in use");
       }
     }
 
-    /** What tells one file from another that has its name, where the file system says so. */
+    /** The file key, if the file system has one. It distinguishes a file from its replacement. */
     private static Optional<Object> key(Path path) throws IOException {
       return Optional.ofNullable(
           Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)

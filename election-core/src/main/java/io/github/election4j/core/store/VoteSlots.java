@@ -301,8 +301,7 @@ public final class VoteSlots implements Closeable {
     Save newest = odd.sequence() > even.sequence() ? odd : even;
     requireNoChange(slots.get(1 - newest.slot()), PAGE, newest.sequence() + 1);
     if (saves.size() == 1 && newest.sequence() > 0) {
-      // A crash during a save leaves this. At any other time the disk has lost a save, and
-      // nothing tells the two apart.
+      // Either a crash tore a save, or the disk has lost one. The two cannot be distinguished.
       warnings.accept(
           "one slot of '%s' cannot be read, save %d is taken; this follows a crash during a save, otherwise see to the disk"
               .formatted(path, newest.sequence()));
@@ -421,7 +420,7 @@ public final class VoteSlots implements Closeable {
       return size;
     }
 
-    /** Behind the limit, zeros follow up to the end of the sector. */
+    /** Encodes this save. Beyond the buffer's limit, zeros pad it to a whole sector. */
     ByteBuffer encode() {
       int size = size();
       byte[] member = memberId.getBytes(StandardCharsets.UTF_8);
