@@ -170,10 +170,11 @@ public final class GroupDriver {
    * taken an election timeout, or when the member has failed.
    */
   public CompletableFuture<?> start() {
+    // On the caller's thread, which so gets any error of the transport. No task can run yet.
+    peers.update(view.current().cluster().configuration());
     context.scheduler().everySecond(this::tick);
     executor.executeAsync(
         () -> {
-          peers.update(view.current().cluster().configuration());
           process(new Input.Started());
           long timeoutNanos = context.settings().timing().minElectionTimeout().toNanos();
           context.scheduler().schedule(timeoutNanos, () -> started.complete(null));

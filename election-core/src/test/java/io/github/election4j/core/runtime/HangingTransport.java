@@ -13,6 +13,7 @@ import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,9 +25,15 @@ final class HangingTransport implements TransportProvider {
   private final AtomicInteger calls = new AtomicInteger();
   private final AtomicInteger open = new AtomicInteger();
   private volatile Optional<RequestHandler> handler = Optional.empty();
+  private volatile Optional<Error> peersError = Optional.empty();
 
   int calls() {
     return calls.get();
+  }
+
+  /** From now on the transport throws this when it learns the members. */
+  void failOnPeers(Error error) {
+    peersError = Optional.of(error);
   }
 
   int open() {
@@ -62,6 +69,13 @@ final class HangingTransport implements TransportProvider {
     @Override
     public void serve(RequestHandler newHandler) {
       handler = Optional.of(newHandler);
+    }
+
+    @Override
+    public void peersChanged(Collection<Member> peers) {
+      if (peersError.isPresent()) {
+        throw peersError.get();
+      }
     }
 
     @Override

@@ -7,6 +7,7 @@ package io.github.election4j.core.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
@@ -322,5 +323,19 @@ class RuntimeEndTest {
       IllegalStateException told = assertThrows(IllegalStateException.class, use);
       assertEquals("member 'after' is closed", told.getMessage());
     }
+  }
+
+  @Test
+  @DisplayName("a start throws the error of its transport, and closes the transport")
+  void errorAtStart() {
+    HangingTransport broken = new HangingTransport();
+    broken.failOnPeers(new NoClassDefFoundError("on purpose"));
+    ElectionBuilder member =
+        Election.builder("a").member("a", "a").transport(broken).volatileVotes();
+
+    assertTimeoutPreemptively(
+        Await.TIMEOUT, () -> assertThrows(NoClassDefFoundError.class, member::start));
+
+    assertEquals(0, broken.open());
   }
 }
