@@ -143,7 +143,9 @@ public final class GroupDriver {
     client = new PeerClient(context, outputs.transport(), rules, peers, preVotes, heartbeats);
     replies = new ReplyRepeater(platform, rules);
     requests = new PendingRequests(rules, replies, peers, listener);
-    tasks = new TaskTracker(context, outputs.launcher(), this::announce, this::checkInactive);
+    tasks =
+        new TaskTracker(
+            context, this::hasEnded, outputs.launcher(), this::announce, this::checkInactive);
     lifecycle = new LeadershipLifecycle(view, tasks, outputs.events(), listener, platform);
   }
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
 final class TaskTracker {
 
   private final DriverContext context;
+  private final BooleanSupplier memberEnded;
   private final TaskLauncher launcher;
   private final Consumer<ElectionEvent> events;
   private final Runnable onRunEnded;
@@ -49,10 +51,12 @@ final class TaskTracker {
   /** {@code onRunEnded} runs on the thread of each run that has ended. */
   TaskTracker(
       DriverContext context,
+      BooleanSupplier memberEnded,
       TaskLauncher launcher,
       Consumer<ElectionEvent> events,
       Runnable onRunEnded) {
     this.context = context;
+    this.memberEnded = memberEnded;
     this.launcher = launcher;
     this.events = events;
     this.onRunEnded = onRunEnded;
@@ -192,6 +196,12 @@ final class TaskTracker {
       }
       Run run = new Run(this, gained);
       latest = Optional.of(run);
+      // Safety: read after the write of latest. A thread that ends the member during this step then
+      // finds the run and keeps the port open, or this one finds the end and starts nothing.
+      if (memberEnded.getAsBoolean()) {
+        run.onEnd();
+        return;
+      }
       run.thread.start();
       if (cancelled) {
         // The registration was closed before its closer could find this run.

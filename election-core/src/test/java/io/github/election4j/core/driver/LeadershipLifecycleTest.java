@@ -44,6 +44,7 @@ class LeadershipLifecycleTest {
           views,
           new TaskTracker(
               DriverParts.context(clock, fixture, executor, Duration.ZERO, input -> {}),
+              () -> false,
               new ThreadTaskLauncher(fixture.threads(), fixture.log()),
               event -> {},
               () -> {}),

@@ -45,6 +45,7 @@ class TaskTrackerTest {
   private final List<String> reports = new CopyOnWriteArrayList<>();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final CountDownLatch release = new CountDownLatch(1);
+  private volatile boolean memberEnded;
 
   @AfterEach
   void nothingIsLeft() {
@@ -59,6 +60,7 @@ class TaskTrackerTest {
         new TaskTracker(
             DriverParts.context(
                 platform, fixture, executor, grace, input -> reports.add(words(input))),
+            () -> memberEnded,
             new ThreadTaskLauncher(threads, fixture.log()),
             event -> overran(event, grace),
             () -> {});
@@ -412,5 +414,20 @@ class TaskTrackerTest {
     tasks.add(leadership -> log.add("a body: " + tasks.isCurrentThreadTask()), false);
     executor.execute(() -> tasks.startAll(term(1)));
     awaitLog("a body: true");
+  }
+
+  @Test
+  @DisplayName("does not start if the member was ended while the step of the gain was stalled")
+  void endedDuringGain() {
+    TaskTracker tasks = tasks(LONG);
+    tasks.add(patient("it"), false);
+    settle();
+    memberEnded = true;
+
+    executor.execute(() -> tasks.startAll(term(1)));
+    settle();
+
+    assertFalse(tasks.isAnyRunning());
+    assertEquals(List.of(), threads.running());
   }
 }
