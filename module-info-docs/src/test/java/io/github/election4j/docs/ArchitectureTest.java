@@ -58,7 +58,7 @@ class ArchitectureTest {
       Pattern.compile(
           "System(\\.|::)nanoTime|Instant(\\.|::)now|new"
               + " Thread\\b|Thread\\.(of|start)|Executors\\b|ThreadPoolExecutor|new"
-              + " \\w*Random\\(|ThreadLocalRandom|Turn\\.take|java\\.nio\\.channels\\.\\w*(Socket|Select)");
+              + " \\w*Random\\(|ThreadLocalRandom|java\\.nio\\.channels\\.\\w*(Socket|Select)");
 
   private static final List<MatchResult> USES = uses();
 

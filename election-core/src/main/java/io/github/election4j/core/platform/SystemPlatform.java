@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.platform;
 
-import io.github.election4j.spi.Turn;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.SplittableRandom;
@@ -60,8 +59,7 @@ public final class SystemPlatform implements Platform {
     return new DiskExecutor() {
       @Override
       public void execute(Runnable task) {
-        // One fsync releases the replies of many elections. In a turn they leave together.
-        thread.execute(() -> Turn.take(task));
+        thread.execute(task);
       }
 
       @Override

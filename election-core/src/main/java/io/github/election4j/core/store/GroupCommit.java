@@ -5,6 +5,7 @@
 package io.github.election4j.core.store;
 
 import io.github.election4j.core.platform.Clock;
+import io.github.election4j.spi.Turn;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,7 +99,8 @@ public final class GroupCommit {
       long since = clock.nanoTime();
       write(records);
       long tookNanos = clock.nanoTime() - since;
-      batch.forEach(save -> save.durable().complete(tookNanos));
+      // One fsync releases the replies of many elections. In one turn they leave together.
+      Turn.take(() -> batch.forEach(save -> save.durable().complete(tookNanos)));
     } catch (Throwable notDurable) {
       // Without memory a save may still be queued, and no other task would complete it.
       for (Save next = queued.poll(); next != null; next = queued.poll()) {
