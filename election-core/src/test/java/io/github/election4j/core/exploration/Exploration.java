@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.exploration;
 
-import io.github.election4j.core.simulation.MachineUnderTest;
 import io.github.election4j.core.simulation.Violation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,9 +32,9 @@ final class Exploration {
   private long expanding;
   private long taken;
 
-  Exploration(ExplorationPlan plan, MachineUnderTest.Factory machines) {
+  Exploration(ExplorationPlan plan) {
     this.plan = plan;
-    this.transitions = new Transitions(plan, machines);
+    this.transitions = new Transitions(plan);
     this.moves = new Moves(plan, transitions, this::meet);
     this.state = new ClusterState(plan.cast().size());
     this.successor = new ClusterState(plan.cast().size());

@@ -12,10 +12,13 @@ import io.github.election4j.core.exploration.ExplorationPlan.Faults;
 import io.github.election4j.core.exploration.ExplorationPlan.NodeBounds;
 import io.github.election4j.core.simulation.Invariant;
 import io.github.election4j.core.simulation.Mutant;
+import io.github.election4j.core.simulation.MutantExploration;
 import io.github.election4j.core.simulation.MutantLoader;
 import io.github.election4j.core.simulation.Violation;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -35,19 +38,42 @@ class ExplorationFaultsTest {
   private static final Opening ELECTED = Opening.elected(Plans.A, Plans.B, Plans.C);
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource({"ofElections", "ofLeases", "ofMembers"})
+  @MethodSource("numberedFaults")
   @DisplayName("one who")
-  void isFound(String fault, Invariant broken, ExplorationPlan plan, @TempDir Path directory)
-      throws Exception {
+  void isFound(String fault, Invariant broken, int row, @TempDir Path directory) throws Exception {
     MutantLoader loader = new MutantLoader(directory, Mutant.called(fault));
 
-    Exploration.Result result = new Exploration(plan, loader.factory()).run(MOST_STATES);
+    Optional<Violation> found =
+        loader.newInstance(Explorer.class, MutantExploration.class).explore(row);
 
-    System.out.println(fault + ": " + result.report());
-    assertEquals(
-        Optional.of(broken),
-        result.violation().map(Violation::invariant),
-        () -> "%s%n%s".formatted(result.report(), String.join("\n", result.trace())));
+    assertEquals(Optional.of(broken), found.map(Violation::invariant), found::toString);
+  }
+
+  /**
+   * Takes the number of a row, because the mutant's class loader needs plans of its own classes.
+   */
+  public static final class Explorer implements MutantExploration {
+
+    @Override
+    public Optional<Violation> explore(int row) {
+      Object[] columns = rows().get(row);
+      Exploration.Result result = new Exploration((ExplorationPlan) columns[2]).run(MOST_STATES);
+      System.out.println(columns[0] + ": " + result.report());
+      return result.violation();
+    }
+  }
+
+  static Stream<Arguments> numberedFaults() {
+    List<Object[]> rows = rows();
+    return IntStream.range(0, rows.size())
+        .mapToObj(row -> arguments(rows.get(row)[0], rows.get(row)[1], row));
+  }
+
+  /** Each row has a fault, the invariant that it breaks, and the plan that shows it. */
+  private static List<Object[]> rows() {
+    return Stream.of(ofElections(), ofLeases(), ofMembers())
+        .flatMap(rows -> rows.map(Arguments::get))
+        .toList();
   }
 
   static Stream<Arguments> ofElections() {

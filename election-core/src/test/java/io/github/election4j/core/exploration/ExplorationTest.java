@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.core.exploration.ExplorationPlan.Bounds;
 import io.github.election4j.core.exploration.ExplorationPlan.Faults;
 import io.github.election4j.core.exploration.ExplorationPlan.NodeBounds;
-import io.github.election4j.core.simulation.RealMachine;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -91,7 +90,7 @@ class ExplorationTest {
   }
 
   private static Exploration.Result explore(ExplorationPlan plan, long limit) {
-    Exploration.Result result = new Exploration(plan, RealMachine::new).run(limit);
+    Exploration.Result result = new Exploration(plan).run(limit);
     System.out.println(result.report());
     assertEquals(List.of(), result.trace(), () -> String.join("\n", result.trace()));
     assertTrue(

@@ -11,7 +11,6 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Invariant;
-import io.github.election4j.core.simulation.MachineUnderTest;
 import io.github.election4j.core.simulation.Violation;
 import io.github.election4j.wire.VoteRecord;
 import io.github.election4j.wire.VoteRecord.Ballot;
@@ -33,16 +32,16 @@ final class NodeRunner {
   private static final RandomGenerator SHORTEST = () -> 0;
 
   private final ExplorationPlan plan;
-  private final MachineUnderTest.Factory machines;
+
   private final MachineFields fields;
   private final Interner<Object> values = new Interner<>();
   private final Moments moments;
   private final int armed;
   private final int lastRound;
 
-  NodeRunner(ExplorationPlan plan, MachineUnderTest.Factory machines) {
+  NodeRunner(ExplorationPlan plan) {
     this.plan = plan;
-    this.machines = machines;
+
     this.fields = new MachineFields(machine(0, Optional.empty()).getClass());
     this.moments = Moments.upTo(plan.settings());
     this.armed = fields.slot("armedNanos");
@@ -54,7 +53,7 @@ final class NodeRunner {
   Step start(NodeState down) {
     boolean first = down.durable().isEmpty();
     long incarnation = down.durable().map(VoteRecord::incarnation).orElse(0L) + 1;
-    MachineUnderTest machine = machine(down.node(), down.durable());
+    ElectionMachine machine = machine(down.node(), down.durable());
     return step(
         machine,
         down,
@@ -66,7 +65,7 @@ final class NodeRunner {
     return step(revive(before), before, before.life(), input);
   }
 
-  private Step step(MachineUnderTest machine, NodeState before, Life life, Input input) {
+  private Step step(ElectionMachine machine, NodeState before, Life life, Input input) {
     List<Effect> effects = new ArrayList<>(machine.step(input, Moments.NOW));
     for (int i = 0; i < effects.size() && plan.behaviour().promptDisk(); i++) {
       if (effects.get(i) instanceof Effect.Persist) {
@@ -107,8 +106,8 @@ final class NodeRunner {
     return Optional.of(next);
   }
 
-  private MachineUnderTest machine(int node, Optional<VoteRecord> loaded) {
-    return machines.create(
+  private ElectionMachine machine(int node, Optional<VoteRecord> loaded) {
+    return new ElectionMachine(
         plan.cast().identity(node),
         plan.settings(),
         loaded,
@@ -117,7 +116,7 @@ final class NodeRunner {
   }
 
   /** Another machine in the state of the one that an image was taken of. */
-  private MachineUnderTest revive(NodeState state) {
+  private ElectionMachine revive(NodeState state) {
     Life life = state.life();
     Optional<VoteRecord> loaded =
         life.firstStart()
@@ -129,7 +128,7 @@ final class NodeRunner {
                     0,
                     life.incarnation() - 1,
                     plan.cast().identity(state.node()).identityHint()));
-    MachineUnderTest machine = machine(state.node(), loaded);
+    ElectionMachine machine = machine(state.node(), loaded);
     fields.write(machine, values(state));
     return machine;
   }

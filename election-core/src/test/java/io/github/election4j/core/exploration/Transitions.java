@@ -10,7 +10,6 @@ import io.github.election4j.core.exploration.NodeStates.HeldConfiguration;
 import io.github.election4j.core.exploration.NodeStates.Interner;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.simulation.MachineUnderTest;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.VoteRecord;
 import java.util.ArrayList;
@@ -39,9 +38,9 @@ final class Transitions {
   private final Interner<Message> messages = new Interner<>();
   private final Memory known = new Memory();
 
-  Transitions(ExplorationPlan plan, MachineUnderTest.Factory machines) {
+  Transitions(ExplorationPlan plan) {
     this.plan = plan;
-    this.runner = new NodeRunner(plan, machines);
+    this.runner = new NodeRunner(plan);
     this.states = new NodeStates(plan.settings().minimumQuorum());
     this.effects = new StepEffects(plan, messages, states);
   }

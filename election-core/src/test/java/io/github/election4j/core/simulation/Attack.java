@@ -15,13 +15,13 @@ final class Attack {
   private Attack() {}
 
   /** Every kind of attack in turn. */
-  static Run of(long seed, MachineUnderTest.Factory machines) {
+  static Run of(long seed) {
     Intruder[] intruders = Intruder.values();
     int kind = (int) (seed % (intruders.length + 2));
     return switch (kind - intruders.length) {
-      case 0 -> new ReplayRun(seed, machines);
-      case 1 -> new TwinRun(seed, machines);
-      default -> new HostileRun(intruders[kind], seed, machines);
+      case 0 -> new ReplayRun(seed);
+      case 1 -> new TwinRun(seed);
+      default -> new HostileRun(intruders[kind], seed);
     };
   }
 

@@ -13,7 +13,6 @@ final class Campaigns {
 
   private static final int LINES_SHOWN = 60;
 
-  private final MachineUnderTest.Factory machines;
   private long runs;
   private long events;
   private long calls;
@@ -21,10 +20,6 @@ final class Campaigns {
   private double simulatedSeconds;
   private RunResult.Worst worst = new RunResult.Worst(0, 0);
   private final long cpuAtStartNanos = cpuOfProcess();
-
-  Campaigns(MachineUnderTest.Factory machines) {
-    this.machines = machines;
-  }
 
   void runFrom(long firstSeed, BooleanSupplier more) {
     for (long seed = firstSeed; more.getAsBoolean(); seed++) {
@@ -38,7 +33,7 @@ final class Campaigns {
 
   /** Runs one id; throws an error that explains what was broken, and how to see it again. */
   void run(RunId id) {
-    SimulatedRun run = new SimulatedRun(id, machines);
+    SimulatedRun run = new SimulatedRun(id);
     try {
       add(run.complete());
     } catch (Violation broken) {
@@ -60,8 +55,8 @@ final class Campaigns {
   }
 
   private String explain(RunId id, Violation found) {
-    RunId small = new Shrinker(machines, found.invariant()).shrink(id);
-    SimulatedRun again = new SimulatedRun(small, machines);
+    RunId small = new Shrinker(found.invariant()).shrink(id);
+    SimulatedRun again = new SimulatedRun(small);
     String message =
         again
             .violation()
@@ -116,11 +111,10 @@ final class Campaigns {
   /** Looks for a smaller run that breaks the same invariant: fewer faults, fewer nodes. */
   static final class Shrinker {
 
-    private final MachineUnderTest.Factory machines;
     private final Invariant invariant;
 
-    Shrinker(MachineUnderTest.Factory machines, Invariant invariant) {
-      this.machines = machines;
+    Shrinker(Invariant invariant) {
+
       this.invariant = invariant;
     }
 
@@ -153,7 +147,7 @@ final class Campaigns {
     }
 
     private boolean stillBreaks(RunId id) {
-      return new SimulatedRun(id, machines)
+      return new SimulatedRun(id)
           .violation()
           .filter(broken -> broken.invariant() == invariant)
           .isPresent();

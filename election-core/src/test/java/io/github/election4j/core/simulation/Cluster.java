@@ -5,7 +5,6 @@
 package io.github.election4j.core.simulation;
 
 import io.github.election4j.Role;
-import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
 import io.github.election4j.wire.Configuration;
@@ -16,32 +15,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
 
 /** The simulated world: nodes with clocks and disks, and a network, in one virtual time. */
 abstract class Cluster {
 
-  /** One of so many runs. */
-  private static final int REPEATING_EVERY = 20;
+  /** In one of so many runs transports repeat nothing. Coprime to the other choices by seed. */
+  private static final int UNREPEATED_EVERY = 7;
 
   private static final int TRACE_CAPACITY = 1 << 12;
   private static final WireCodec CODEC = new WireCodec("simulation");
 
   private final SimulationPlan plan;
-  private final MachineUnderTest.Factory machines;
+
   private final World world;
   private final SimulatedNetwork network;
   private final Messenger messenger;
   private final List<SimulatedNode> nodes = new ArrayList<>();
 
   /** Nodes that have not been started; {@code exclusive} if two must never be active at once. */
-  Cluster(
-      SimulationPlan plan,
-      MachineUnderTest.Factory machines,
-      SplittableRandom root,
-      boolean exclusive,
-      Timeline timeline) {
+  Cluster(SimulationPlan plan, SplittableRandom root, boolean exclusive, Timeline timeline) {
     this.plan = plan;
-    this.machines = machines;
+
     Roster roster = new Roster(plan.cluster().members());
     List<NodeClock> clocks = clocks(plan.hardware());
     Exclusivity exclusivity = new Exclusivity(roster, timeline, clocks, exclusive);
@@ -110,9 +105,14 @@ abstract class Cluster {
     return Math.floorMod(plan.id().seed(), 2) == 0;
   }
 
-  /** Whether transports repeat heartbeats. Rarely, because each run then takes another course. */
+  /** Whether transports repeat heartbeats. Mostly they do, as the socket transport does. */
   boolean transportsRepeat() {
-    return Math.floorMod(plan.id().seed(), REPEATING_EVERY) == REPEATING_EVERY / 2;
+    return Math.floorMod(plan.id().seed(), UNREPEATED_EVERY) != 0;
+  }
+
+  /** The generator from which a new machine draws its election timeouts. */
+  RandomGenerator timeouts(SplittableRandom random) {
+    return random;
   }
 
   SimulatedNode reached(OutgoingCall call) {
@@ -130,12 +130,6 @@ abstract class Cluster {
   }
 
   // ---- what all runs need
-
-  MachineUnderTest machine(
-      NodeIdentity identity, SimulatedNode node, SplittableRandom machineRandom) {
-    return machines.create(
-        identity, node.settings(), node.store().load(), firstConfiguration(node), machineRandom);
-  }
 
   void startAll() {
     nodes.forEach(SimulatedNode::start);

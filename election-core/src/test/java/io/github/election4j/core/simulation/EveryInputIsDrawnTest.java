@@ -46,16 +46,15 @@ class EveryInputIsDrawnTest {
   private final Set<Class<?>> seen = new HashSet<>();
   private final Set<Verdict> verdicts = new TreeSet<>();
 
-  private MachineUnderTest watched(MachineUnderTest machine) {
-    return machine.through(
-        (input, effects) -> {
-          see(input);
-          effects.forEach(effect -> seen.add(effect.getClass()));
-          return effects;
-        });
+  private void see(Object traced) {
+    if (traced instanceof Input input) {
+      seeInput(input);
+    } else {
+      seen.add(traced.getClass());
+    }
   }
 
-  private void see(Input input) {
+  private void seeInput(Input input) {
     seen.add(input.getClass());
     if (input instanceof Input.RequestReceived received) {
       seen.add(received.request().getClass());
@@ -71,11 +70,8 @@ class EveryInputIsDrawnTest {
   void everything() {
     Set<FaultKind> faults = new TreeSet<>();
     for (long seed = 1; seed <= SEEDS && !undrawn(faults).equals(DRAWN_ELSEWHERE); seed++) {
-      SimulatedRun run =
-          new SimulatedRun(
-              RunId.of(seed),
-              (identity, settings, loaded, founders, random) ->
-                  watched(new RealMachine(identity, settings, loaded, founders, random)));
+      SimulatedRun run = new SimulatedRun(RunId.of(seed));
+      run.trace().observe(this::see);
       run.run();
       faults.addAll(run.faults());
     }

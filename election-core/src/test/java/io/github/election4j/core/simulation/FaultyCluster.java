@@ -23,17 +23,13 @@ final class FaultyCluster extends Cluster {
   private final InvariantChecker checker;
   private final SplittableRandom random;
 
-  FaultyCluster(SimulationPlan plan, MachineUnderTest.Factory machines, SplittableRandom root) {
-    this(plan, machines, root, new Timeline());
+  FaultyCluster(SimulationPlan plan, SplittableRandom root) {
+    this(plan, root, new Timeline());
   }
 
   /** One of several clusters in the same virtual time. */
-  FaultyCluster(
-      SimulationPlan plan,
-      MachineUnderTest.Factory machines,
-      SplittableRandom root,
-      Timeline timeline) {
-    super(plan, machines, root, plan.hardware().clocksWithinDrift(), timeline);
+  FaultyCluster(SimulationPlan plan, SplittableRandom root, Timeline timeline) {
+    super(plan, root, plan.hardware().clocksWithinDrift(), timeline);
     checker = new InvariantChecker(world().roster(), plan.cluster());
     random = root.split();
   }

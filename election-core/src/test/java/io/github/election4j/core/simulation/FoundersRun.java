@@ -16,13 +16,8 @@ abstract class FoundersRun extends PlayedCluster {
 
   private final Map<SimulatedNode, Configuration> given = new HashMap<>();
 
-  FoundersRun(
-      int size,
-      long latestNanos,
-      MachineUnderTest.Factory machines,
-      SplittableRandom random,
-      boolean exclusive) {
-    super(alike(members(size)), latestNanos, machines, random, exclusive);
+  FoundersRun(int size, long latestNanos, SplittableRandom random, boolean exclusive) {
+    super(alike(members(size)), latestNanos, random, exclusive);
   }
 
   @Override

@@ -47,13 +47,12 @@ final class FoundingRun extends FoundersRun {
 
   private record Tenure(SimulatedNode leader, long term) {}
 
-  FoundingRun(FoundingPlan lists, MachineUnderTest.Factory machines) {
-    this(lists, new SplittableRandom(lists.seed()), machines);
+  FoundingRun(FoundingPlan lists) {
+    this(lists, new SplittableRandom(lists.seed()));
   }
 
-  private FoundingRun(
-      FoundingPlan lists, SplittableRandom random, MachineUnderTest.Factory machines) {
-    super(lists.size(), lists.latestNanos(), machines, random, false);
+  private FoundingRun(FoundingPlan lists, SplittableRandom random) {
+    super(lists.size(), lists.latestNanos(), random, false);
     this.lists = lists;
     if (lists.slow()) {
       network().links().stream()

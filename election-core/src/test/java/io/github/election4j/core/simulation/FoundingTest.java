@@ -33,7 +33,7 @@ class FoundingTest {
     for (int founders = 2; founders <= 3; founders++) {
       for (long split = 0; split < FoundingPlan.splits(founders); split++) {
         for (int gaps = 0; gaps < 1 << (2 * (founders - 1)); gaps++) {
-          new FoundingRun(FoundingPlan.of(founders, split, gaps), RealMachine::new).run();
+          new FoundingRun(FoundingPlan.of(founders, split, gaps)).run();
         }
       }
     }
@@ -47,7 +47,7 @@ class FoundingTest {
       int founders = 4 + random.nextInt(2);
       long split = random.nextLong(FoundingPlan.splits(founders));
       int gaps = random.nextInt(1 << (2 * (founders - 1)));
-      new FoundingRun(FoundingPlan.of(founders, split, gaps), RealMachine::new).run();
+      new FoundingRun(FoundingPlan.of(founders, split, gaps)).run();
     }
   }
 
@@ -56,7 +56,7 @@ class FoundingTest {
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (long split = 0; split < FoundingPlan.splits(4); split += EVERY) {
-      new FoundingRun(FoundingPlan.of(4, split, random.nextInt(1 << 6)), RealMachine::new).run();
+      new FoundingRun(FoundingPlan.of(4, split, random.nextInt(1 << 6))).run();
     }
   }
 
@@ -65,7 +65,7 @@ class FoundingTest {
   void anyNumber() {
     long beyondReach = 0;
     for (long seed = 1; seed <= RUNS; seed++) {
-      FoundingRun run = new FoundingRun(FoundingPlan.random(seed), RealMachine::new);
+      FoundingRun run = new FoundingRun(FoundingPlan.random(seed));
       run.run();
       beyondReach += run.wasBeyondReach() ? 1 : 0;
     }

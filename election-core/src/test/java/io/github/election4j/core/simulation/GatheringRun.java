@@ -30,13 +30,12 @@ final class GatheringRun extends FoundersRun {
 
   private OptionalLong foundedOrigin = OptionalLong.empty();
 
-  GatheringRun(GatheringPlan found, MachineUnderTest.Factory machines) {
-    this(found, new SplittableRandom(found.seed()), machines);
+  GatheringRun(GatheringPlan found) {
+    this(found, new SplittableRandom(found.seed()));
   }
 
-  private GatheringRun(
-      GatheringPlan found, SplittableRandom random, MachineUnderTest.Factory machines) {
-    super(found.size(), 2 * Nanos.MILLISECOND, machines, random, true);
+  private GatheringRun(GatheringPlan found, SplittableRandom random) {
+    super(found.size(), 2 * Nanos.MILLISECOND, random, true);
     this.found = found;
     this.random = random;
     network().links().forEach(link -> link.loss(found.lostOfThousand() / 1000.0));

@@ -27,7 +27,7 @@ class GatheringTest {
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (int way = 0; way < GatheringPlan.ways(); way += EVERY) {
-      new GatheringRun(GatheringPlan.ofFour(way, random.nextInt(27)), RealMachine::new).run();
+      new GatheringRun(GatheringPlan.ofFour(way, random.nextInt(27))).run();
     }
   }
 
@@ -35,7 +35,7 @@ class GatheringTest {
   @DisplayName("the expected number founds one cluster, whatever is lost and whoever crashes")
   void anyNumber() {
     for (long seed = 1; seed <= RUNS; seed++) {
-      new GatheringRun(GatheringPlan.random(seed), RealMachine::new).run();
+      new GatheringRun(GatheringPlan.random(seed)).run();
     }
   }
 }

@@ -26,18 +26,18 @@ class HostileMemberTest {
   @EnumSource
   @DisplayName("fails no member, and does no harm that outlasts it")
   void noLastingHarm(Intruder intruder) {
-    Attack.runAll(RUNS, seed -> new HostileRun(intruder, seed, RealMachine::new));
+    Attack.runAll(RUNS, seed -> new HostileRun(intruder, seed));
   }
 
   @Test
   @DisplayName("keeps no dead leader alive, and deposes no living one, by what was sent before")
   void sentAgain() {
-    Attack.runAll(RUNS, seed -> new ReplayRun(seed, RealMachine::new));
+    Attack.runAll(RUNS, seed -> new ReplayRun(seed));
   }
 
   @Test
   @DisplayName("deposes nobody, and is not active beside another, as a second process of an id")
   void secondProcess() {
-    Attack.runAll(4 * RUNS, seed -> new TwinRun(seed, RealMachine::new));
+    Attack.runAll(4 * RUNS, seed -> new TwinRun(seed));
   }
 }

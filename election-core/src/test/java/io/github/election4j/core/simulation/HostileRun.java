@@ -5,7 +5,6 @@
 package io.github.election4j.core.simulation;
 
 import io.github.election4j.Member;
-import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Recovery;
 import io.github.election4j.core.simulation.Attack.Intruder;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
@@ -54,16 +53,14 @@ final class HostileRun extends PlayedCluster {
   private boolean gone;
   private int messages;
 
-  HostileRun(Intruder intruder, long seed, MachineUnderTest.Factory machines) {
-    this(intruder, new SplittableRandom(seed), machines);
+  HostileRun(Intruder intruder, long seed) {
+    this(intruder, new SplittableRandom(seed));
   }
 
-  private HostileRun(
-      Intruder intruder, SplittableRandom random, MachineUnderTest.Factory machines) {
+  private HostileRun(Intruder intruder, SplittableRandom random) {
     super(
         alike(members(2 + random.nextInt(3) + (intruder.isMember() ? 1 : 0))),
         Attack.LATEST,
-        machines,
         random,
         !intruder.passesForMember());
     this.intruder = intruder;
@@ -126,8 +123,29 @@ final class HostileRun extends PlayedCluster {
 
   private void send(PeerRequest request, SimulatedNode to) {
     messages++;
-    Input.Caller caller = new Input.Caller("nowhere:666", intruder.provesItsId());
-    messenger().ask(to, request, caller, lies::learn);
+    String id = intruder.provesItsId() ? self.id() : request.header().sender().id();
+    messenger()
+        .ask(to, request, Messenger.origin("nowhere:666", id, intruder.provesItsId()), lies::learn);
+    if (intruder.provesItsId() && random.nextInt(10) == 0) {
+      sendInAnotherName(to);
+    }
+  }
+
+  private void sendInAnotherName(SimulatedNode to) {
+    PeerRequest request = lies.request(honest.get(random.nextInt(honest.size())).sender());
+    if (request.header().sender().id().equals(self.id())) {
+      return;
+    }
+    messenger()
+        .ask(
+            to,
+            request,
+            Messenger.origin("nowhere:666", self.id(), true),
+            reply -> {
+              throw new Violation(
+                  Invariant.SPEAKS_FOR_ITSELF,
+                  "%s answers %s of %s".formatted(to.id(), request, this));
+            });
   }
 
   /** As a member should, at first, so that it is one whom all know. */
@@ -140,14 +158,15 @@ final class HostileRun extends PlayedCluster {
     if (lying && !gone && random.nextInt(5) > 0) {
       messages++;
       Sender signed = random.nextInt(4) > 0 ? self : lies.sender(Optional.of(self.id()));
-      messenger().respond(call.peer(), call, lies.replyTo(call.request(), signed), () -> {});
+      messenger()
+          .respond(call.peer(), call, lies.replyTo(call.request(), signed), Optional.empty());
     } else if (!lying && call.request() instanceof PeerRequest.Heartbeat heartbeat) {
       RequestHeader asked = heartbeat.header();
       ReplyHeader header =
           new ReplyHeader(
               self, asked.term(), asked.round(), Verdict.GRANTED, ReplyHeader.Hints.NONE);
       PeerReply reply = new PeerReply.HeartbeatReply(header, heartbeat.configurationId());
-      messenger().respond(call.peer(), call, reply, () -> {});
+      messenger().respond(call.peer(), call, reply, Optional.empty());
     }
   }
 

@@ -45,6 +45,7 @@ public enum Invariant {
       "A node asks for votes only when a quorum would vote for it, the leader consents, or is"
           + " proved to be dead"),
   ONE_RESPONSE_A_REQUEST("Each request is answered once, and nothing else is"),
+  SPEAKS_FOR_ITSELF("A member that has proved its id gets no reply to a request in another name"),
   EVENTS_IN_ORDER(
       "Leadership is gained, then lost, in turns; gained while active, lost when no longer; nothing"
           + " follows the end"),

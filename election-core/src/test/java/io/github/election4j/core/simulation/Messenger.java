@@ -8,11 +8,18 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.simulation.Cluster.World;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Speaker;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.WireFormatException;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -64,57 +71,62 @@ final class Messenger {
         world.timeline(), clock, cluster.plan().cluster().rpcTimeoutNanos(), this::fail);
   }
 
-  void call(NodeProcess caller, Effect.Call effect, long nowNanos) {
-    int from = caller.node().index();
-    int to = world.roster().index(effect.peer());
-    if (caller.isRepeated(to, effect.request())) {
-      return;
-    }
-    OutgoingCall call =
-        new OutgoingCall(
-            caller, to, effect.peer(), effect.request(), nowNanos, null, new AtomicBoolean());
-    caller.timeouts().await(call, effect.timeoutNanos());
-    caller.sends(call);
+  void call(OutgoingCall call) {
+    int from = call.caller().node().index();
+    int to = call.peer();
     if (to < 0) {
       return;
     }
     calls++;
     callsOf[from]++;
-    if (effect.request() instanceof PeerRequest.PreVoteRequest
-        || effect.request() instanceof PeerRequest.VoteRequest) {
+    if (call.request() instanceof PeerRequest.PreVoteRequest
+        || call.request() instanceof PeerRequest.VoteRequest) {
       electionCalls++;
       electionCallsOf[from]++;
     }
-    byte[] bytes = world.codec().encode(effect.request());
+    byte[] bytes = world.codec().encode(call.request());
     if (!network.send(from, to, () -> requestArrives(call, bytes))) {
-      world.trace().add(from, Trace.Verb.LOSES, effect);
+      world.trace().add(from, Trace.Verb.LOSES, new Effect.Call(call.peerId(), call.request(), 0));
     }
   }
 
   private void requestArrives(OutgoingCall call, byte[] bytes) {
     SimulatedNode node = cluster.reached(call);
     if (node.isRunning()) {
-      String address = call.caller().node().member().address();
-      deliver(node, call, bytes, new Input.Caller(address, cluster.linesProveWhoSpeaks()));
+      SimulatedNode from = call.caller().node();
+      deliver(
+          node,
+          call,
+          bytes,
+          origin(from.member().address(), from.id(), cluster.linesProveWhoSpeaks()));
     } else {
       cluster.unanswered(call);
     }
   }
 
-  private void deliver(SimulatedNode node, OutgoingCall call, byte[] bytes, Input.Caller caller) {
-    long number = node.process().nextRequest();
-    PeerRequest request = (PeerRequest) decode(bytes);
-    node.process().deliver(new Delivery(new Input.RequestReceived(number, request, caller), call));
+  /** A connection on which a member has proved its id, or has only named it. */
+  static RequestHandler.Origin origin(String address, String id, boolean proved) {
+    Speaker speaker = proved ? new Speaker.Proved(Set.of(id), false) : new Speaker.Greeted(id);
+    return new RequestHandler.Origin(address, false, speaker);
   }
 
+  private void deliver(
+      SimulatedNode node, OutgoingCall call, byte[] bytes, RequestHandler.Origin origin) {
+    node.process().transport().requestArrives(call, (PeerRequest) decode(bytes), origin);
+  }
+
+  /** Somebody who is no node sends a request. No fault of the network hits it or its reply. */
   void ask(
-      SimulatedNode node, PeerRequest request, Input.Caller caller, Consumer<PeerReply> reader) {
+      SimulatedNode node,
+      PeerRequest request,
+      RequestHandler.Origin origin,
+      Consumer<PeerReply> reader) {
     OutgoingCall call = new OutgoingCall(request, reader);
     byte[] bytes = world.codec().encode(request);
     soon(
         () -> {
           if (node.isRunning()) {
-            deliver(node, call, bytes, caller);
+            deliver(node, call, bytes, origin);
           }
         });
   }
@@ -135,26 +147,33 @@ final class Messenger {
           () -> {
             if (!call.isSettled()) {
               fail(call);
-              call.caller().deliver(Delivery.of(new Input.PeerSuspected(call.peerId())));
+              call.caller().deliver(new Input.PeerSuspected(call.peerId()));
             }
           });
     }
   }
 
-  /** A node answers, or somebody else in its place. The action runs if the answer is in time. */
-  void respond(int from, OutgoingCall call, PeerReply reply, Runnable inTime) {
+  /** A node tells the caller that no reply will come. */
+  void refuseRequest(int from, OutgoingCall call) {
+    if (!call.isByStranger()) {
+      network.send(from, call.caller().node().index(), () -> fail(call));
+    }
+  }
+
+  /** A node answers, or somebody else in its place. */
+  void respond(int from, OutgoingCall call, PeerReply reply, Optional<RepeatedCall> repeated) {
     byte[] bytes = world.codec().encode(reply);
     if (call.isByStranger()) {
-      soon(() -> call.reader().accept((PeerReply) decode(bytes)));
+      soon(() -> call.receiver().replied((PeerReply) decode(bytes)));
       return;
     }
     int to = call.caller().node().index();
-    if (!network.send(from, to, () -> replyArrives(call, bytes, inTime))) {
+    if (!network.send(from, to, () -> replyArrives(call, bytes, repeated))) {
       world.trace().add(from, Trace.Verb.LOSES, reply);
     }
   }
 
-  private void replyArrives(OutgoingCall call, byte[] bytes, Runnable inTime) {
+  private void replyArrives(OutgoingCall call, byte[] bytes, Optional<RepeatedCall> repeated) {
     SimulatedNode node = call.caller().node();
     boolean unexpected = call.isSettled() || call.caller().hasEnded();
     if (!node.isRunning() || (unexpected && random.nextBoolean())) {
@@ -162,10 +181,10 @@ final class Messenger {
     }
     call.settle();
     PeerReply reply = (PeerReply) decode(bytes);
-    node.process()
-        .deliver(new Delivery(new Input.ReplyReceived(call.peerId(), call.request(), reply), call));
-    if (!unexpected) {
-      inTime.run();
+    if (unexpected) {
+      node.process().transport().strayReplyArrives(call, reply);
+    } else {
+      node.process().transport().replyArrives(call, reply, repeated);
     }
   }
 
@@ -173,8 +192,7 @@ final class Messenger {
   void fail(OutgoingCall call) {
     if (!call.isSettled() && !call.caller().hasEnded()) {
       call.settle();
-      call.caller()
-          .deliver(new Delivery(new Input.CallFailed(call.peerId(), call.request()), call));
+      call.caller().transport().fail(call);
     }
   }
 
@@ -186,22 +204,27 @@ final class Messenger {
     }
   }
 
-  /** A request under way: what the runtime of the caller would remember of it. */
+  /** A request under way: what the transport of the caller remembers of it. */
   record OutgoingCall(
       NodeProcess caller,
       int peer,
       String peerId,
       PeerRequest request,
       long askedAtNanos,
-      Consumer<PeerReply> reader,
+      ReplyReceiver receiver,
       AtomicBoolean settled) {
 
     OutgoingCall(PeerRequest request, Consumer<PeerReply> reader) {
-      this(null, Roster.UNKNOWN, "", request, 0, reader, new AtomicBoolean());
+      this(null, Roster.UNKNOWN, "", request, 0, new Reader(reader), new AtomicBoolean());
+    }
+
+    /** The same request as a beat repeats it. */
+    OutgoingCall sentAt(long nanos) {
+      return new OutgoingCall(caller, peer, peerId, request, nanos, receiver, settled);
     }
 
     boolean isByStranger() {
-      return reader != null;
+      return caller == null;
     }
 
     /** Whether the caller was told how it ended already. */
@@ -215,8 +238,8 @@ final class Messenger {
   }
 
   /**
-   * The calls of one process that are still to be answered. All wait equally long, so the oldest is
-   * due first, and one planned occurrence stands for all of them: most are answered long before.
+   * The calls of one process that are still to be answered. Most wait equally long, so the oldest
+   * is due first, and one planned occurrence stands for all of them: most are answered long before.
    */
   static final class CallTimeouts {
 
@@ -237,7 +260,7 @@ final class Messenger {
 
     /** Waits for the answer to a call that is no older than any before. */
     void await(OutgoingCall call, long patienceNanos) {
-      if (patienceNanos > 0) {
+      if (patienceNanos != timeoutNanos) {
         timeline.at(
             clock.whenItReads(call.askedAtNanos() + patienceNanos), () -> failIfUnanswered(call));
       } else {
@@ -277,15 +300,15 @@ final class Messenger {
     }
   }
 
-  /** An input on its way into a machine. */
-  record Delivery(Input input, OutgoingCall call) {
+  /** Takes the replies for somebody who is no node, and who ignores failures. */
+  private record Reader(Consumer<PeerReply> replies) implements ReplyReceiver {
 
-    static Delivery of(Input input) {
-      return new Delivery(input, null);
+    @Override
+    public void replied(Reply reply) {
+      replies.accept((PeerReply) reply);
     }
 
-    boolean isReplyTo(NodeProcess process) {
-      return call != null && call.caller() == process;
-    }
+    @Override
+    public void failed(IOException reason) {}
   }
 }

@@ -5,17 +5,7 @@
 package io.github.election4j.core.simulation;
 
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.Cause;
-import io.github.election4j.core.machine.Confirmations;
-import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
-import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.Lease;
-import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.NodeIdentity;
-import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.store.SimulatedVotes;
-import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.Message;
 import java.io.File;
 import java.io.IOException;
@@ -23,51 +13,46 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /**
- * Defines the machine once more, with the classes that a mutant changes instead of the real ones,
- * which it compiles against the others. What the machine takes and gives stays that of the parent,
- * so that the simulation, which the parent loads too, can drive it.
+ * Defines classes once more, with those that a mutant changes instead of the real ones, which it
+ * compiles against the others. The tests that drive them are defined again too, so they need no
+ * interface between themselves and the code with the fault.
  */
 public final class MutantLoader extends ClassLoader {
 
-  private static final String MACHINE_PACKAGE = ElectionMachine.class.getPackageName();
-  private static final String STORE_PACKAGE = SimulatedVotes.class.getPackageName();
-  private static final List<Class<?>> CONTRACT =
+  private static final String CORE = "io.github.election4j.core.";
+
+  /** One log for all copies, because it has a thread. */
+  private static final String LOG = MemberLog.class.getPackageName() + ".";
+
+  /** The classes by which a test and its copy talk. */
+  private static final List<Class<?>> SHARED =
       List.of(
-          Input.class,
-          Effect.class,
-          Cause.class,
-          Confirmations.class,
-          NodeView.class,
-          Lease.class,
-          MachineSettings.class,
-          NodeIdentity.class);
+          Mutant.Ground.class,
+          MutantSearch.class,
+          MutantSearch.Result.class,
+          MutantExploration.class,
+          Violation.class,
+          Invariant.class);
 
   private static final List<Path> SOURCES = List.of(Path.of("src", "main", "java"));
 
   private final Path mutated;
   private final Predicate<String> redefined;
 
-  /** For a fault in the machine or the store. */
+  /** For a fault in this module. */
   public MutantLoader(Path folder, Mutant mutant) throws IOException {
     this(folder, mutant, SOURCES, MutantLoader::isRedefined);
-    Module ours = RealMachine.class.getModule();
-    ours.addExports(MACHINE_PACKAGE, getUnnamedModule());
-    ours.addExports(MemberLog.class.getPackageName(), getUnnamedModule());
-    ours.addExports(RealMachine.class.getPackageName(), getUnnamedModule());
   }
 
   /**
@@ -151,37 +136,6 @@ public final class MutantLoader extends ClassLoader {
     return loadClass(original.getName()).asSubclass(shared).getConstructor().newInstance();
   }
 
-  public MachineUnderTest.Factory factory() throws ReflectiveOperationException {
-    Constructor<? extends MachineUnderTest> constructor =
-        loadClass(RealMachine.class.getName())
-            .asSubclass(MachineUnderTest.class)
-            .getConstructor(
-                NodeIdentity.class,
-                MachineSettings.class,
-                Optional.class,
-                Configuration.class,
-                RandomGenerator.class);
-    return (identity, settings, loaded, founders, random) ->
-        create(constructor, new Object[] {identity, settings, loaded, founders, random});
-  }
-
-  /** Makes vote files that have the fault. */
-  VotesUnderTest.Factory votes() throws ReflectiveOperationException {
-    Constructor<? extends VotesUnderTest> constructor =
-        loadClass(SimulatedVotes.class.getName())
-            .asSubclass(VotesUnderTest.class)
-            .getConstructor(RandomGenerator.class);
-    return random -> create(constructor, new Object[] {random});
-  }
-
-  private static <T> T create(Constructor<? extends T> constructor, Object[] arguments) {
-    try {
-      return constructor.newInstance(arguments);
-    } catch (ReflectiveOperationException broken) {
-      throw new IllegalStateException("a mutant cannot be made", broken);
-    }
-  }
-
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     synchronized (getClassLoadingLock(name)) {
@@ -194,14 +148,9 @@ public final class MutantLoader extends ClassLoader {
   }
 
   private static boolean isRedefined(String name) {
-    if (name.equals(RealMachine.class.getName()) || name.startsWith(STORE_PACKAGE + ".")) {
-      return true;
-    }
-    boolean ofMachine = name.startsWith(MACHINE_PACKAGE + ".");
-    return ofMachine
-        && CONTRACT.stream()
-            .noneMatch(
-                kept -> name.equals(kept.getName()) || name.startsWith(kept.getName() + "$"));
+    return name.startsWith(CORE)
+        && !name.startsWith(LOG)
+        && SHARED.stream().map(Class::getName).noneMatch(name::equals);
   }
 
   private Class<?> define(String name) throws ClassNotFoundException {

@@ -9,26 +9,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.core.simulation.FoundingRun.FoundingPlan;
-import io.github.election4j.core.simulation.GatheringRun.GatheringPlan;
 import io.github.election4j.core.simulation.Mutant.Edit;
 import io.github.election4j.core.simulation.Mutant.Ground;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+
 import java.util.OptionalLong;
-import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A simulation that finds nothing may be blind: faults are put into the machine, and each must be
- * found. {@code -Dgolden.update} writes the table of them again.
+ * A simulation that finds nothing may be blind: faults are put into the machine, the driver and the
+ * vote file, and each must be found. {@code -Dgolden.update} writes the table of them again.
  */
-@DisplayName("A fault put into the machine")
+@DisplayName("A planted fault")
 @Tag("proof")
 class MutantsTest {
 
@@ -37,7 +35,7 @@ class MutantsTest {
   /** Writing the table anew may take long for faults that show in one run of thousands. */
   private static final int MAX_SEEDS = UPDATE ? 20_000 : 1_500;
 
-  private static final int FEWEST_FAULTS = 103;
+  private static final int FEWEST_FAULTS = 114;
 
   @Test
   @Tag("thorough")
@@ -64,38 +62,22 @@ class MutantsTest {
   /** By the seed that found it before, if it still does, since a hunt may take a minute. */
   private static boolean find(Mutant mutant, MutantLoader loader, MutantTable table)
       throws ReflectiveOperationException {
-    LongFunction<Run> runs = runs(mutant, loader);
+    MutantSearch search = loader.newInstance(SeededRuns.class, MutantSearch.class);
     OptionalLong known = table.knownSeed(mutant);
-    if (known.isPresent() && runs.apply(known.getAsLong()).violation().isPresent()) {
-      table.keep(mutant);
+    if (known.isPresent() && isFoundBy(known.getAsLong(), mutant, search, table)) {
       return true;
     }
     System.out.println(
         "hunted again, which takes long; -Dgolden.update renews the seed: " + mutant.fault());
-    long events = 0;
-    for (long seed = 1; seed <= MAX_SEEDS; seed++) {
-      Run run = runs.apply(seed);
-      Optional<Violation> broken = run.violation();
-      events += run.timeline().happened();
-      if (broken.isPresent()) {
-        table.add(mutant, seed, events, broken.get());
-        return true;
-      }
-    }
-    return false;
+    return LongStream.rangeClosed(1, MAX_SEEDS)
+        .anyMatch(seed -> isFoundBy(seed, mutant, search, table));
   }
 
-  private static LongFunction<Run> runs(Mutant mutant, MutantLoader loader)
-      throws ReflectiveOperationException {
-    MachineUnderTest.Factory machines = loader.factory();
-    VotesUnderTest.Factory votes = loader.votes();
-    return switch (mutant.ground()) {
-      case FOUNDERS -> seed -> new FoundingRun(FoundingPlan.random(seed), machines);
-      case GATHERING -> seed -> new GatheringRun(GatheringPlan.random(seed), machines);
-      case ATTACK -> seed -> Attack.of(seed, machines);
-      case VOTE_FILE -> seed -> new SharedDiskRun(seed, machines, votes);
-      case CLUSTER, EXPLORATION -> seed -> new SimulatedRun(RunId.of(seed), machines);
-    };
+  private static boolean isFoundBy(
+      long seed, Mutant mutant, MutantSearch search, MutantTable table) {
+    MutantSearch.Result result = search.run(mutant.ground(), seed);
+    result.broken().ifPresent(broken -> table.add(mutant, seed, result.events(), broken));
+    return result.broken().isPresent();
   }
 
   @Test

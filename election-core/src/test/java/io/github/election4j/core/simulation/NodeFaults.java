@@ -28,7 +28,7 @@ record NodeFaults(FaultyCluster cluster, SplittableRandom random) {
     switch (kind) {
       case PAUSE -> node.pause(nanos);
       case PAUSE_IN_STEP ->
-          node.expect(Hazard.after(random.nextInt(MOST_EFFECTS), () -> node.pause(nanos)));
+          node.expect(Hazard.after(random.nextInt(MOST_EFFECTS), () -> node.pauseInStep(nanos)));
       case CRASH -> node.crash();
       case CRASH_IN_STEP -> node.expect(Hazard.after(random.nextInt(MOST_EFFECTS), node::crash));
       case CRASH_IN_WRITE ->
@@ -116,17 +116,17 @@ record NodeFaults(FaultyCluster cluster, SplittableRandom random) {
       return new Hazard(true, effectsLater, strike);
     }
 
-    /** Asked before each effect. True if this was the moment; the hazard is over then. */
-    boolean strikesBefore(Effect effect) {
+    /** Asked before each effect. True if this is its moment. */
+    boolean isDueBefore(Effect effect) {
       if (waitsForWrite && !(effect instanceof Effect.Persist)) {
         return false;
       }
       waitsForWrite = false;
-      if (effectsLeft-- > 0) {
-        return false;
-      }
+      return effectsLeft-- <= 0;
+    }
+
+    void strike() {
       strike.run();
-      return true;
     }
   }
 }

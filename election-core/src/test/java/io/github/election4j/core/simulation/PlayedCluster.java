@@ -34,19 +34,13 @@ abstract class PlayedCluster extends Cluster implements Run, Watch {
   private final int[] warnings;
 
   /** Members whose disks take about as long as their messages. */
-  PlayedCluster(
-      ClusterPlan plan,
-      long latestNanos,
-      MachineUnderTest.Factory machines,
-      SplittableRandom random,
-      boolean exclusive) {
+  PlayedCluster(ClusterPlan plan, long latestNanos, SplittableRandom random, boolean exclusive) {
     super(
         SimulationPlan.calm(
             random.nextLong(),
             plan,
             new SimulationPlan.Delay(latestNanos / 20, latestNanos - latestNanos / 20),
             latestNanos / 2),
-        machines,
         random.split(),
         exclusive,
         new Timeline());

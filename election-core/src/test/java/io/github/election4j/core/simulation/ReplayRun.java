@@ -36,12 +36,12 @@ final class ReplayRun extends PlayedCluster {
   /** Who was asked for a pre-vote, and how first. */
   private final Map<SimulatedNode, PeerRequest.PreVoteRequest> questions = new HashMap<>();
 
-  ReplayRun(long seed, MachineUnderTest.Factory machines) {
-    this(new SplittableRandom(seed), machines);
+  ReplayRun(long seed) {
+    this(new SplittableRandom(seed));
   }
 
-  private ReplayRun(SplittableRandom random, MachineUnderTest.Factory machines) {
-    super(alike(members(3 + random.nextInt(3))), Attack.LATEST, machines, random, true);
+  private ReplayRun(SplittableRandom random) {
+    super(alike(members(3 + random.nextInt(3))), Attack.LATEST, random, true);
     this.random = random;
     // As some transports do by themselves.
     network().links().forEach(link -> link.duplication(0.25));
@@ -106,7 +106,9 @@ final class ReplayRun extends PlayedCluster {
     List<PeerRequest.Heartbeat> sent = recorded.getOrDefault(node, List.of());
     if (!sent.isEmpty()) {
       int which = random.nextBoolean() ? sent.size() - 1 : random.nextInt(sent.size());
-      messenger().ask(node, sent.get(which), new Input.Caller("on the way", false), ignored -> {});
+      PeerRequest request = sent.get(which);
+      String sender = request.header().sender().id();
+      messenger().ask(node, request, Messenger.origin("on the way", sender, false), ignored -> {});
     }
   }
 

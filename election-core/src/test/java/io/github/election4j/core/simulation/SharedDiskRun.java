@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.core.store.SimulatedVotes;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -29,16 +30,16 @@ final class SharedDiskRun implements Run {
   private final SplittableRandom random;
   private final List<FaultyCluster> groups = new ArrayList<>();
   private final List<FaultInjector> injectors = new ArrayList<>();
-  private final List<VotesUnderTest> files = new ArrayList<>();
+  private final List<SimulatedVotes> files = new ArrayList<>();
 
-  SharedDiskRun(long seed, MachineUnderTest.Factory machines, VotesUnderTest.Factory votes) {
+  SharedDiskRun(long seed) {
     plan = plan(seed);
     random = new SplittableRandom(seed);
     for (int process = 0; process < plan.cluster().size(); process++) {
-      files.add(votes.create(random.split()));
+      files.add(new SimulatedVotes(random.split()));
     }
     for (int group = 0; group < GROUPS; group++) {
-      FaultyCluster cluster = new FaultyCluster(plan, machines, random.split(), timeline);
+      FaultyCluster cluster = new FaultyCluster(plan, random.split(), timeline);
       for (SimulatedNode node : cluster.nodes()) {
         node.store().keepIn(files.get(node.index()), "group-" + group);
       }

@@ -4,20 +4,25 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Cluster.World;
-import io.github.election4j.core.simulation.Messenger.Delivery;
 import io.github.election4j.core.simulation.NodeFaults.Hazard;
+import io.github.election4j.core.store.SimulatedVotes;
+import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
 import io.github.election4j.wire.VoteRecordCodec;
 import io.github.election4j.wire.WireFormatException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +44,7 @@ final class SimulatedNode {
   private final Cluster cluster;
   private final World world;
   private final SplittableRandom random;
+  private final List<MachineSettings> machineSettings;
   private final SimulatedStore store = new SimulatedStore();
 
   private NodeProcess process;
@@ -56,6 +62,7 @@ final class SimulatedNode {
     this.cluster = cluster;
     this.world = cluster.world();
     this.random = random;
+    this.machineSettings = make.settings().stream().map(this::machineSettings).toList();
   }
 
   int index() {
@@ -66,8 +73,51 @@ final class SimulatedNode {
     return make.member().id();
   }
 
+  /** The settings of its machine, whose heartbeats are due a little earlier than planned. */
   MachineSettings settings() {
-    return make.settings().get(settingsInForce);
+    return machineSettings.get(settingsInForce);
+  }
+
+  /**
+   * The settings for the driver of a new process. Its grace for tasks is the usual one, a short
+   * one, or one that ends after the machine has stopped waiting, as if that timer were lost.
+   */
+  ElectionSettings driverSettings() {
+    ElectionSettings usual = electionSettings(make.settings().get(settingsInForce));
+    Duration grace =
+        switch (random.nextInt(3)) {
+          case 0 -> usual.timing().heartbeatInterval().multipliedBy(2);
+          case 1 -> usual.handOver().taskGrace().multipliedBy(2);
+          default -> usual.handOver().taskGrace();
+        };
+    return usual.withHandOver(handOver(grace));
+  }
+
+  private ElectionSettings electionSettings(MachineSettings planned) {
+    MachineSettings.Timing timing = planned.timing();
+    return new ElectionSettings(
+        "simulation",
+        new ElectionSettings.Timing(
+            Duration.ofNanos(timing.heartbeatNanos()),
+            Duration.ofNanos(timing.minElectionNanos()),
+            Duration.ofNanos(timing.maxElectionNanos()),
+            Duration.ofNanos(cluster.plan().cluster().rpcTimeoutNanos())),
+        new ElectionSettings.Lease(
+            Duration.ofNanos(planned.promiseNanos()),
+            planned.maxClockDrift(),
+            planned.activation(),
+            true),
+        planned.minimumQuorum(),
+        handOver(Duration.ofNanos(timing.handOverNanos() - timing.maxElectionNanos())));
+  }
+
+  private static ElectionSettings.HandOver handOver(Duration grace) {
+    return new ElectionSettings.HandOver(grace, grace, false, ElectionSettings.AllowAdmin.NONE);
+  }
+
+  private MachineSettings machineSettings(MachineSettings planned) {
+    Duration yieldAfter = Duration.ofNanos(planned.timing().yieldNanos());
+    return GroupDriver.machineSettings(electionSettings(planned), yieldAfter);
   }
 
   NodeClock clock() {
@@ -97,6 +147,11 @@ final class SimulatedNode {
     return process;
   }
 
+  /** The sender of the messages of its latest process. */
+  Sender sender() {
+    return process.sender();
+  }
+
   NodeView view() {
     return process.view();
   }
@@ -124,12 +179,18 @@ final class SimulatedNode {
     }
     NodeIdentity identity =
         new NodeIdentity(make.member(), 1 + random.nextInt(1_000), random.nextLong());
-    MachineUnderTest machine = cluster.machine(identity, this, random.split());
+    ElectionMachine machine =
+        new ElectionMachine(
+            identity,
+            settings(),
+            store.load(),
+            cluster.firstConfiguration(this),
+            cluster.timeouts(random.split()));
     world.trace().add(index(), Trace.Verb.STARTS, machine.sender());
     cluster.watch().started(index(), machine.sender(), settings());
     process = new NodeProcess(this, machine, random.split());
     running = true;
-    process.deliver(Delivery.of(new Input.Started()));
+    process.start();
   }
 
   /** Ends the process at once; nothing of it is left but what is durable. */
@@ -142,7 +203,7 @@ final class SimulatedNode {
 
   /**
    * The process takes part no more. One that was closed, or could not even start, ends; one that
-   * failed goes on to answer that it is not available, until somebody looks after it.
+   * failed goes on to refuse requests, until somebody looks after it.
    */
   void processStopped(Role role) {
     boolean started =
@@ -176,7 +237,7 @@ final class SimulatedNode {
 
   void deliver(Input input) {
     if (isRunning()) {
-      process.deliver(Delivery.of(input));
+      process.deliver(input);
     }
   }
 
@@ -187,14 +248,32 @@ final class SimulatedNode {
     Pause pause = new Pause(process);
     pauses.add(pause);
     world.trace().add(index(), Trace.Verb.PAUSES, nanos);
-    process.hold();
+    process.platform().pause();
     world.timeline().after(nanos, () -> resume(pause));
+  }
+
+  /**
+   * Stops the step that is running. Either the whole process stops with it, or its other threads go
+   * on: they then confirm and count beats, and queue their inputs.
+   */
+  void pauseInStep(long nanos) {
+    NodeProcess stalled = process;
+    boolean wholeProcess = random.nextBoolean();
+    world.trace().add(index(), Trace.Verb.PAUSES, nanos);
+    if (wholeProcess) {
+      stalled.platform().pause();
+    }
+    world.timeline().stall(nanos);
+    world.trace().add(index(), Trace.Verb.GOES_ON, "");
+    if (wholeProcess) {
+      world.timeline().after(0, stalled::resume);
+    }
   }
 
   private void resume(Pause pause) {
     if (pauses.remove(pause) && !pause.process().hasEnded()) {
       world.trace().add(index(), Trace.Verb.GOES_ON, "");
-      pause.process().releaseLate();
+      world.timeline().after(0, pause.process()::resume);
     }
   }
 
@@ -235,24 +314,20 @@ final class SimulatedNode {
     hazard = Optional.of(newHazard);
   }
 
-  /** Asked before each effect; true if the effect has to wait, or will not be. */
-  boolean hazardStrikes(Effect effect) {
-    if (hazard.isEmpty()) {
-      return false;
-    }
-    Hazard expected = hazard.get();
-    boolean strikes = expected.strikesBefore(effect);
-    if (strikes && hazard.isPresent() && hazard.get() == expected) {
+  /** May crash the process, or let time pass. */
+  void beforeEffect(Effect effect) {
+    Optional<Hazard> due = hazard.filter(expected -> expected.isDueBefore(effect));
+    if (due.isPresent()) {
       hazard = Optional.empty();
+      due.get().strike();
     }
-    return strikes;
   }
 
   void changeClockRate(long rate) {
     clock().changeRate(world.timeline().now(), rate);
     world.exclusivity().clockChanged(index());
     if (isRunning()) {
-      process.clockChanged();
+      process.platform().clockChanged();
     }
   }
 
@@ -261,35 +336,33 @@ final class SimulatedNode {
     return store.takeStall() + (mean == 0 ? 0 : mean / 2 + random.nextLong(mean));
   }
 
-  /** Lets the tasks of the next hand-over go on for too long. */
+  /** Lets the next task that is interrupted go on beyond its grace. */
   void letTasksOverrun() {
     tasksOverrun = true;
   }
 
-  boolean tasksOverrun() {
-    boolean overrun = tasksOverrun;
-    tasksOverrun = false;
-    return overrun;
-  }
-
-  /** Lets the tasks of the next hand-over go on for several election timeouts. */
+  /**
+   * Lets the next task that is interrupted go on for several election timeouts, or until healed.
+   */
   void letTasksGoOn() {
     tasksGoOn = true;
   }
 
-  /** How long the tasks of a hand-over take; so long, now and then, that nobody learns it. */
+  /** How long a task takes to end after its interrupt. */
   long taskNanos() {
-    if (tasksGoOn && random.nextInt(3) == 0) {
-      tasksGoOn = false;
-      return NodeClock.NEVER / 2;
+    MachineSettings.Timing timing = settings().timing();
+    long nanos = random.nextLong(timing.heartbeatNanos());
+    if (tasksOverrun) {
+      nanos += timing.handOverNanos();
+    } else if (tasksGoOn) {
+      nanos =
+          random.nextInt(3) == 0
+              ? NodeClock.NEVER / 2
+              : random.nextLong(MOST_ELECTIONS_OF_TASKS * timing.maxElectionNanos());
     }
-    long longest =
-        tasksGoOn
-            ? MOST_ELECTIONS_OF_TASKS * settings().timing().maxElectionNanos()
-            : settings().timing().heartbeatNanos();
-    tasksOverrun |= tasksGoOn && random.nextBoolean();
+    tasksOverrun = false;
     tasksGoOn = false;
-    return random.nextLong(longest);
+    return nanos;
   }
 
   /** Takes back all that was to go wrong. */
@@ -302,7 +375,7 @@ final class SimulatedNode {
     tasksGoOn = false;
     store.heal();
     if (isRunning()) {
-      process.wakeDisk();
+      process.heal();
     }
     List.copyOf(pauses).forEach(this::resume);
   }
@@ -324,7 +397,7 @@ final class SimulatedNode {
   static final class SimulatedStore {
 
     private Optional<VoteRecord> durable = Optional.empty();
-    private Optional<VotesUnderTest> file = Optional.empty();
+    private Optional<SimulatedVotes> file = Optional.empty();
     private String fileGroup = "";
     private boolean wiped;
     private boolean failsNext;
@@ -332,7 +405,7 @@ final class SimulatedNode {
     private long stallNanos;
 
     /** Keeps the record in a file that several elections share. */
-    void keepIn(VotesUnderTest votes, String group) {
+    void keepIn(SimulatedVotes votes, String group) {
       file = Optional.of(votes);
       fileGroup = group;
     }

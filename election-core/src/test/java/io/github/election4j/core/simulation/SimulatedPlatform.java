@@ -10,6 +10,7 @@ import io.github.election4j.core.platform.Scheduler;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -91,6 +92,14 @@ public final class SimulatedPlatform implements Platform {
     while (pauses == 0 && !waiting.isEmpty()) {
       waiting.remove().run();
     }
+  }
+
+  /** Reorders the tasks that wait, as the threads of a process wake up in any order. */
+  public void shuffleWaiting() {
+    List<Runnable> shuffled = new ArrayList<>(waiting);
+    Collections.shuffle(shuffled, random);
+    waiting.clear();
+    waiting.addAll(shuffled);
   }
 
   public boolean isPaused() {

@@ -45,14 +45,14 @@ final class SimulatedRun implements Run {
   private final SplittableRandom random;
   private RunResult.Worst worst = new RunResult.Worst(0, 0);
 
-  SimulatedRun(RunId id, MachineUnderTest.Factory machines) {
-    this(PlanMaker.make(id), machines);
+  SimulatedRun(RunId id) {
+    this(PlanMaker.make(id));
   }
 
-  SimulatedRun(SimulationPlan plan, MachineUnderTest.Factory machines) {
+  SimulatedRun(SimulationPlan plan) {
     this.plan = plan;
     SplittableRandom root = new SplittableRandom(plan.id().seed());
-    cluster = new FaultyCluster(plan, machines, root.split());
+    cluster = new FaultyCluster(plan, root.split());
     injector = new FaultInjector(cluster, root.split());
     random = root.split();
   }
@@ -68,6 +68,10 @@ final class SimulatedRun implements Run {
 
   Set<FaultKind> faults() {
     return injector.happened();
+  }
+
+  Trace trace() {
+    return cluster.world().trace();
   }
 
   List<String> lastLines(int count) {

@@ -8,16 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.simulation.Campaigns.RunResult;
-import io.github.election4j.core.store.SimulatedVotes;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs whole clusters of the real machine in virtual time. {@code -Dsimulation.seed=ID} runs that
- * id alone; {@code -Dsimulation.first} and {@code -Dsimulation.runs} choose others; {@code
- * -Dsimulation.seconds} goes on for so long, from a seed that no earlier run has used.
+ * Runs whole clusters of the real machine and driver in virtual time. {@code -Dsimulation.seed=ID}
+ * runs that id alone; {@code -Dsimulation.first} and {@code -Dsimulation.runs} choose others;
+ * {@code -Dsimulation.seconds} goes on for so long, from a seed that no earlier run has used.
  */
 @DisplayName("A simulated cluster")
 @Tag("proof")
@@ -31,7 +30,7 @@ class SimulationTest {
   @Test
   @DisplayName("breaks no invariant under any faults, and has a leader soon after they stop")
   void breaksNoInvariant() {
-    Campaigns campaigns = new Campaigns(RealMachine::new);
+    Campaigns campaigns = new Campaigns();
     String chosen = System.getProperty("simulation.seed", "");
     long seconds = Long.getLong("simulation.seconds", 0);
     if (!chosen.isEmpty()) {
@@ -52,7 +51,7 @@ class SimulationTest {
       "renews no lease by the old quorum when its leader pauses within a change of members")
   void pausedWithinChange() {
     RunId run = RunId.parse("1798228634862070::PAUSE_IN_STEP+GROW_OR_SHRINK");
-    Campaigns campaigns = new Campaigns(RealMachine::new);
+    Campaigns campaigns = new Campaigns();
     campaigns.run(run);
     assertTrue(campaigns.runs() > 0, "no seed was run");
   }
@@ -61,8 +60,7 @@ class SimulationTest {
   @DisplayName("keeps all promises where several elections share processes and vote files")
   void sharedDisks() {
     for (long seed = 1; seed <= SHARED_RUNS; seed++) {
-      Optional<Violation> broken =
-          new SharedDiskRun(seed, RealMachine::new, SimulatedVotes::new).violation();
+      Optional<Violation> broken = new SharedDiskRun(seed).violation();
       assertEquals(Optional.empty(), broken, "seed " + seed);
     }
   }
@@ -71,8 +69,8 @@ class SimulationTest {
   @DisplayName("does the same again, given the same id")
   void isRepeatable() {
     for (long seed = 1; seed <= 20; seed++) {
-      RunResult first = new SimulatedRun(RunId.of(seed), RealMachine::new).complete();
-      RunResult second = new SimulatedRun(RunId.of(seed), RealMachine::new).complete();
+      RunResult first = new SimulatedRun(RunId.of(seed)).complete();
+      RunResult second = new SimulatedRun(RunId.of(seed)).complete();
       assertEquals(first, second, "seed " + seed);
     }
   }

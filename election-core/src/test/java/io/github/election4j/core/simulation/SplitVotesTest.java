@@ -9,14 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.machine.Effect;
-import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -33,34 +32,21 @@ class SplitVotesTest {
   /** By the number of nodes, with whose square the cost of a start grows. */
   private static final Map<Integer, Integer> STARTS = Map.of(3, 288, 5, 84, 9, 24, 25, 3);
 
-  /** A node that says nothing at its start meets the others when a timeout ends. */
-  private static List<Effect> unacquainted(Input input, List<Effect> effects) {
-    return effects.stream()
-        .filter(effect -> !(input instanceof Input.Started && effect instanceof Effect.Call))
-        .toList();
-  }
-
   /** An election among nodes that have never heard of a leader, with disks that take no time. */
   private static final class ColdStart extends Cluster implements Watch {
+    private final boolean alike;
     private long firstLedTerm;
 
     /** The first election timeouts may all be the same: the worst case. */
     ColdStart(int nodes, long roundTripNanos, boolean alike, SplittableRandom random) {
-      super(
-          plan(nodes, roundTripNanos / 2),
-          (identity, settings, loaded, founders, own) -> {
-            AtomicBoolean first = new AtomicBoolean(alike);
-            return new RealMachine(
-                    identity,
-                    settings,
-                    loaded,
-                    founders,
-                    () -> first.getAndSet(false) ? 0 : own.nextLong())
-                .through(SplitVotesTest::unacquainted);
-          },
-          random,
-          false,
-          new Timeline());
+      super(plan(nodes, roundTripNanos / 2), random, false, new Timeline());
+      this.alike = alike;
+    }
+
+    @Override
+    RandomGenerator timeouts(SplittableRandom random) {
+      AtomicBoolean first = new AtomicBoolean(alike);
+      return () -> first.getAndSet(false) ? 0 : random.nextLong();
     }
 
     private static SimulationPlan plan(int nodes, long oneWayNanos) {
@@ -91,7 +77,11 @@ class SplitVotesTest {
     }
 
     boolean splitsTheVote() {
+      // What the nodes send at their start is lost, so they meet when a timeout ends.
+      network().links().forEach(SimulatedNetwork.Link::cut);
       startAll();
+      pass(0);
+      network().heal();
       while (firstLedTerm == 0) {
         timeline().runUntil(timeline().nextTime());
       }

@@ -6,6 +6,7 @@ package io.github.election4j.core.simulation;
 
 import java.util.Arrays;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /** True time, in nanoseconds from 0, which no node sees: it jumps between occurrences. */
 public final class Timeline {
@@ -16,6 +17,11 @@ public final class Timeline {
   private long now;
   private long happened;
   private int atThisInstant;
+
+  /** Where the innermost {@link #runUntil} stops. */
+  private long horizon;
+
+  private Optional<RuntimeException> failure = Optional.empty();
 
   public long now() {
     return now;
@@ -53,12 +59,36 @@ public final class Timeline {
    * occurrence may call it to be paused half way; the outer call may then return later than asked.
    */
   public void runUntil(long time) {
+    long outer = horizon;
+    horizon = time;
+    throwFailure();
     while (queue.nextTime() <= time) {
       advance(queue.nextTime());
       happened++;
       queue.poll().run();
+      throwFailure();
     }
     now = Math.max(now, time);
+    horizon = outer;
+  }
+
+  /**
+   * Stops the calling occurrence for a while, and lets the others happen. It goes on earlier if the
+   * {@link #runUntil} that runs it ends earlier, so that call does not return late.
+   */
+  public void stall(long nanos) {
+    runUntil(Math.min(now + nanos, horizon));
+  }
+
+  /** Ends the run after the present occurrence, for callers whose exceptions would be caught. */
+  public void fail(RuntimeException reason) {
+    failure = failure.or(() -> Optional.of(reason));
+  }
+
+  private void throwFailure() {
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
   }
 
   /**

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Remembers what happened last, as the objects that it happened with: they are put into words only
@@ -27,6 +28,8 @@ public final class Trace {
     TAKES,
     DOES,
     LOSES,
+    CONFIRMS_BEAT,
+    COUNTS_BEAT_TO,
     FAILS_TO_DO,
     IS_CUT_SHORT,
     CRASHES,
@@ -42,6 +45,7 @@ public final class Trace {
   private final Object[] whats;
   private long count;
   private long digest;
+  private Consumer<Object> observer = what -> {};
 
   public Trace(Timeline timeline, int capacity) {
     this.timeline = timeline;
@@ -51,7 +55,13 @@ public final class Trace {
     this.whats = new Object[capacity];
   }
 
+  /** Shows an observer the object of everything that happens from now on. */
+  public void observe(Consumer<Object> newObserver) {
+    observer = newObserver;
+  }
+
   public void add(int node, Verb verb, Object what) {
+    observer.accept(what);
     int slot = (int) (count++ % times.length);
     times[slot] = timeline.now();
     nodes[slot] = node;

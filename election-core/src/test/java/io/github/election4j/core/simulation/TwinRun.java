@@ -90,16 +90,16 @@ final class TwinRun extends PlayedCluster {
   private boolean supervised;
   private boolean turn;
 
-  TwinRun(long seed, MachineUnderTest.Factory machines) {
-    this(new SplittableRandom(seed), machines);
+  TwinRun(long seed) {
+    this(new SplittableRandom(seed));
   }
 
-  private TwinRun(SplittableRandom random, MachineUnderTest.Factory machines) {
-    this(Way.draw(random), random, machines);
+  private TwinRun(SplittableRandom random) {
+    this(Way.draw(random), random);
   }
 
-  private TwinRun(Way way, SplittableRandom random, MachineUnderTest.Factory machines) {
-    super(way.plan(), Attack.LATEST, machines, random, true);
+  private TwinRun(Way way, SplittableRandom random) {
+    super(way.plan(), Attack.LATEST, random, true);
     this.random = random;
     this.way = way;
     first = nodes().get(way.twin());

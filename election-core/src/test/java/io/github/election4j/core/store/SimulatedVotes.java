@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.store;
 
-import io.github.election4j.core.simulation.VotesUnderTest;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,11 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/**
- * The real vote file, nothing added. Public, with a public constructor, for a class loader that
- * redefines the store.
- */
-public final class SimulatedVotes implements VotesUnderTest {
+/** The real vote file that the elections of a process share, on a simulated device. */
+public final class SimulatedVotes {
 
   private static final Path PATH = Path.of("votes");
 
@@ -36,12 +32,11 @@ public final class SimulatedVotes implements VotesUnderTest {
     }
   }
 
-  @Override
   public void begin(String group, VoteRecord record) {
     waiting.put(group, record);
   }
 
-  @Override
+  /** Returns when the record is durable, and with it all others that wait. */
   public void save(String group, VoteRecord record) {
     if (load(group).equals(Optional.of(record))) {
       // Another election has written it with its own.
@@ -56,7 +51,6 @@ public final class SimulatedVotes implements VotesUnderTest {
     }
   }
 
-  @Override
   public Optional<VoteRecord> load(String group) {
     try {
       return slots.record(group);
@@ -65,7 +59,7 @@ public final class SimulatedVotes implements VotesUnderTest {
     }
   }
 
-  @Override
+  /** The device loses what was not forced. Then the file is opened again. */
   public void losePower() {
     device.losePower();
     waiting.clear();

@@ -1,0 +1,25 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import java.util.Optional;
+
+/** The runs that look for a planted fault. Public, because a mutant's class loader makes them. */
+public final class SeededRuns implements MutantSearch {
+
+  @Override
+  public Result run(Mutant.Ground ground, long seed) {
+    Run run =
+        switch (ground) {
+          case FOUNDERS -> new FoundingRun(FoundingRun.FoundingPlan.random(seed));
+          case GATHERING -> new GatheringRun(GatheringRun.GatheringPlan.random(seed));
+          case ATTACK -> Attack.of(seed);
+          case VOTE_FILE -> new SharedDiskRun(seed);
+          case CLUSTER, EXPLORATION -> new SimulatedRun(RunId.of(seed));
+        };
+    Optional<Violation> broken = run.violation();
+    return new Result(run.timeline().happened(), broken);
+  }
+}
