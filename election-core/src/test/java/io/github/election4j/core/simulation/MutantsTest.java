@@ -14,7 +14,6 @@ import io.github.election4j.core.simulation.Mutant.Ground;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
