@@ -44,6 +44,7 @@
     <module>transport-inmemory</module>
     <module>transport-socket</module>
     <module>election-core</module>
+    <module>election-simulation</module>
     <module>election-jfr</module>
     <module>election-jmx</module>
     <module>election-cli</module>

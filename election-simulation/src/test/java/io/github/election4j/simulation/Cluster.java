@@ -1,0 +1,107 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+import static io.github.election4j.core.simulation.Nanos.SECOND;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.simulation.Invariant;
+import io.github.election4j.core.simulation.NodeClock;
+import io.github.election4j.core.simulation.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The hosts of one run, from their first start until every group has a leader after the faults. */
+final class Cluster {
+
+  /** The longest fault lasts 1.5 s, and a process may then need some fsyncs of 0.7 s to start. */
+  private static final long SETTLE_NANOS = 3 * SECOND;
+
+  private static final long MAX_RECOVERY_NANOS = 10 * SECOND;
+  private static final long POLL_NANOS = 100 * MILLISECOND;
+
+  private final RunContext run;
+  private final List<GroupRecord> groups;
+  private final List<Host> hosts;
+  private final Network network;
+  private final NameService names;
+
+  Cluster(RunContext run) {
+    this.run = run;
+    int size = run.plan().hosts();
+    List<NodeClock> clocks = Stream.generate(() -> newClock(run)).limit(size).toList();
+    // One more host, for the impostor.
+    network = new Network(run, size + 1);
+    names = new NameService(run);
+    groups =
+        run.plan().elections().stream()
+            .map(settings -> GroupRecord.of(run, settings, clocks))
+            .toList();
+    hosts =
+        IntStream.range(0, size)
+            .mapToObj(i -> new Host(run, network, names, i, clocks.get(i), groups))
+            .toList();
+  }
+
+  /** Most clocks are at the bound of their drift, and some overflow during the run. */
+  private static NodeClock newClock(RunContext run) {
+    Dice dice = run.dice();
+    long start =
+        dice.oneIn(4) ? Long.MAX_VALUE - dice.between(0, Plan.FAULTS_END_NANOS) : dice.anyLong();
+    return new NodeClock(
+        start, NodeClock.rateOff(dice.oneOf(List.of(-1.0, 1.0, 0.1)) * run.plan().maxClockDrift()));
+  }
+
+  int leaderships() {
+    return groups.stream().mapToInt(group -> group.ballots().leaderships()).sum();
+  }
+
+  /** Throws the first {@link Violation}. */
+  void run() {
+    List<Member> founders = founders();
+    hosts.forEach(host -> host.boot(host.number() < run.plan().founders() ? founders : List.of()));
+    Operator operator = new Operator(run, hosts, founders);
+    operator.sync();
+    new FaultInjector(run, network, names, hosts, groups, operator).start();
+    // In one call, because a preemption advances the time from within, and must not pass its end.
+    run.timeline().runUntil(Plan.FAULTS_END_NANOS + SETTLE_NANOS);
+    long deadline = run.now() + MAX_RECOVERY_NANOS;
+    for (List<String> unled = unledGroups(); !unled.isEmpty(); unled = unledGroups()) {
+      if (run.now() >= deadline) {
+        throw new Violation(Invariant.LEADER_IN_TIME, "no member is active in " + unled);
+      }
+      run.timeline().runUntil(run.now() + POLL_NANOS);
+    }
+  }
+
+  private List<Member> founders() {
+    List<Member> founders = new ArrayList<>();
+    hosts.stream().limit(run.plan().founders()).forEach(host -> founders.add(host.self()));
+    if (run.plan().strayObserver()) {
+      String taken = founders.getLast().address();
+      String alias =
+          NameService.aliasesOf(founders.size() - 1).stream()
+              .filter(each -> !each.equals(taken))
+              .findFirst()
+              .orElseThrow();
+      founders.add(Member.of("stray", alias).asObserver());
+    }
+    return List.copyOf(founders);
+  }
+
+  private List<String> unledGroups() {
+    return groups.stream()
+        .map(GroupRecord::name)
+        .filter(
+            group ->
+                hosts.stream()
+                    .noneMatch(
+                        host -> host.member(group).filter(SimulatedMember::isActive).isPresent()))
+        .toList();
+  }
+}

@@ -1,0 +1,207 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+import static io.github.election4j.core.simulation.Nanos.SECOND;
+
+import io.github.election4j.core.machine.Input;
+import java.util.List;
+import java.util.Optional;
+
+/** Injects the faults of a plan at random times. Half of them hit the host of a leader. */
+final class FaultInjector {
+
+  /** Longer than any lease of a plan. */
+  private static final long MAX_PREEMPTION_MILLIS = 400;
+
+  private final RunContext run;
+  private final Dice dice;
+  private final Network network;
+  private final NameService names;
+  private final List<Host> hosts;
+  private final List<GroupRecord> groups;
+  private final Operator operator;
+  private final Impostor impostor;
+
+  FaultInjector(
+      RunContext run,
+      Network network,
+      NameService names,
+      List<Host> hosts,
+      List<GroupRecord> groups,
+      Operator operator) {
+    this.run = run;
+    this.dice = run.dice();
+    this.network = network;
+    this.names = names;
+    this.hosts = hosts;
+    this.groups = groups;
+    this.operator = operator;
+    impostor = new Impostor(run, network, names, hosts.size());
+  }
+
+  /** In most runs the groups are founded before the first fault. */
+  void start() {
+    run.timeline().after(dice.oneIn(4) ? 0 : SECOND, this::injectNext);
+    run.timeline().at(Plan.FAULTS_END_NANOS, run.preemption()::disarm);
+  }
+
+  private void injectNext() {
+    if (run.now() >= Plan.FAULTS_END_NANOS) {
+      return;
+    }
+    // Some faults come in quick succession, because most bugs need two at once.
+    run.timeline()
+        .after(
+            dice.oneIn(3) ? dice.millis(0, 60) : dice.between(0, run.plan().maxFaultGapNanos()),
+            this::injectNext);
+    GroupRecord group = dice.oneOf(groups);
+    Host host =
+        (dice.oneIn(2) ? leaderOf(group) : Optional.<Host>empty())
+            .orElseGet(() -> dice.oneOf(hosts));
+    Host other = hosts.get((host.number() + 1 + dice.below(hosts.size() - 1)) % hosts.size());
+    long nanos = dice.millis(5, dice.oneOf(List.of(150, 400, 1_500)));
+    FaultKind kind = dice.oneOf(run.plan().faults());
+    run.trace()
+        .add(
+            host.self().id(),
+            "%s for %d ms (%s, %s)"
+                .formatted(kind, nanos / MILLISECOND, group.name(), other.self().id()));
+    inject(kind, group, host, other, nanos);
+  }
+
+  private Optional<Host> leaderOf(GroupRecord group) {
+    return hosts.stream()
+        .filter(host -> host.member(group.name()).filter(SimulatedMember::isActive).isPresent())
+        .findFirst();
+  }
+
+  private void inject(FaultKind kind, GroupRecord group, Host host, Host other, long nanos) {
+    int at = host.number();
+    switch (kind) {
+      case PARTITION -> partition(at, other.number(), nanos);
+      case ONE_WAY_STALL -> eitherLink(at, other.number()).stallFor(nanos);
+      case SLOW_LINK -> eitherLink(at, other.number()).slowDownFor(nanos);
+      case RESET ->
+          network.channelsOf(at).stream()
+              .filter(channel -> channel.leadsTo(other.number()))
+              .forEach(SimulatedChannel::reset);
+      case UNREACHABLE, FIREWALL -> {
+        network
+            .linksOf(at)
+            .forEach(link -> link.failConnectsFor(nanos, kind == FaultKind.FIREWALL));
+        resetAtPeers(at);
+      }
+      case WRONG_NAME -> {
+        names.misleadFor(at, nanos);
+        hosts.forEach(peer -> network.link(at, peer.number()).failConnectsFor(nanos, false));
+        resetAtPeers(at);
+      }
+      case PAUSE -> host.running().ifPresent(parts -> parts.process().pauseFor(nanos));
+      case STALL_THREAD ->
+          host.running()
+              .ifPresent(parts -> dice.oneOf(parts.busyThreads()).stallUntil(run.now() + nanos));
+      case PREEMPT -> host.running().ifPresent(parts -> preempt(host, parts));
+      case KILL, POWER_LOSS -> crash(host, kind == FaultKind.POWER_LOSS, nanos);
+      case SLOW_DISK -> host.disk().slowDownFor(nanos);
+      case CLOSE_ELECTION -> host.closeMember(group, nanos);
+      case CLOSE_PROCESS, FAIL_PROCESS -> closeAll(host, kind == FaultKind.FAIL_PROCESS, nanos);
+      case HAND_OVER -> {
+        Optional<String> successor =
+            dice.oneIn(2) ? Optional.of(other.self().id()) : Optional.empty();
+        host.member(group.name())
+            .ifPresent(member -> member.command(new Input.ResignAsked(successor)));
+      }
+      case CHANGE_MEMBERS -> changeMembers(host, nanos);
+      case REPLACE_MEMBER -> operator.replace(host, nanos);
+      case IMPOSTOR ->
+          host.member(group.name())
+              .flatMap(SimulatedMember::lastHeartbeat)
+              .ifPresent(heartbeat -> impostor.forgeRelease(group.name(), heartbeat, other.self()));
+    }
+  }
+
+  private Link eitherLink(int one, int other) {
+    return dice.oneIn(2) ? network.link(one, other) : network.link(other, one);
+  }
+
+  /** Cuts off one host, or two together, or cuts only the link between the two. */
+  private void partition(int one, int other, long nanos) {
+    List<Integer> inside = dice.oneIn(2) ? List.of(one) : List.of(one, other);
+    boolean onlyBetween = inside.size() == 1 && dice.oneIn(2);
+    for (int host : inside) {
+      for (int outside = 0; outside < hosts.size(); outside++) {
+        if (onlyBetween ? outside == other : !inside.contains(outside)) {
+          network.link(host, outside).stallFor(nanos);
+          network.link(outside, host).stallFor(nanos);
+        }
+      }
+    }
+  }
+
+  /** Only the peers see the resets, so a leader on that host goes on with its lease. */
+  private void resetAtPeers(int host) {
+    for (Host peer : hosts) {
+      network.channelsOf(peer.number()).stream()
+          .filter(channel -> channel.leadsTo(host))
+          .forEach(SimulatedChannel::reset);
+    }
+  }
+
+  private void preempt(Host host, ProcessParts parts) {
+    long nanos = dice.millis(20, MAX_PREEMPTION_MILLIS);
+    boolean wholeProcess = dice.oneIn(4);
+    Runnable onStop =
+        () -> {
+          run.trace()
+              .add(host.self().id(), "is preempted for %d ms".formatted(nanos / MILLISECOND));
+          // The thread may have replaced a view, and not have reported that yet.
+          host.checkViews();
+          if (wholeProcess) {
+            parts.process().pauseFor(nanos);
+          }
+        };
+    run.preemption()
+        .arm(
+            new Preemption.Target(dice.oneOf(parts.busyThreads()), nanos, onStop),
+            dice.below(dice.oneIn(2) ? 6 : 60));
+  }
+
+  /** Often waits for a write, because a crash at a random time would seldom tear one. */
+  private void crash(Host host, boolean powerLoss, long nanos) {
+    if (dice.oneIn(2)) {
+      host.crash(powerLoss, nanos);
+      return;
+    }
+    host.disk()
+        .atNextFsync(
+            () -> {
+              if (run.now() < Plan.FAULTS_END_NANOS) {
+                run.trace().add(host.self().id(), "crashes at an fsync");
+                host.crash(powerLoss, nanos);
+              }
+            });
+  }
+
+  private void closeAll(Host host, boolean failFirst, long nanos) {
+    for (GroupRecord group : groups) {
+      if (failFirst) {
+        host.member(group.name()).ifPresent(SimulatedMember::fail);
+      }
+      host.closeMember(group, nanos);
+    }
+  }
+
+  /**
+   * With slow disks, the new configuration is being written for long enough to meet other faults.
+   */
+  private void changeMembers(Host host, long nanos) {
+    operator.change(host);
+    if (dice.oneIn(2)) {
+      hosts.stream().filter(each -> dice.oneIn(2)).forEach(each -> each.disk().slowDownFor(nanos));
+    }
+  }
+}

@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Member;
+import io.github.election4j.core.simulation.Exclusivity;
+import io.github.election4j.core.simulation.NodeClock;
+import io.github.election4j.core.simulation.Roster;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * What the checkers of one group's members share.
+ *
+ * @param exclusivity knows each member by its host
+ * @param guardedTasks says for each member whether a task runs that no other may overlap
+ */
+record GroupRecord(
+    ElectionSettings settings,
+    Exclusivity exclusivity,
+    BallotHistory ballots,
+    PromiseLedger promises,
+    Map<String, BooleanSupplier> guardedTasks) {
+
+  static GroupRecord of(RunContext run, ElectionSettings settings, List<NodeClock> clocks) {
+    List<Member> hosts =
+        IntStream.range(0, clocks.size())
+            .mapToObj(host -> Member.of(Network.nameOf(host), ""))
+            .toList();
+    return new GroupRecord(
+        settings,
+        new Exclusivity(new Roster(hosts), run.timeline(), clocks, true),
+        new BallotHistory(run.findings(), settings.group()),
+        new PromiseLedger(),
+        new LinkedHashMap<>());
+  }
+
+  String name() {
+    return settings.group();
+  }
+}

@@ -1,0 +1,63 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.util.Optional;
+
+/** One direction between two hosts. All times are true ones. */
+final class Link {
+
+  private final RunContext run;
+  private final long baseNanos;
+
+  private long stalledUntil;
+  private long slowUntil;
+  private long slowNanos;
+  private long failingUntil;
+  private boolean refuses;
+
+  Link(RunContext run) {
+    this.run = run;
+    baseNanos = run.dice().between(20_000, run.dice().oneIn(4) ? 8 * MILLISECOND : MILLISECOND);
+  }
+
+  long nextDelay() {
+    return baseNanos + run.dice().between(0, baseNanos) + (run.now() < slowUntil ? slowNanos : 0);
+  }
+
+  long stalledUntil() {
+    return stalledUntil;
+  }
+
+  void stallFor(long nanos) {
+    stalledUntil = Math.max(stalledUntil, run.now() + nanos);
+  }
+
+  void slowDownFor(long nanos) {
+    slowUntil = run.now() + nanos;
+    slowNanos = run.dice().millis(10, 140);
+  }
+
+  /** Lets connects fail on their way: as refused by a firewall, or for lack of a route. */
+  void failConnectsFor(long nanos, boolean asRefused) {
+    failingUntil = run.now() + nanos;
+    refuses = asRefused;
+  }
+
+  Optional<IOException> connectFailure() {
+    if (run.now() >= failingUntil) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        refuses
+            ? new ConnectException("Connection refused")
+            : new NoRouteToHostException("No route to host"));
+  }
+}

@@ -1,0 +1,105 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.wire.Configuration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Changes the members of all groups, and keeps asking each leader for the wanted list. A change
+ * begins only when the one before has reached everybody, so a lost disk never costs a quorum.
+ */
+final class Operator {
+
+  private static final long SYNC_NANOS = 150 * MILLISECOND;
+  private static final int MIN_VOTERS = 3;
+
+  private final RunContext run;
+  private final List<Host> hosts;
+  private final List<Member> wanted;
+  private boolean settled;
+
+  Operator(RunContext run, List<Host> hosts, List<Member> founders) {
+    this.run = run;
+    this.hosts = hosts;
+    wanted = new ArrayList<>(founders);
+  }
+
+  /** Asks the leaders now, and again for the rest of the run. */
+  void sync() {
+    for (ElectionSettings election : run.plan().elections()) {
+      for (Host host : hosts) {
+        host.member(election.group())
+            .filter(member -> member.view().role() == Role.LEADER && !hasWanted(member))
+            .ifPresent(leader -> leader.command(new Input.MembersProposed(wanted)));
+      }
+    }
+    settled =
+        settled || hosts.stream().filter(host -> find(host).isPresent()).allMatch(this::hasWanted);
+    run.timeline().after(SYNC_NANOS, this::sync);
+  }
+
+  private boolean hasWanted(Host host) {
+    return run.plan().elections().stream()
+        .allMatch(
+            election ->
+                host.member(election.group())
+                    .filter(member -> member.view().term() > 0 && hasWanted(member))
+                    .isPresent());
+  }
+
+  private boolean hasWanted(SimulatedMember member) {
+    Configuration shown = member.view().cluster().configuration();
+    return shown.members().size() == wanted.size()
+        && wanted.stream()
+            .allMatch(each -> shown.names(each.id()) && shown.isVoter(each.id()) == each.voter());
+  }
+
+  private Optional<Member> find(Host host) {
+    return wanted.stream().filter(member -> member.id().equals(host.self().id())).findFirst();
+  }
+
+  /** Adds, promotes, demotes or removes the member of a host, if that is allowed now. */
+  void change(Host host) {
+    Optional<Member> present = find(host);
+    boolean votes = present.filter(Member::voter).isPresent();
+    if (!settled || (votes && wanted.stream().filter(Member::voter).count() <= MIN_VOTERS)) {
+      return;
+    }
+    present.ifPresent(wanted::remove);
+    if (!votes) {
+      wanted.add(present.isEmpty() && run.dice().oneIn(2) ? host.self().asObserver() : host.self());
+    } else if (!run.dice().oneIn(3)) {
+      wanted.add(host.self().asObserver());
+    }
+    onChanged();
+  }
+
+  /**
+   * Replaces the member of a host by one with a new id and an empty disk, if that is allowed now.
+   */
+  void replace(Host host, long downNanos) {
+    Optional<Member> present = find(host);
+    if (settled && present.isPresent() && host.running().isPresent()) {
+      host.replace(downNanos);
+      wanted.remove(present.get());
+      wanted.add(present.get().voter() ? host.self() : host.self().asObserver());
+      onChanged();
+    }
+  }
+
+  private void onChanged() {
+    settled = false;
+    run.trace().add("wanted", RunTrace.idsOf(wanted));
+  }
+}

@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+import static io.github.election4j.core.simulation.Nanos.SECOND;
+
+import io.github.election4j.Activation;
+import io.github.election4j.ElectionSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What a seed fixes before its run begins.
+ *
+ * @param hosts the machines, of which the first {@code founders} found every group
+ * @param elections the settings of each group. Every process runs all groups
+ * @param faults the kinds that may be injected. A subset lets rare kinds meet more often
+ * @param strayObserver whether the founders name an observer whose address leads to another member
+ */
+record Plan(
+    int hosts,
+    int founders,
+    List<ElectionSettings> elections,
+    Duration yieldAfter,
+    boolean repetition,
+    boolean strayObserver,
+    List<FaultKind> faults,
+    long maxFaultGapNanos) {
+
+  static final long FAULTS_END_NANOS = 8 * SECOND;
+
+  static Plan draw(Dice dice) {
+    int founders = dice.oneOf(List.of(3, 3, 4, 5));
+    // A small drift leaves little time between the end of a lease and that of its promises.
+    double drift = dice.oneOf(List.of(0.1, 0.01));
+    boolean refusedMeansDead = dice.oneIn(3);
+    boolean mixedTimes = dice.oneIn(4);
+    List<ElectionSettings> elections =
+        IntStream.range(0, dice.oneOf(List.of(1, 2, 2, 3, 6)))
+            .mapToObj(i -> settings("g" + i, mixedTimes ? 1 + i % 2 : 1, drift, refusedMeansDead))
+            .toList();
+    List<FaultKind> faults = new ArrayList<>(List.of(FaultKind.PARTITION));
+    for (FaultKind kind : FaultKind.values()) {
+      // With refusedMeansDead the user has stated that only a member's own host refuses.
+      if (dice.oneIn(2) && !(refusedMeansDead && kind == FaultKind.FIREWALL)) {
+        faults.add(kind);
+      }
+    }
+    return new Plan(
+        founders + dice.below(2),
+        founders,
+        elections,
+        dice.oneIn(6) ? Duration.ofSeconds(1) : Duration.ZERO,
+        !dice.oneIn(8),
+        dice.oneIn(5),
+        List.copyOf(faults),
+        dice.oneOf(List.of(200, 600, 1_200)) * MILLISECOND);
+  }
+
+  private static ElectionSettings settings(
+      String group, int slowness, double drift, boolean refusedMeansDead) {
+    Duration interval = Duration.ofMillis(50).multipliedBy(slowness);
+    Duration timeout = interval.multipliedBy(3);
+    return new ElectionSettings(
+        group,
+        new ElectionSettings.Timing(interval, timeout, timeout.multipliedBy(2), timeout),
+        new ElectionSettings.Lease(timeout, drift, Activation.WHEN_EXCLUSIVE, refusedMeansDead),
+        1,
+        new ElectionSettings.HandOver(
+            Duration.ofMillis(400),
+            Duration.ofSeconds(1),
+            false,
+            ElectionSettings.AllowAdmin.NONE));
+  }
+
+  /** The bound on the drift of each clock, which all groups share. */
+  double maxClockDrift() {
+    return elections.getFirst().lease().maxClockDrift();
+  }
+
+  /** Whether a refused connect counts as proof of death, in all groups. */
+  boolean refusedMeansDead() {
+    return elections.getFirst().lease().refusedMeansDead();
+  }
+
+  @Override
+  public String toString() {
+    return "%d hosts, %d founders, %d groups, drift %s, repetition %s, refusedMeansDead %s, faults %s"
+        .formatted(
+            hosts,
+            founders,
+            elections.size(),
+            maxClockDrift(),
+            repetition,
+            refusedMeansDead(),
+            faults);
+  }
+}

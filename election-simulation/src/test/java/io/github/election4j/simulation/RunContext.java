@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import io.github.election4j.core.simulation.Timeline;
+
+/** What all parts of one run share. */
+record RunContext(
+    Plan plan,
+    Timeline timeline,
+    Dice dice,
+    RunTrace trace,
+    Findings findings,
+    Preemption preemption) {
+
+  static RunContext of(long seed) {
+    Dice dice = new Dice(seed);
+    Timeline timeline = new Timeline();
+    Findings findings = new Findings(timeline);
+    return new RunContext(
+        Plan.draw(dice),
+        timeline,
+        dice,
+        new RunTrace(timeline),
+        findings,
+        new Preemption(timeline, findings));
+  }
+
+  /** True time, which no process sees. */
+  long now() {
+    return timeline.now();
+  }
+}

@@ -1,0 +1,127 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import io.github.election4j.core.simulation.Invariant;
+import io.github.election4j.transport.socket.io.Channel;
+import io.github.election4j.transport.socket.io.Deadline;
+import io.github.election4j.transport.socket.io.EventLoop;
+import io.github.election4j.transport.socket.io.ServerChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** The event loop of one port, on a simulated thread. */
+final class SimulatedEventLoop implements EventLoop {
+
+  private final RunContext run;
+  private final Network network;
+  private final SimulatedProcess process;
+  private final int host;
+  private final SimulatedThread thread;
+  private final ByteBuffer buffer = ByteBuffer.allocate(16 << 10);
+
+  /** How often the loop says that it is busy, which lets beats and echoes overtake other frames. */
+  private final int busyOneIn;
+
+  SimulatedEventLoop(RunContext run, Network network, SimulatedProcess process, int host) {
+    this.run = run;
+    this.network = network;
+    this.process = process;
+    this.host = host;
+    thread = process.newThread();
+    busyOneIn = run.dice().oneOf(List.of(1, 4, 50));
+  }
+
+  SimulatedThread thread() {
+    return thread;
+  }
+
+  @Override
+  public long nanoTime() {
+    return process.nanoTime();
+  }
+
+  @Override
+  public ServerChannel bind(InetSocketAddress address, Deadline retryUntil) throws IOException {
+    SimulatedServerChannel server = new SimulatedServerChannel(network, thread, address);
+    network.listen(server);
+    return server;
+  }
+
+  @Override
+  public void start(Consumer<String> onFailure) {}
+
+  @Override
+  public boolean inEventLoop() {
+    return thread.isRunning();
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    thread.execute(task);
+  }
+
+  @Override
+  public void executeLowPriority(Runnable task) {
+    thread.execute(task);
+  }
+
+  @Override
+  public Timer schedule(Deadline deadline, Runnable action) {
+    AtomicBoolean cancelled = new AtomicBoolean();
+    thread.executeAt(
+        process.trueTimeOf(deadline.atNanos()),
+        () -> {
+          if (!cancelled.get()) {
+            action.run();
+          }
+        });
+    return () -> cancelled.set(true);
+  }
+
+  @Override
+  public Channel openChannel() throws IOException {
+    if (!process.isAlive()) {
+      throw new IOException("the process has ended");
+    }
+    return new SimulatedChannel(run, network, thread, host);
+  }
+
+  @Override
+  public ByteBuffer readBuffer() {
+    return buffer.clear();
+  }
+
+  @Override
+  public boolean isBusy() {
+    return run.dice().oneIn(busyOneIn);
+  }
+
+  /** No simulated fault gives the transport a reason for this. */
+  @Override
+  public void fail(String reason) {
+    run.findings().report(Invariant.NODE_FAILS_FOR_A_REASON, "an event loop failed: " + reason);
+  }
+
+  @Override
+  public void shutdown() {
+    thread.execute(
+        () -> {
+          network.channelsOf(host).stream()
+              .filter(channel -> channel.belongsTo(thread))
+              .forEach(Channel::close);
+          thread.end();
+        });
+  }
+
+  @Override
+  public boolean awaitTermination(Deadline deadline) {
+    return true;
+  }
+}

@@ -1,0 +1,178 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import io.github.election4j.ElectionCounters;
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Member;
+import io.github.election4j.Registration;
+import io.github.election4j.Role;
+import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.driver.Outputs;
+import io.github.election4j.core.driver.PeerHandler;
+import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.monitor.LeaseMargin;
+import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.wire.RequestHeader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * One start of one member: the real machine, driver, monitor and transport. It wires, starts and
+ * closes them in the order of the core's runtime, which cannot run here because it blocks.
+ */
+final class SimulatedMember {
+
+  private final RunContext run;
+  private final ProcessParts parts;
+  private final ElectionSettings settings;
+  private final LeaseMargin margin = new LeaseMargin();
+  private final MemberChecker checker;
+  private final PublishedView view;
+  private final NonBlockingTransport transport;
+  private final GroupDriver driver;
+  private final PeerHandler peers;
+
+  private boolean serving;
+  private boolean closing;
+
+  SimulatedMember(RunContext run, ProcessParts parts, GroupRecord group, ElectionMachine machine)
+      throws IOException {
+    this.run = run;
+    this.parts = parts;
+    settings = group.settings();
+    Member self = machine.self();
+    checker =
+        new MemberChecker(run, group, parts.process(), parts.host(), self.id(), machine.view());
+    view = new PublishedView(machine.view(), parts.core(), this::onLease);
+    TransportContext context =
+        new TransportContext(group.name(), self, machine.sender().incarnation());
+    transport = new ObservedTransport(parts.provider().open(context), checker);
+    MemberLog log = MemberLog.beforeStart(group.name(), self.id());
+    Monitor.Sources sources =
+        new Monitor.Sources(
+            view,
+            margin,
+            machine.sender().identity(),
+            transport,
+            () -> new ElectionCounters.Events(0, 0),
+            observation -> {});
+    Monitor monitor = new Monitor(self, settings, parts.core(), log, sources);
+    String name = group.name() + "/" + self.id();
+    Outputs outputs =
+        new Outputs(
+            transport,
+            record -> parts.storage().save(group.name(), record),
+            checker.tasks(),
+            (at, event, beforeListener) -> run.trace().add(name, summaryOf(event)),
+            monitor,
+            () -> {});
+    driver = new GroupDriver(parts.environment(), machine, settings, view, outputs, log);
+    peers = new PeerHandler(driver, settings, monitor, log);
+  }
+
+  /** Leaves out the addresses of members, which would fill the screen. */
+  private static Object summaryOf(ElectionEvent event) {
+    return event instanceof ElectionEvent.MembersChanged changed
+        ? "members " + changed.configurationId() + " " + RunTrace.idsOf(changed.members())
+        : event;
+  }
+
+  private void onLease(Lease before, Lease after, long nowNanos) {
+    margin.onLease(before, after, nowNanos);
+    check();
+  }
+
+  /** Shows the checker the view that readers see now. */
+  void check() {
+    checker.onView(view.current());
+  }
+
+  NodeView view() {
+    return view.current();
+  }
+
+  boolean isActive() {
+    return view().isActive(parts.process().nanoTime());
+  }
+
+  Optional<RequestHeader> lastHeartbeat() {
+    return checker.lastHeartbeat();
+  }
+
+  void start() {
+    parts.await(
+        driver.start(),
+        Duration.ofMinutes(1),
+        () -> {
+          transport.serve(new ObservedHandler(peers, checker, run.plan().repetition()));
+          Registration unused = driver.addTask(leadership -> {}, false);
+          serving = true;
+        });
+  }
+
+  /** Whether the application could call it: its start has returned, and its close has not begun. */
+  boolean isOpen() {
+    return serving && !closing;
+  }
+
+  /** Gives the machine a command, and does not wait for the outcome. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
+  void command(Input input) {
+    driver.submitAsync(input);
+  }
+
+  void fail() {
+    checker.expectFailure();
+    parts.main().execute(() -> peers.onTransportFailed("an injected fault"));
+  }
+
+  /** Hands over, ends the machine, waits for the tasks or for a lease, and closes the transport. */
+  void close(Runnable onClosed) {
+    closing = true;
+    parts.main().execute(() -> handOver(() -> closeMachine(onClosed)));
+  }
+
+  private void handOver(Runnable next) {
+    if (view().role() != Role.LEADER) {
+      next.run();
+      return;
+    }
+    CompletableFuture<?> outcome =
+        driver.ask(Effect.HandOverEnded.class, () -> new Input.ResignAsked(Optional.empty()));
+    Duration timeout = settings.handOver().closeTimeout().multipliedBy(3).dividedBy(4);
+    parts.await(CompletableFuture.anyOf(outcome, driver.ended()), timeout, next);
+  }
+
+  private void closeMachine(Runnable onClosed) {
+    command(new Input.CloseAsked());
+    parts.await(
+        driver.ended(),
+        settings.handOver().closeTimeout().dividedBy(10),
+        () -> {
+          if (!view().isEnded()) {
+            driver.abandon();
+          }
+          parts.await(driver.inactive(), settings.lease().length(), () -> closeTransport(onClosed));
+        });
+  }
+
+  /** Production releases the store at the driver's end, so no new start can come before that. */
+  private void closeTransport(Runnable onClosed) {
+    transport.close();
+    parts.await(driver.ended(), Duration.ofMinutes(1), onClosed);
+  }
+}

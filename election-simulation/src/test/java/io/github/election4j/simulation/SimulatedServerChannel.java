@@ -1,0 +1,75 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import io.github.election4j.transport.socket.io.Channel;
+import io.github.election4j.transport.socket.io.ChannelHandler;
+import io.github.election4j.transport.socket.io.ServerChannel;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+
+/** A listening socket. Connects succeed from the bind on, also while its process is paused. */
+final class SimulatedServerChannel implements ServerChannel {
+
+  private final Network network;
+  private final SimulatedThread loop;
+  private final InetSocketAddress address;
+  private final Queue<Channel> waiting = new ArrayDeque<>();
+
+  private Optional<ChannelHandler> acceptor = Optional.empty();
+
+  SimulatedServerChannel(Network network, SimulatedThread loop, InetSocketAddress address) {
+    this.network = network;
+    this.loop = loop;
+    this.address = address;
+  }
+
+  SimulatedThread loop() {
+    return loop;
+  }
+
+  void add(Channel connected) {
+    waiting.add(connected);
+    loop.execute(this::poll);
+  }
+
+  private void poll() {
+    if (acceptor.isPresent() && !waiting.isEmpty()) {
+      ChannelHandler handler = acceptor.get();
+      ChannelHandler.guard(handler, () -> handler.onReady(true, false));
+      loop.execute(this::poll);
+    }
+  }
+
+  @Override
+  public InetSocketAddress localAddress() {
+    return address;
+  }
+
+  @Override
+  public void setAccepting(ChannelHandler handler, boolean accepting) {
+    acceptor = accepting ? Optional.of(handler) : Optional.empty();
+    loop.execute(this::poll);
+  }
+
+  @Override
+  public Optional<Channel> accept() {
+    return Optional.ofNullable(waiting.poll());
+  }
+
+  @Override
+  public boolean isListening() {
+    return network.listenerAt(address).filter(this::equals).isPresent();
+  }
+
+  @Override
+  public void close() {
+    network.remove(this);
+    waiting.forEach(Channel::close);
+    waiting.clear();
+  }
+}

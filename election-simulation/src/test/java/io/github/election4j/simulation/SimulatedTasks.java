@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
+import io.github.election4j.core.driver.TaskLauncher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The task of one member. A run lasts until its interrupt, and may then be slow to end. */
+final class SimulatedTasks implements TaskLauncher {
+
+  private final RunContext run;
+  private final SimulatedThread thread;
+  private final Consumer<Leadership> onStart;
+  private final List<Leadership> running = new ArrayList<>();
+
+  SimulatedTasks(RunContext run, SimulatedThread thread, Consumer<Leadership> onStart) {
+    this.run = run;
+    this.thread = thread;
+    this.onStart = onStart;
+  }
+
+  /** The leaderships of the runs that have not ended. */
+  List<Leadership> running() {
+    return running;
+  }
+
+  @Override
+  public Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+    return new TaskRun(leadership, onEnd);
+  }
+
+  /** Mostly short, sometimes longer than a lease, and sometimes longer than the grace. */
+  private long nextCleanUpNanos() {
+    return run.dice().millis(0, run.dice().oneOf(List.of(3, 3, 300, 1_500)));
+  }
+
+  private final class TaskRun implements Run {
+    private final Leadership leadership;
+    private final Runnable onEnd;
+    private boolean interrupted;
+
+    TaskRun(Leadership leadership, Runnable onEnd) {
+      this.leadership = leadership;
+      this.onEnd = onEnd;
+    }
+
+    @Override
+    public void start() {
+      onStart.accept(leadership);
+      running.add(leadership);
+    }
+
+    @Override
+    public void interrupt() {
+      if (!interrupted) {
+        interrupted = true;
+        thread.executeAt(run.now() + nextCleanUpNanos(), this::end);
+      }
+    }
+
+    private void end() {
+      running.remove(leadership);
+      onEnd.run();
+    }
+
+    @Override
+    public void interruptAsync() {
+      interrupt();
+    }
+
+    @Override
+    public void awaitInterrupt() {}
+
+    @Override
+    public boolean isCurrentThread() {
+      return false;
+    }
+  }
+}
