@@ -56,7 +56,7 @@
   </build>
 
   <profiles>
-    <!-- Builds that compile no tests have no test jar of the core. Each of the profiles below switches this one off. -->
+    <!-- A release compiles no tests, so the core has no test jar. Its profile, which is empty here, switches this one off. -->
     <profile>
       <id>with-tests</id>
       <activation>
@@ -74,14 +74,6 @@
     </profile>
     <profile>
       <id>release</id>
-    </profile>
-    <profile>
-      <id>for-use</id>
-      <activation>
-        <property>
-          <name>skipTests</name>
-        </property>
-      </activation>
     </profile>
   </profiles>
 </project>

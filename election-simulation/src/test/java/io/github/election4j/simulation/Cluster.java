@@ -71,9 +71,11 @@ final class Cluster {
     // In one call, because a preemption advances the time from within, and must not pass its end.
     run.timeline().runUntil(Plan.FAULTS_END_NANOS + SETTLE_NANOS);
     long deadline = run.now() + MAX_RECOVERY_NANOS;
-    for (List<String> unled = unledGroups(); !unled.isEmpty(); unled = unledGroups()) {
+    while (!unhealthyGroups(operator).isEmpty()) {
       if (run.now() >= deadline) {
-        throw new Violation(Invariant.LEADER_IN_TIME, "no member is active in " + unled);
+        throw new Violation(
+            Invariant.LEADER_IN_TIME,
+            "not all wanted members follow one active leader in " + unhealthyGroups(operator));
       }
       run.timeline().runUntil(run.now() + POLL_NANOS);
     }
@@ -83,25 +85,15 @@ final class Cluster {
     List<Member> founders = new ArrayList<>();
     hosts.stream().limit(run.plan().founders()).forEach(host -> founders.add(host.self()));
     if (run.plan().strayObserver()) {
-      String taken = founders.getLast().address();
-      String alias =
-          NameService.aliasesOf(founders.size() - 1).stream()
-              .filter(each -> !each.equals(taken))
-              .findFirst()
-              .orElseThrow();
-      founders.add(Member.of("stray", alias).asObserver());
+      founders.add(Member.of("stray", NameService.spareAliasOf(founders.size() - 1)).asObserver());
     }
     return List.copyOf(founders);
   }
 
-  private List<String> unledGroups() {
+  private List<String> unhealthyGroups(Operator operator) {
     return groups.stream()
         .map(GroupRecord::name)
-        .filter(
-            group ->
-                hosts.stream()
-                    .noneMatch(
-                        host -> host.member(group).filter(SimulatedMember::isActive).isPresent()))
+        .filter(group -> !operator.isHealthy(group))
         .toList();
   }
 }

@@ -191,6 +191,16 @@ final class MemberChecker {
     }
   }
 
+  /** Each confirmation must rest on a promise, also one that the quorum does not need this time. */
+  void onConfirmationReceived(String voter, PeerRequest request, long sentNanos) {
+    long until = process.trueTimeOf(sentNanos + group.settings().lease().length().toNanos());
+    if (!group.promises().hasPromised(voter, request.header(), until)) {
+      report(
+          Invariant.LEASE_WAS_PROMISED,
+          "counts a beat for which %s has promised nothing".formatted(voter));
+    }
+  }
+
   /** The member's clock, for {@link #onReplySent} and {@link #onBeatConfirmed}. */
   long nanoTime() {
     return process.nanoTime();

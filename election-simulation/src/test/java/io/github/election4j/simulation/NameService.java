@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Gives each host two names beside its literal address. One also leads to an address that refuses.
- */
+/** Gives each host names beside its literal address. One also leads to an address that refuses. */
 final class NameService implements Resolver {
 
   private final RunContext run;
@@ -33,6 +31,11 @@ final class NameService implements Resolver {
         Address.text(Network.addressOf(host)),
         "host-%d:%d".formatted(host, Network.PORT),
         "multi-%d:%d".formatted(host, Network.PORT));
+  }
+
+  /** A name that no member of the host takes, because a list may not have an address twice. */
+  static String spareAliasOf(int host) {
+    return "spare-%d:%d".formatted(host, Network.PORT);
   }
 
   void misleadFor(int host, long nanos) {

@@ -9,18 +9,30 @@ import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.function.LongConsumer;
 
-/** Passes everything on to the real transport, and shows the checker each request that is sent. */
+/**
+ * Passes everything on to the real transport, and shows the checker each request and each confirmed
+ * beat.
+ */
 record ObservedTransport(NonBlockingTransport real, MemberChecker checker)
     implements NonBlockingTransport {
 
   @Override
   public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
-    checker.onRequestSent((PeerRequest) request);
-    real.send(member, request, timeout, receiver);
+    PeerRequest toPeer = (PeerRequest) request;
+    checker.onRequestSent(toPeer);
+    real.send(
+        member,
+        request,
+        timeout,
+        new ObservedReceiver(
+            receiver, sentNanos -> checker.onConfirmationReceived(member.id(), toPeer, sentNanos)));
   }
 
   @Override
@@ -36,5 +48,39 @@ record ObservedTransport(NonBlockingTransport real, MemberChecker checker)
   @Override
   public void close() {
     real.close();
+  }
+
+  private record ObservedReceiver(ReplyReceiver real, LongConsumer onConfirmation)
+      implements ReplyReceiver {
+    @Override
+    public void replied(Reply reply) {
+      real.replied(reply);
+    }
+
+    @Override
+    public void replied(Reply reply, Runnable end) {
+      real.replied(reply, end);
+    }
+
+    @Override
+    public void failed(IOException reason) {
+      real.failed(reason);
+    }
+
+    @Override
+    public Duration repeatEvery() {
+      return real.repeatEvery();
+    }
+
+    @Override
+    public void repliedAgain(long sentNanos) {
+      onConfirmation.accept(sentNanos);
+      real.repliedAgain(sentNanos);
+    }
+
+    @Override
+    public void repliesNoMore() {
+      real.repliesNoMore();
+    }
   }
 }

@@ -10,6 +10,7 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,29 @@ final class Operator {
     settled =
         settled || hosts.stream().filter(host -> find(host).isPresent()).allMatch(this::hasWanted);
     run.timeline().after(SYNC_NANOS, this::sync);
+  }
+
+  /** Whether a group has an active leader, and all wanted members follow it in the wanted list. */
+  boolean isHealthy(String group) {
+    List<Optional<SimulatedMember>> members =
+        hosts.stream()
+            .filter(host -> find(host).isPresent())
+            .map(host -> host.member(group))
+            .toList();
+    Optional<NodeView> leader =
+        members.stream()
+            .flatMap(Optional::stream)
+            .filter(SimulatedMember::isActive)
+            .map(SimulatedMember::view)
+            .findFirst();
+    return leader.isPresent()
+        && members.stream()
+            .allMatch(
+                member ->
+                    member
+                        .filter(this::hasWanted)
+                        .filter(each -> each.view().leader().equals(leader.get().leader()))
+                        .isPresent());
   }
 
   private boolean hasWanted(Host host) {

@@ -26,6 +26,10 @@ final class PromiseLedger {
   private record Key(String voter, String leader, long term) {}
 
   private record Promise(long untilTrueNanos, ConfigurationId confirmed) {
+    boolean lastsUntil(long trueNanos) {
+      return untilTrueNanos + TOLERANCE_NANOS >= trueNanos;
+    }
+
     Promise merge(Promise other) {
       return new Promise(
           Math.max(untilTrueNanos, other.untilTrueNanos),
@@ -39,12 +43,13 @@ final class PromiseLedger {
     promises.merge(key, new Promise(untilTrueNanos, confirmed), Promise::merge);
   }
 
+  boolean hasPromised(String voter, RequestHeader request, long untilTrueNanos) {
+    Promise promise = promises.get(new Key(voter, request.sender().id(), request.term()));
+    return promise != null && promise.lastsUntil(untilTrueNanos);
+  }
+
   boolean isPromised(String leader, long term, Configuration voters, long untilTrueNanos) {
-    return hasQuorum(
-        leader,
-        term,
-        voters,
-        promise -> promise.untilTrueNanos() + TOLERANCE_NANOS >= untilTrueNanos);
+    return hasQuorum(leader, term, voters, promise -> promise.lastsUntil(untilTrueNanos));
   }
 
   boolean isConfirmed(String leader, long term, Configuration changed) {

@@ -86,8 +86,9 @@ final class SimulatedDisk implements VoteFile {
 
   @Override
   public void force() {
-    busyUntil =
-        idleAt() + (idleAt() < slowUntil ? run.dice().millis(20, 700) : run.dice().millis(0, 5));
+    // A slow fsync ends before the timeout of the call that waits for it, or long after.
+    int maxMillis = idleAt() < slowUntil ? run.dice().oneOf(List.of(140, 700)) : 5;
+    busyUntil = idleAt() + run.dice().millis(0, maxMillis);
     cached.replaceAll(write -> write.syncedAt() == UNSYNCED ? write.withSync(busyUntil) : write);
     atNextFsync.ifPresent(
         action ->
