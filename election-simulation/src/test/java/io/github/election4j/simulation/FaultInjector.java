@@ -115,7 +115,8 @@ final class FaultInjector {
         host.member(group.name())
             .ifPresent(member -> member.command(new Input.ResignAsked(successor)));
       }
-      case CHANGE_MEMBERS -> changeMembers(host, nanos);
+      case FORGET_LEADER -> atFsync(other, () -> forgetLeaders(other));
+      case CHANGE_MEMBERS -> changeMembers(group, dice.oneIn(2) ? hosts.getLast() : host, nanos);
       case REPLACE_MEMBER -> operator.replace(host, nanos);
       case IMPOSTOR ->
           host.member(group.name())
@@ -130,16 +131,26 @@ final class FaultInjector {
 
   /** Cuts off one host, or two together, or cuts only the link between the two. */
   private void partition(int one, int other, long nanos) {
-    List<Integer> inside = dice.oneIn(2) ? List.of(one) : List.of(one, other);
-    boolean onlyBetween = inside.size() == 1 && dice.oneIn(2);
-    for (int host : inside) {
-      for (int outside = 0; outside < hosts.size(); outside++) {
-        if (onlyBetween ? outside == other : !inside.contains(outside)) {
-          network.link(host, outside).stallFor(nanos);
-          network.link(outside, host).stallFor(nanos);
+    switch (dice.below(4)) {
+      case 0 -> cutOff(List.of(one), nanos);
+      case 1 -> cut(one, other, nanos);
+      default -> cutOff(List.of(one, other), nanos);
+    }
+  }
+
+  private void cutOff(List<Integer> inside, long nanos) {
+    for (int outside = 0; outside < hosts.size(); outside++) {
+      if (!inside.contains(outside)) {
+        for (int host : inside) {
+          cut(host, outside, nanos);
         }
       }
     }
+  }
+
+  private void cut(int one, int other, long nanos) {
+    network.link(one, other).stallFor(nanos);
+    network.link(other, one).stallFor(nanos);
   }
 
   /** Only the peers see the resets, so a leader on that host goes on with its lease. */
@@ -170,20 +181,30 @@ final class FaultInjector {
             dice.below(dice.oneIn(2) ? 6 : 60));
   }
 
-  /** Often waits for a write, because a crash at a random time would seldom tear one. */
+  /** A fault at a random time would seldom meet a write. */
+  private void atFsync(Host host, Runnable fault) {
+    host.disk()
+        .atFsync(
+            () -> {
+              if (run.now() < Plan.FAULTS_END_NANOS) {
+                run.trace().add(host.self().id(), "gets the fault that waited for an fsync");
+                fault.run();
+              }
+            });
+  }
+
   private void crash(Host host, boolean powerLoss, long nanos) {
     if (dice.oneIn(2)) {
       host.crash(powerLoss, nanos);
-      return;
+    } else {
+      atFsync(host, () -> host.crash(powerLoss, nanos));
     }
-    host.disk()
-        .atNextFsync(
-            () -> {
-              if (run.now() < Plan.FAULTS_END_NANOS) {
-                run.trace().add(host.self().id(), "crashes at an fsync");
-                host.crash(powerLoss, nanos);
-              }
-            });
+  }
+
+  private void forgetLeaders(Host host) {
+    for (GroupRecord group : groups) {
+      host.member(group.name()).ifPresent(member -> member.command(new Input.ResetAsked()));
+    }
   }
 
   private void closeAll(Host host, boolean failFirst, long nanos) {
@@ -196,12 +217,16 @@ final class FaultInjector {
   }
 
   /**
-   * With slow disks, the new configuration is being written for long enough to meet other faults.
+   * Often cuts the leader and that member off while the leader writes the change to a slow disk.
    */
-  private void changeMembers(Host host, long nanos) {
+  private void changeMembers(GroupRecord group, Host host, long nanos) {
     operator.change(host);
-    if (dice.oneIn(2)) {
-      hosts.stream().filter(each -> dice.oneIn(2)).forEach(each -> each.disk().slowDownFor(nanos));
-    }
+    leaderOf(group)
+        .filter(leader -> !dice.oneIn(3))
+        .ifPresent(
+            leader -> {
+              leader.disk().slowDownFor(SECOND);
+              atFsync(leader, () -> cutOff(List.of(leader.number(), host.number()), nanos));
+            });
   }
 }

@@ -38,6 +38,8 @@ enum FaultKind {
   /** Fails all members of a process, which then closes without a hand-over. */
   FAIL_PROCESS,
   HAND_OVER,
+  /** Lets the members of a process forget their leaders, as {@code Election.reset} does. */
+  FORGET_LEADER,
   /** Adds, removes, promotes or demotes a member. */
   CHANGE_MEMBERS,
   /** Wipes a host, which returns under a new id at its old address. */

@@ -33,7 +33,8 @@ final class SimulatedDisk implements VoteFile {
   private byte[] device = new byte[0];
   private long busyUntil;
   private long slowUntil;
-  private Optional<Runnable> atNextFsync = Optional.empty();
+  private Optional<Runnable> atFsync = Optional.empty();
+  private int fsyncsToSkip;
 
   private record Write(int position, ByteBuffer bytes, long issuedAt, long syncedAt) {
     Write withSync(long trueNanos) {
@@ -62,9 +63,10 @@ final class SimulatedDisk implements VoteFile {
     slowUntil = run.now() + nanos;
   }
 
-  /** Runs an action once, during the next fsync or shortly after it. */
-  void atNextFsync(Runnable action) {
-    atNextFsync = Optional.of(action);
+  /** Runs an action once, during one of the next two fsyncs or shortly after it. */
+  void atFsync(Runnable action) {
+    atFsync = Optional.of(action);
+    fsyncsToSkip = run.dice().below(2);
   }
 
   @Override
@@ -90,10 +92,10 @@ final class SimulatedDisk implements VoteFile {
     int maxMillis = idleAt() < slowUntil ? run.dice().oneOf(List.of(140, 700)) : 5;
     busyUntil = idleAt() + run.dice().millis(0, maxMillis);
     cached.replaceAll(write -> write.syncedAt() == UNSYNCED ? write.withSync(busyUntil) : write);
-    atNextFsync.ifPresent(
-        action ->
-            run.timeline().at(run.dice().between(run.now(), busyUntil + 2 * MILLISECOND), action));
-    atNextFsync = Optional.empty();
+    if (atFsync.isPresent() && fsyncsToSkip-- == 0) {
+      run.timeline().at(run.dice().between(run.now(), busyUntil + MILLISECOND), atFsync.get());
+      atFsync = Optional.empty();
+    }
   }
 
   @Override
