@@ -313,7 +313,9 @@ final class LeaderDuties {
       String peer = members.get(i).id();
       boolean lately = progress.hasAnsweredWithin(silence, peer, nowNanos);
       if (!peer.equals(state.self) && !(lately && isRepeatedTo(leading, peer))) {
-        if (!mayBeSilent || lately) {
+        // Safety: a member without an identity may be a founder that is about to start with another
+        // list. It listens only briefly before it votes, and must hear this leader by then.
+        if (!mayBeSilent || lately || !members.get(i).isIdentified()) {
           return progress.heartbeatDueNanos();
         }
         anySilent = true;

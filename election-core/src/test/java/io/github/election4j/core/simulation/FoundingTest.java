@@ -4,9 +4,11 @@
  */
 package io.github.election4j.core.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.simulation.FoundingRun.FoundingPlan;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +60,13 @@ class FoundingTest {
     for (long split = 0; split < FoundingPlan.splits(4); split += EVERY) {
       new FoundingRun(FoundingPlan.of(4, split, random.nextInt(1 << 6))).run();
     }
+  }
+
+  @Test
+  @DisplayName("one that starts late hears a leader whose other heartbeats are repeated")
+  void lateFounderWhileHeartbeatsAreRepeated() {
+    assertEquals(Optional.empty(), new FoundingRun(FoundingPlan.random(492)).violation());
+    assertEquals(Optional.empty(), new FoundingRun(FoundingPlan.random(1067)).violation());
   }
 
   @Test
