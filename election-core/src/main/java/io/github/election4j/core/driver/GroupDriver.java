@@ -271,7 +271,20 @@ public final class GroupDriver {
 
   /** Notes whether the transport has evidence that a peer's process is gone. */
   void setGone(String peer, boolean gone) {
-    executor.execute(() -> peers.find(peer).ifPresent(found -> found.setGone(gone)));
+    executor.execute(() -> peers.find(peer).ifPresent(found -> onGoneChanged(found, gone)));
+  }
+
+  /**
+   * Safety: a leader skips heartbeats to a peer that is gone, so it makes up for them as soon as
+   * the peer is back. A founder with another list listens only briefly before it votes (design,
+   * section 5 rule 12, Founders agree).
+   */
+  private void onGoneChanged(Peer peer, boolean gone) {
+    boolean returned = peer.isGone() && !gone;
+    peer.setGone(gone);
+    if (returned && view.current().lease().held()) {
+      process(new Input.TimerFired());
+    }
   }
 
   // ---- steps

@@ -185,7 +185,10 @@ class RepeatedHeartbeatTest {
     member.fail("c", Heartbeat.class);
     assertEquals(0, heartbeatsToC(toB));
 
+    long sent = member.unanswered("c", Heartbeat.class);
     member.peers().acquit("c");
+    member.elapse(Duration.ZERO);
+    assertEquals(sent + 1, member.unanswered("c", Heartbeat.class), "at once when it is back");
     assertTrue(heartbeatsToC(toB) > 0);
   }
 
