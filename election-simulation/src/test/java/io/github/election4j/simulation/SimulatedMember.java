@@ -67,7 +67,7 @@ final class SimulatedMember {
             view,
             margin,
             machine.sender().identity(),
-            transport,
+            transport::counters,
             () -> new ElectionCounters.Events(0, 0),
             observation -> {});
     Monitor monitor = new Monitor(self, settings, parts.core(), log, sources);
