@@ -6,6 +6,7 @@ package io.github.election4j.core.runtime;
 
 import io.github.election4j.Election;
 import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.io.File;
 import java.io.IOException;
@@ -37,6 +38,7 @@ final class OtherJvm {
                 ElectionMachine.class,
                 Election.class,
                 InMemoryNetwork.class,
+                Await.class,
                 DisplayName.class)
             .map(OtherJvm::place)
             .collect(Collectors.joining(File.pathSeparator)));

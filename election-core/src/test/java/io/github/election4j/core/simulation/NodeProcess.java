@@ -66,6 +66,7 @@ final class NodeProcess {
     handler = new PeerHandler(driver, settings, observer, log);
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the first write here.
   void start() {
     driver.start();
     // SimulatedTasks decides how long a run takes, and never calls the task.

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class SimulatedTransport implements NonBlockingTransport {
 
   /** One instance, because a stack trace for each lost message would slow the simulation down. */
+  @SuppressWarnings("StaticAssignmentOfThrowable")
   private static final IOException NO_REPLY = new IOException("no reply came");
 
   private final NodeProcess process;
