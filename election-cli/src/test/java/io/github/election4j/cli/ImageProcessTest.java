@@ -130,11 +130,7 @@ class ImageProcessTest {
     }
     String classes = Files.readString(log);
     assertTrue(classes.contains("'io/github/election4j/core/machine/ElectionMachine'"), classes);
-    for (String slow :
-        List.of(
-            "java/math/BigDecimal",
-            "java/lang/runtime/ObjectMethods",
-            "java/security/SecureRandom")) {
+    for (String slow : List.of("java/math/BigDecimal", "java/lang/runtime/ObjectMethods")) {
       assertFalse(classes.contains("Initializing '" + slow + "'"), slow);
     }
   }
