@@ -37,7 +37,7 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
     return Long.hashCode(fromNanos) * 31 + Long.hashCode(untilNanos);
   }
 
-  /** Compares differences, because {@code System.nanoTime} may overflow. */
+  /** Compares differences, because the monotonic clock may overflow. */
   public boolean isValid(long nowNanos) {
     return held && nowNanos - fromNanos >= 0 && nowNanos - untilNanos < 0;
   }

@@ -66,7 +66,7 @@ public interface VoteFile extends Closeable {
      * Beyond a file that has not grown, so that others can read it where locks are mandatory. All
      * releases must lock the same byte to exclude each other.
      */
-    static final long LOCKED_POSITION = VoteSlots.SMALLEST_FILE + 1_024L;
+    static final long LOCKED_POSITION = 393 * 1_024L;
 
     private final Path path;
     private final Optional<Object> key;
