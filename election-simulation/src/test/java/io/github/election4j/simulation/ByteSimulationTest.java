@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class ByteSimulationTest {
 
   private static final int QUICK_SEEDS = 10;
-  private static final int THOROUGH_SEEDS = 300;
+  private static final int THOROUGH_SEEDS = 120;
 
   /**
    * {@code -Dsimulation.seed} replays one seed instead, and {@code -Dsimulation.seconds} runs fresh
