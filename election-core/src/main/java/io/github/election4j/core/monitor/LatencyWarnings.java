@@ -88,8 +88,8 @@ final class LatencyWarnings {
             + " on its processor time, garbage collection), or use %s on all members");
   }
 
-  boolean isTolerated(long nanos) {
-    return nanos <= toleratedNanos;
+  long toleratedNanos() {
+    return toleratedNanos;
   }
 
   void onReplyLate(String peer, long nanos) {
@@ -102,7 +102,7 @@ final class LatencyWarnings {
   }
 
   private void onLate(Figure figure, String source, long nanos, String template) {
-    if (isTolerated(nanos)) {
+    if (nanos <= toleratedNanos) {
       return;
     }
     long now = clock.getAsLong();

@@ -33,12 +33,16 @@ final class LeaderSilence {
 
   /** Returns by how much the heartbeat is late; 0 if it is in time, or the first of its term. */
   long onHeard(long term, long nowNanos) {
+    boolean first = term != heardTerm;
+    heardTerm = term;
+    long lateNanos = onHeardAgain(nowNanos);
+    return first ? 0 : lateNanos;
+  }
+
+  /** Returns by how much a beat is late that repeats the latest heartbeat; 0 if it is in time. */
+  long onHeardAgain(long nowNanos) {
     long gapNanos = nowNanos - heardNanos;
     heardNanos = nowNanos;
-    if (term != heardTerm) {
-      heardTerm = term;
-      return 0;
-    }
     return gapNanos > LATE_INTERVALS * intervalNanos ? gapNanos - intervalNanos : 0;
   }
 

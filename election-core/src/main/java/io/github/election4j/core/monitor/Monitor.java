@@ -268,13 +268,18 @@ public final class Monitor implements GroupListener {
   }
 
   private void onLeaderHeard(PeerRequest.Heartbeat heartbeat, long nowNanos) {
-    long term = heartbeat.header().term();
-    long lateNanos = leaderSilence.onHeard(term, nowNanos);
+    long lateNanos = leaderSilence.onHeard(heartbeat.header().term(), nowNanos);
     if (lateNanos > 0) {
-      observe(
-          new Observation.HeartbeatLate(
-              term, heartbeat.header().sender().id(), Duration.ofNanos(lateNanos)));
+      observeLate(heartbeat, lateNanos);
     }
+  }
+
+  private void observeLate(PeerRequest.Heartbeat heartbeat, long lateNanos) {
+    observe(
+        new Observation.HeartbeatLate(
+            heartbeat.header().term(),
+            heartbeat.header().sender().id(),
+            Duration.ofNanos(lateNanos)));
   }
 
   @Override
@@ -302,9 +307,16 @@ public final class Monitor implements GroupListener {
     return nanos.isEmpty() ? Duration.ZERO : Duration.ofNanos(clock.nanoTime() - nanos.getAsLong());
   }
 
+  /**
+   * Has its own references to what each beat needs. With 1,000 elections every further object on
+   * that path is a cache miss, 20,000 times a second.
+   */
   private final class PeerEvents implements PeerListener {
 
     private final PeerStats stats;
+    private final Metrics metrics = Monitor.this.metrics;
+    private final LeaderSilence leaderSilence = Monitor.this.leaderSilence;
+    private final long toleratedNanos = latency.toleratedNanos();
 
     PeerEvents(PeerStats stats) {
       this.stats = stats;
@@ -344,11 +356,14 @@ public final class Monitor implements GroupListener {
     @Override
     public void onBeatHeard(PeerRequest.Heartbeat heartbeat, long nowNanos) {
       stats.onContact(nowNanos);
-      onLeaderHeard(heartbeat, nowNanos);
+      long lateNanos = leaderSilence.onHeardAgain(nowNanos);
+      if (lateNanos > 0) {
+        observeLate(heartbeat, lateNanos);
+      }
     }
 
     private void checkRoundTrip(long tookNanos) {
-      if (!latency.isTolerated(tookNanos)) {
+      if (tookNanos > toleratedNanos) {
         latency.onReplyLate(stats.id(), tookNanos);
         metrics.onHeartbeatLate();
         observe(new Observation.AnswerLate(term(), stats.id(), Duration.ofNanos(tookNanos)));
