@@ -38,11 +38,20 @@ public final class ManualPlatform implements Platform {
 
   /** Advances the clock, and runs each timer on the calling thread when its time has come. */
   public void elapse(Duration time) {
+    elapse(time, () -> {});
+  }
+
+  /**
+   * As {@link #elapse(Duration)}, and runs {@code awaitStep} after each timer. A timer may leave
+   * its step to another thread, which would find it late if the clock advanced meanwhile.
+   */
+  public void elapse(Duration time, Runnable awaitStep) {
     long end = nanos.get() + time.toNanos();
     while (!timers.isEmpty() && timers.element().atNanos() <= end) {
       Timer next = timers.remove();
       nanos.accumulateAndGet(next.atNanos(), Math::max);
       next.task().run();
+      awaitStep.run();
     }
     nanos.accumulateAndGet(end, Math::max);
   }

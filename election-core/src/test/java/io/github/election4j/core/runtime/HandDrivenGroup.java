@@ -208,8 +208,8 @@ final class HandDrivenGroup implements AutoCloseable {
 
   /** Lets time pass with the real timer, which fires whenever it is due. */
   void elapse(Duration time) {
-    platform.elapse(time);
     awaitTurn();
+    platform.elapse(time, this::awaitTurn);
   }
 
   /** Lets time pass, and no timer fire: the process is paused. */
