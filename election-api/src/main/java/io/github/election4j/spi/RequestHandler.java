@@ -69,9 +69,10 @@ public interface RequestHandler {
   default void suspect(String memberId, Evidence evidence) {}
 
   /**
-   * Withdraws the evidence about a peer, because there is a connection with it again. Returns at
-   * once. A transport that {@linkplain ReplyReceiver repeats requests} must call it: a leader sends
-   * few heartbeats to a suspected peer while its others are repeated.
+   * Reports that there is a connection with a peer again, after evidence about it or after a lost
+   * connection. This withdraws the evidence, and the member sends the peer its configuration.
+   * Returns at once. A transport that {@linkplain ReplyReceiver repeats requests} must call it: a
+   * leader sends few heartbeats to a suspected peer while its others are repeated.
    *
    * @param memberId the id of the peer; not null
    */

@@ -38,6 +38,10 @@ final class FailureDetector {
   private long incarnation = Hello.NO_INCARNATION;
 
   private boolean met;
+
+  /** Whether an outbound stream has ended since the last hello, with or without evidence. */
+  private boolean interrupted;
+
   private Optional<Meeting> lastMeeting = Optional.empty();
 
   /** The failure of the last attempt to connect, unless a hello has come since. */
@@ -79,7 +83,8 @@ final class FailureDetector {
   void onHello(Hello hello, boolean believed) {
     met = true;
     failure = Optional.empty();
-    if (!reported.isEmpty()) {
+    if (interrupted || !reported.isEmpty()) {
+      interrupted = false;
       reported.clear();
       listener.acquit(memberId);
     }
@@ -97,6 +102,11 @@ final class FailureDetector {
       report(Evidence.NEW_INCARNATION);
       logEvidence();
     }
+  }
+
+  /** An outbound stream has ended, so the next hello may come from another process. */
+  void onInterrupted() {
+    interrupted = true;
   }
 
   /** The other side has ended a stream, in either direction. */

@@ -327,6 +327,7 @@ public final class PeerConnector
   @Override
   public void onLost(ClientStream stream, IOException reason, boolean byPeer) {
     if (state instanceof Active active && active.stream().equals(stream)) {
+      detector.onInterrupted();
       if (isAbsent(reason)) {
         // Another attempt would get the same answer.
         onConnectFailed(reason, Set.of());
