@@ -105,7 +105,7 @@ public final class Monitor implements GroupListener {
     leaderSilence =
         new LeaderSilence(
             settings.timing().heartbeatInterval().toNanos(),
-            times::longSilenceNanos,
+            times::longLeaderSilenceNanos,
             clock.nanoTime());
     leaderChanges = new LeaderChanges(self.id(), leaderSilence);
     metrics = new Metrics(clock);

@@ -20,6 +20,10 @@ final class TimesInForce {
    */
   private static final int LONG_SILENCE_TIMEOUTS = 10;
 
+  /** With stretched times, a missing leader causes a warning after this many of those timeouts. */
+  private static final int STRETCHED_NO_LEADER_TIMEOUTS = 3;
+
+  private final long configuredSilenceNanos;
   private final MachineSettings settings;
   private final StretchRule rule;
   private volatile Timing timing;
@@ -28,6 +32,7 @@ final class TimesInForce {
     this.settings = settings;
     rule = new StretchRule(settings);
     timing = configured;
+    configuredSilenceNanos = LONG_SILENCE_TIMEOUTS * configured.maxElectionTimeout().toNanos();
   }
 
   void set(Timing inForce) {
@@ -36,6 +41,13 @@ final class TimesInForce {
 
   long longSilenceNanos() {
     return LONG_SILENCE_TIMEOUTS * timing.maxElectionTimeout().toNanos();
+  }
+
+  /** The silence of a leader that causes a warning. Ten timeouts at the ceiling would be 40 s. */
+  long longLeaderSilenceNanos() {
+    return Math.max(
+        configuredSilenceNanos,
+        STRETCHED_NO_LEADER_TIMEOUTS * timing.maxElectionTimeout().toNanos());
   }
 
   /** How late a reply may be before the lease from the heartbeat before ends. */

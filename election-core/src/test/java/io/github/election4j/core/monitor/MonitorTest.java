@@ -192,13 +192,13 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("may be missing for ten of the election timeouts in force")
+  @DisplayName("may be missing for ten configured election timeouts, or three stretched ones")
   void silenceForTheTimesInForce() {
-    clock.pause(Duration.ofSeconds(4));
+    clock.pause(Duration.ofMillis(3_500));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());
     monitor.onTimingChanged(STRETCHED);
     assertEquals(Condition.WELL, monitor.health().condition());
-    clock.pause(Duration.ofSeconds(8));
+    clock.pause(Duration.ofMillis(100));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());
   }
 
