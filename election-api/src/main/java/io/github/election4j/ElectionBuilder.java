@@ -142,14 +142,15 @@ public final class ElectionBuilder {
    * with {@link #member(String, String)}. A member that has a record of a cluster does not call the
    * supplier. A member that is not one of the initial members joins, as with {@link #joining}. All
    * members must have the same count, and in the end their suppliers must return the same members.
-   * No member leads before all initial members have the same list.
+   * No member leads before all initial members have the same list, and every other member in the
+   * result has answered that it has no cluster. If one has a cluster, this member waits to be added
+   * to it.
    *
    * <p>An initial member has the priority that the supplier gives it, unless it sets another {@link
    * #priority} than the default. If the supplier gives none, and several groups search at one
    * address, each group takes the priorities of {@link Member#rankedFor}.
    *
-   * @param count 2 or more; fewer than twice as many may be started before the cluster is
-   *     bootstrapped
+   * @param count 2 or more
    * @param supplier for example {@link MemberSuppliers#hosts}; called on its own virtual thread,
    *     about once a second; may block. An exception, null, or a list that breaks {@link
    *     MembershipRules} is logged, and the supplier is called again. Never called after {@link

@@ -16,8 +16,9 @@ import java.util.Map;
  * duplicated or reordered, and some get no answer. All methods are thread-safe.
  *
  * <p>A peer that could not be reached is tried again at the next call, at the latest half a second
- * after the attempt that failed. A member that bootstraps a cluster alone relies on that: if it has
- * lost the record of an earlier cluster, that cluster's members reach it before it leads.
+ * after the attempt that failed. A member that bootstraps a cluster relies on that: it may have
+ * lost the record of an earlier cluster, and waits this long, plus a stretched election timeout,
+ * for that cluster's leader to call it.
  *
  * @since 0.1
  */

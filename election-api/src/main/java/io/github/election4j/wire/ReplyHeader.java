@@ -36,8 +36,8 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
    *     connectivity learns of it
    * @param configuration the answering node's configuration, if it is newer than the one of the
    *     request, or if the two nodes have different initial members ({@link
-   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, the configuration with other
-   *     initial members that keeps the answering node out of the first election
+   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, earlier releases pass on the
+   *     list of a third node, which is ignored
    * @param incarnation the latest known incarnation of the asking member, if the request was
    *     refused because it comes from an earlier one
    * @since 0.1

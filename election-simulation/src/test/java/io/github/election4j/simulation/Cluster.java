@@ -73,8 +73,17 @@ final class Cluster {
   /** Throws the first {@link Violation}. */
   void run() {
     List<Member> founders = founders();
-    hosts.forEach(host -> host.boot(host.number() < run.plan().founders() ? founders : List.of()));
-    Operator operator = new Operator(run, hosts, founders);
+    List<Member> wanted = new ArrayList<>(founders);
+    hosts
+        .subList(run.plan().founders(), run.plan().members())
+        .forEach(host -> wanted.add(host.self()));
+    Operator operator = new Operator(run, hosts, wanted);
+    if (run.plan().discovered()) {
+      new Lookups(run, hosts, operator).start();
+    } else {
+      hosts.forEach(
+          host -> host.boot(host.number() < run.plan().founders() ? founders : List.of()));
+    }
     operator.sync();
     new FaultInjector(run, network, names, hosts, groups, operator).start();
     // In one call, because a preemption advances the time from within, and must not pass its end.

@@ -58,6 +58,10 @@ final class FaultInjector {
         .after(
             dice.oneIn(3) ? dice.millis(0, 60) : dice.between(0, run.plan().maxFaultGapNanos()),
             this::injectNext);
+    if (operator.hasEmptyFounders()) {
+      stretchTimes();
+      return;
+    }
     GroupRecord group = dice.oneOf(groups);
     Host host =
         (dice.oneIn(2) ? leaderOf(group) : Optional.<Host>empty())
@@ -71,6 +75,23 @@ final class FaultInjector {
             "%s for %d ms (%s, %s)"
                 .formatted(kind, nanos / MILLISECOND, group.name(), other.self().id()));
     inject(kind, group, host, other, nanos);
+  }
+
+  /** The founders return when all earlier faults are over. */
+  private void loseFounders() {
+    operator.loseFounders(dice.millis(2_500, 4_500));
+    if (operator.hasEmptyFounders()) {
+      run.preemption().disarm();
+    }
+  }
+
+  /**
+   * The only fault while a quorum of the founders is empty: if its cluster could not call it, it
+   * would bootstrap again (design, section 5 rule 12, Bootstrap).
+   */
+  private void stretchTimes() {
+    long nanos = dice.between(1, 2 + run.plan().longestStretchNanos() / 8);
+    dice.oneOf(hosts).running().ifPresent(parts -> parts.process().pauseFor(nanos));
   }
 
   private Optional<Host> leaderOf(GroupRecord group) {
@@ -122,6 +143,7 @@ final class FaultInjector {
               .filter(SimulatedMember::isOpen)
               .ifPresent(member -> member.beIneligibleFor(nanos));
       case REPLACE_MEMBER -> operator.replace(host, nanos);
+      case LOSE_FOUNDERS -> loseFounders();
       case IMPOSTOR ->
           host.member(group.name())
               .flatMap(SimulatedMember::lastHeartbeat)
@@ -190,7 +212,7 @@ final class FaultInjector {
     host.disk()
         .atFsync(
             () -> {
-              if (run.now() < Plan.FAULTS_END_NANOS) {
+              if (run.now() < Plan.FAULTS_END_NANOS && !operator.hasEmptyFounders()) {
                 run.trace().add(host.self().id(), "gets the fault that waited for an fsync");
                 fault.run();
               }

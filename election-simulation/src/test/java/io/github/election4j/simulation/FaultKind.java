@@ -42,8 +42,10 @@ enum FaultKind {
   FORGET_LEADER,
   /** Adds, removes, promotes or demotes a member. */
   CHANGE_MEMBERS,
-  /** Wipes a host, which returns at its old address, under its old id or a new one. */
+  /** Wipes a host, which returns at its old address: with its old id and options, or a new id. */
   REPLACE_MEMBER,
+  /** Wipes a quorum of the founders of a grown cluster, which return with their old options. */
+  LOSE_FOUNDERS,
   /** Sends a release in the name of a leader, see {@link Impostor}. */
   IMPOSTOR,
   /** Makes a member ineligible. In runs with this fault some members also start so. */

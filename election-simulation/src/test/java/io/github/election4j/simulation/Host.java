@@ -16,6 +16,7 @@ import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class Host {
   private SimulatedDisk disk;
   private Optional<ProcessParts> running = Optional.empty();
   private int replacements;
+  private boolean wasWiped;
 
   Host(
       RunContext run,
@@ -73,6 +75,11 @@ final class Host {
 
   Member self() {
     return self;
+  }
+
+  /** Whether its processes start with a list of founders. */
+  boolean isFounder() {
+    return !founders.isEmpty();
   }
 
   SimulatedDisk disk() {
@@ -142,9 +149,12 @@ final class Host {
 
   private StartOptions drawOptions(GroupRecord group) {
     Duration timeout = group.settings().timing().minElectionTimeout();
+    // An empty founder waits for a leader whose times stretch no further than its own.
+    List<Integer> ceilings = run.plan().ceilings();
+    int ceiling = wasWiped ? Collections.max(ceilings) : run.dice().oneOf(ceilings);
     return StartOptions.DEFAULTS
         .withYieldAfter(run.plan().yieldAfter())
-        .withStretchUpTo(timeout.multipliedBy(run.dice().oneOf(run.plan().ceilings())));
+        .withStretchUpTo(timeout.multipliedBy(ceiling));
   }
 
   /** Closes the member of a group, and starts it again in the same process after a time. */
@@ -176,7 +186,7 @@ final class Host {
     run.timeline().after(downNanos, this::startProcess);
   }
 
-  /** Loses the disk. The next process has the old address, and no founders. */
+  /** Loses the disk. The next process has the old address, and with the old id the old founders. */
   void replace(boolean keepsId, long downNanos) {
     crash(run.dice().oneIn(3), downNanos);
     if (keepsId) {
@@ -184,8 +194,9 @@ final class Host {
     } else {
       replacements++;
       self = newMember(Integer.toString(replacements + 1));
+      founders = List.of();
     }
-    founders = List.of();
+    wasWiped = true;
     disk = newDisk();
   }
 }

@@ -110,7 +110,10 @@ final class MemberChecker {
       group.ballots().onLeader(id, view.term());
       noteChange(before, view.cluster().configuration());
     } else if (view.isEnded() && !before.lease().equals(Lease.NONE)) {
-      leaseAtEndUntil = process.trueTimeOf(before.lease().untilNanos());
+      // A sole voter's lease has no end, and its close waits for the longest ordinary one.
+      long longest = process.nanoTime() + settings.leaseNanos(settings.maxPromiseNanos());
+      long until = before.lease().untilNanos();
+      leaseAtEndUntil = process.trueTimeOf(until - longest < 0 ? until : longest);
     }
     if (knownAsIneligible && (view.role() == Role.PRE_CANDIDATE || view.role() == Role.CANDIDATE)) {
       report(Invariant.INELIGIBLE_DOES_NOT_CAMPAIGN, "is " + view.role());

@@ -12,6 +12,7 @@ import io.github.election4j.Role;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +32,29 @@ final class Operator {
   private final List<Member> wanted;
   private boolean settled;
 
-  /** A member that has lost its disk, and is added under its old id once it has been removed. */
-  private Optional<Member> returning = Optional.empty();
+  private boolean bootstrapped;
 
-  Operator(RunContext run, List<Host> hosts, List<Member> founders) {
+  /** Founders that have lost their disks, and are removed once they have heard of their cluster. */
+  private List<Host> emptyFounders = List.of();
+
+  /**
+   * Members that have lost their disks, and are added under their old ids once they are removed.
+   */
+  private List<Member> returning = List.of();
+
+  Operator(RunContext run, List<Host> hosts, List<Member> members) {
     this.run = run;
     this.hosts = hosts;
-    wanted = new ArrayList<>(founders);
+    wanted = new ArrayList<>(members);
+  }
+
+  boolean hasBootstrapped() {
+    return bootstrapped;
+  }
+
+  /** Whether a quorum of the founders is empty, and relies on being called by its cluster. */
+  boolean hasEmptyFounders() {
+    return !emptyFounders.isEmpty();
   }
 
   /** Asks the leaders now, and again for the rest of the run. */
@@ -49,11 +66,20 @@ final class Operator {
             .ifPresent(leader -> leader.command(new Input.MembersProposed(wanted)));
       }
     }
+    if (hasEmptyFounders() && emptyFounders.stream().allMatch(this::hasLeftBootstrap)) {
+      returning = emptyFounders.stream().flatMap(host -> find(host).stream()).toList();
+      wanted.removeAll(returning);
+      emptyFounders = List.of();
+      onChanged();
+    }
     settled =
-        settled || hosts.stream().filter(host -> find(host).isPresent()).allMatch(this::hasWanted);
-    if (settled && returning.isPresent()) {
-      wanted.add(returning.get());
-      returning = Optional.empty();
+        settled
+            || (!hasEmptyFounders()
+                && hosts.stream().filter(host -> find(host).isPresent()).allMatch(this::hasWanted));
+    bootstrapped |= settled;
+    if (settled && !returning.isEmpty()) {
+      wanted.addAll(returning);
+      returning = List.of();
       onChanged();
     }
     run.timeline().after(SYNC_NANOS, this::sync);
@@ -74,6 +100,7 @@ final class Operator {
             .findFirst();
     return leader.isPresent()
         && returning.isEmpty()
+        && !hasEmptyFounders()
         && members.stream()
             .allMatch(
                 member ->
@@ -88,7 +115,10 @@ final class Operator {
         .allMatch(
             election ->
                 host.member(election.group())
-                    .filter(member -> member.view().term() > 0 && hasWanted(member))
+                    .filter(
+                        member ->
+                            versionOf(member) > ConfigurationId.FIRST.version()
+                                && hasWanted(member))
                     .isPresent());
   }
 
@@ -127,12 +157,45 @@ final class Operator {
       host.replace(keepsId, downNanos);
       wanted.remove(present.get());
       if (keepsId) {
-        returning = present;
+        returning = List.of(present.get());
       } else {
         wanted.add(present.get().voter() ? host.self() : host.self().asObserver());
       }
       onChanged();
     }
+  }
+
+  /** Wipes a quorum of the listed founders, if the other voters are a majority without them. */
+  void loseFounders(long downNanos) {
+    List<Host> lost =
+        hosts.stream()
+            .filter(
+                host -> host.isFounder() && find(host).isPresent() && host.running().isPresent())
+            .limit(run.plan().founders() / 2 + 1)
+            .toList();
+    long voters = wanted.stream().filter(Member::voter).count();
+    if (settled
+        && lost.size() > run.plan().founders() / 2
+        && 2L * lost.size() < voters
+        && lost.stream().allMatch(this::isIdentifiedEverywhere)) {
+      lost.forEach(host -> host.replace(true, downNanos));
+      emptyFounders = lost;
+      settled = false;
+    }
+  }
+
+  private boolean hasLeftBootstrap(Host host) {
+    return run.plan().elections().stream()
+        .map(election -> host.member(election.group()))
+        .allMatch(
+            member ->
+                member
+                    .filter(each -> versionOf(each) != ConfigurationId.FIRST.version())
+                    .isPresent());
+  }
+
+  private static long versionOf(SimulatedMember member) {
+    return member.view().cluster().configuration().id().version();
   }
 
   /** Only a recorded identity tells an empty disk from the original one. */

@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
  * What a seed fixes before its run begins.
  *
  * @param hosts the machines, of which the first {@code founders} found every group
+ * @param members how many hosts the operator wants at first, the founders included
+ * @param discovered whether the founders discover each other. The other hosts then start later,
+ *     with the same options
  * @param elections the settings of each group. Every process runs all groups
  * @param faults the kinds that may be injected. A subset lets rare kinds meet more often
  * @param strayObserver whether the founders name an observer whose address leads to another member
@@ -28,6 +31,8 @@ import java.util.stream.IntStream;
 record Plan(
     int hosts,
     int founders,
+    int members,
+    boolean discovered,
     List<ElectionSettings> elections,
     Duration yieldAfter,
     boolean repetition,
@@ -44,7 +49,9 @@ record Plan(
       List.of(List.of(1), List.of(3), List.of(8), List.of(1, 8), List.of(1, 2, 8, 13));
 
   static Plan draw(Dice dice) {
-    int founders = dice.oneOf(List.of(3, 3, 4, 5));
+    int members = dice.oneOf(List.of(3, 3, 4, 5));
+    boolean discovered = members == 3 && dice.oneIn(4);
+    int founders = discovered || !dice.oneIn(3) ? members : members == 5 ? 3 : 1;
     // A small drift leaves little time between the end of a lease and that of its promises.
     double drift = dice.oneOf(List.of(0.1, 0.01));
     boolean refusedMeansDead = dice.oneIn(3);
@@ -61,12 +68,14 @@ record Plan(
       }
     }
     return new Plan(
-        founders + dice.below(2),
+        members + (discovered ? 3 : dice.below(2)),
         founders,
+        members,
+        discovered,
         elections,
         dice.oneIn(6) ? Duration.ofSeconds(1) : Duration.ZERO,
         !dice.oneIn(8),
-        dice.oneIn(5),
+        !discovered && dice.oneIn(5),
         List.copyOf(faults),
         dice.oneOf(List.of(200, 600, 1_200)) * MILLISECOND,
         dice.oneOf(CEILINGS),
@@ -112,10 +121,11 @@ record Plan(
 
   @Override
   public String toString() {
-    return "%d hosts, %d founders, %d groups, drift %s, repetition %s, refusedMeansDead %s, ceilings %s, faults %s"
+    return "%d hosts, %d %s founders, %d groups, drift %s, repetition %s, refusedMeansDead %s, ceilings %s, faults %s"
         .formatted(
             hosts,
             founders,
+            discovered ? "discovered" : "listed",
             elections.size(),
             maxClockDrift(),
             repetition,

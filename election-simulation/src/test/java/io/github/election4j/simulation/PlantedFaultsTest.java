@@ -58,7 +58,9 @@ class PlantedFaultsTest {
     MutantTable table = new MutantTable(TABLES.resolve("mutants.md"));
     List<String> missed = new ArrayList<>();
     for (Mutant mutant : Mutant.all(FAULTS)) {
-      if (!find(mutant, plant(mutant, directory), table)) {
+      if (!mutant.isSelected()) {
+        table.keep(mutant);
+      } else if (!find(mutant, plant(mutant, directory), table)) {
         missed.add(mutant.fault());
       }
     }

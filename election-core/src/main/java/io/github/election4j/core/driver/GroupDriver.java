@@ -338,20 +338,7 @@ public final class GroupDriver {
 
   /** Notes whether the transport has evidence that a peer's process is gone. */
   void setGone(String peer, boolean gone) {
-    executor.execute(() -> peers.find(peer).ifPresent(found -> onGoneChanged(found, gone)));
-  }
-
-  /**
-   * Safety: a leader skips heartbeats to a peer that is gone, so it makes up for them as soon as
-   * the peer is back. A founder with another list listens only briefly before it votes (design,
-   * section 5 rule 12, Founders agree).
-   */
-  private void onGoneChanged(Peer peer, boolean gone) {
-    boolean returned = peer.isGone() && !gone;
-    peer.setGone(gone);
-    if (returned && view.current().lease().held()) {
-      process(new Input.TimerFired());
-    }
+    executor.execute(() -> peers.find(peer).ifPresent(found -> found.setGone(gone)));
   }
 
   // ---- steps
@@ -427,6 +414,7 @@ public final class GroupDriver {
         case Effect.Persist persist -> persist(persist.record());
         case Effect.Respond respond -> requests.respond(input, respond);
         case Effect.Call call -> client.call(call);
+        case Effect.CallNonMember call -> client.callNonMember(call);
         case Effect.ArmTimer arm -> armTimer(arm.atNanos());
         case Effect.Publish publish -> publish(publish.view());
         case Effect.StopRepeating ignored -> heartbeats.endAll();

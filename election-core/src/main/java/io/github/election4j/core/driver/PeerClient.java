@@ -95,6 +95,32 @@ final class PeerClient {
     }
   }
 
+  /** Executes {@link Effect.CallNonMember}. The peer has no state here, and no statistics. */
+  void callNonMember(Effect.CallNonMember call) {
+    String peerId = call.peer().id();
+    ReplyReceiver receiver =
+        new ReplyReceiver() {
+          @Override
+          public void replied(Reply reply) {
+            if (reply instanceof PeerReply peerReply) {
+              context.submit(new Input.ReplyReceived(peerId, call.request(), peerReply));
+            }
+          }
+
+          @Override
+          public void failed(IOException reason) {
+            logFailure(peerId, reason);
+          }
+        };
+    if (!closed) {
+      transport.send(call.peer(), call.request(), Duration.ofNanos(call.timeoutNanos()), receiver);
+    }
+  }
+
+  private void logFailure(String peerId, IOException reason) {
+    context.log().debug(() -> "No reply from '%s': %s".formatted(peerId, reason));
+  }
+
   private Duration timeoutOf(Effect.Call call, Peer peer) {
     if (call.timeoutNanos() > 0) {
       return Duration.ofNanos(call.timeoutNanos());
@@ -196,7 +222,7 @@ final class PeerClient {
     @Override
     public void failed(IOException reason) {
       long now = clock.nanoTime();
-      context.log().debug(() -> "No reply from '%s': %s".formatted(peerId, reason));
+      logFailure(peerId, reason);
       listener.onCallFailed(request, reason, now);
       complete(new Input.CallFailed(peerId, request), OptionalLong.of(now));
     }

@@ -89,6 +89,7 @@ public final class PeerHandler {
   /** As {@link RequestHandler#acquit}. */
   public void acquit(String peer) {
     driver.setGone(peer, false);
+    driver.submit(new Input.PeerReconnected(peer));
   }
 
   /**

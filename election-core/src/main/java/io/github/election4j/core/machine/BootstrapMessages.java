@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.machine;
 
+import io.github.election4j.Member;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
@@ -29,25 +30,28 @@ final class BootstrapMessages {
   }
 
   /** The warning of a founder that abstains until the lists agree. */
-  static String warning(
-      String differences, String peer, BootstrapState.Source source, Configuration theirs) {
-    String problem =
-        switch (source) {
-          case MEMBER -> "This member and '%s' were given different members".formatted(peer);
-          case NON_MEMBER ->
-              "Member '%s' lists this member, but was given different members".formatted(peer);
-          case RELAYED ->
-              "Member '%s' reports that a third member was given different members".formatted(peer);
-        };
-    return "%s: %s. %s"
+  static String warning(String differences, String peer, Configuration theirs) {
+    return "This member and '%s' were given different members: %s. %s"
         .formatted(
-            problem,
+            peer,
             differences,
             BootstrapState.isComplete(theirs)
                 ? ALREADY_BOOTSTRAPPED
                 : "This member stays out of the first election until all initial members have the"
                     + " same list. Restart the members whose list is wrong, then this member if"
                     + " it still waits.");
+  }
+
+  /** The warning of a founder that has met an existing cluster. */
+  static String waitsToJoin(String self, String peer, String evidence) {
+    return "This member does not bootstrap a cluster, because '%2$s' already has one, which %3$s. It waits to be added. If no leader contacts it, run on the leader's machine: 'election members add %1$s=HOST:PORT', or 'election members replace %1$s %1$s=HOST:PORT' if it has lost its disk, or 'election members move %1$s=HOST:PORT' if its address has changed."
+        .formatted(self, peer, evidence);
+  }
+
+  /** The warning of a founder that waits for a discovered member outside its list. */
+  static String waitsForAnswer(Member peer) {
+    return "This member does not bootstrap a cluster before the discovered member '%s' at %s has answered that it has no cluster and no other list of initial members. Start that member, make it reachable, or remove it from the service discovery."
+        .formatted(peer.id(), peer.address());
   }
 
   static String describeDifferences(Configuration ours, Configuration theirs) {

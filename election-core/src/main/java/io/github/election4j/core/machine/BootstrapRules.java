@@ -5,49 +5,45 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.core.machine.BootstrapState.Disagreement;
-import io.github.election4j.core.machine.BootstrapState.Source;
 import io.github.election4j.core.machine.RoleState.Candidate;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The rules for a cluster's first election. Safety: founders with different member lists could
- * elect two leaders in one term, so they compare lists before a leader becomes active (design,
- * section 5 rule 12, Founders agree).
+ * The rules for a cluster's first election (design, section 5 rule 12, Bootstrap). Safety: a
+ * founder may have lost its record of a cluster that still runs, or have another list than its
+ * peers. So it neither votes nor campaigns before it has asked them.
  */
 final class BootstrapRules {
-
-  /**
-   * After its first start a founder waits this many heartbeat intervals before it votes, so that it
-   * hears an existing leader that already names it.
-   */
-  private static final int LISTENING_HEARTBEATS = 2;
-
-  /**
-   * A transport that could not reach a member tries again within this time ({@link
-   * io.github.election4j.spi.Transport}).
-   */
-  private static final long RECONNECT_NANOS = 500_000_000;
 
   private static final String WARNING_SUBJECT = "founders ";
 
   private final RaftState state;
   private final StepDown stepDown;
   private final DiscoveredBootstrap discoveredBootstrap;
+  private final ConfigurationInstaller installer;
   private final Warnings warnings;
+
+  /**
+   * When the wait for missing answers ends. Empty before the first write, and after an election.
+   */
+  private OptionalLong waitEndNanos = OptionalLong.empty();
 
   BootstrapRules(
       RaftState state,
       StepDown stepDown,
       DiscoveredBootstrap discoveredBootstrap,
+      ConfigurationInstaller installer,
       Warnings warnings) {
+    this.installer = installer;
     this.state = state;
     this.stepDown = stepDown;
     this.discoveredBootstrap = discoveredBootstrap;
@@ -75,15 +71,36 @@ final class BootstrapRules {
   }
 
   /**
-   * Whether a won pre-vote may lead to a candidacy. A discovered list needs the agreement of all
-   * its founders, or a candidate could bind them to a list that others have replaced. In term 0 the
-   * first record must be durable too: until then no reply leaves, so an existing leader may not
-   * have shown itself.
+   * Begins the wait for answers at the first write of this process. Until then no request or reply
+   * leaves, so an existing cluster cannot have shown itself.
    */
-  boolean allowsCampaign() {
-    boolean canReply = state.term() > 0 || state.isBallotDurable();
-    return canReply
-        && !abstains()
+  void onDurable(long nowNanos) {
+    if (BootstrapState.hasElectedLeader(state.configuration())) {
+      waitEndNanos = OptionalLong.empty();
+    } else if (waitEndNanos.isEmpty()) {
+      waitEndNanos = OptionalLong.of(nowNanos + state.settings.bootstrapWaitNanos());
+    }
+  }
+
+  /**
+   * Whether this node must not help to elect the first leader of a given list yet: not all founders
+   * have shown that list, and the wait for them is not over. A sole voter has nobody to ask, and
+   * always waits. A discovered list has no such wait, because its winner needs all its members.
+   */
+  boolean awaitsAnswers(Configuration list, long nowNanos) {
+    return BootstrapState.isBeforeFirstElection(list)
+        && !BootstrapState.isDiscovered(list)
+        && !allFoundersAgree()
+        && (waitEndNanos.isEmpty() || !NanoTime.isDue(waitEndNanos.getAsLong(), nowNanos));
+  }
+
+  /**
+   * Whether a won pre-vote may lead to a candidacy. A discovered list needs the agreement of all
+   * its founders, or a candidate could bind them to a list that others have replaced.
+   */
+  boolean allowsCampaign(long nowNanos) {
+    return !abstains()
+        && !awaitsAnswers(state.configuration(), nowNanos)
         && (!DiscoveredBootstrap.isReplaceable(state.configuration()) || haveAllAgreed());
   }
 
@@ -102,73 +119,136 @@ final class BootstrapRules {
     return isInProgress() && !abstains() && !state.isSoleVoter() && haveAllAgreed();
   }
 
-  /** How long a founder listens after its first start; 0 if it need not. */
-  long listeningNanos() {
-    return isInProgress() ? LISTENING_HEARTBEATS * state.settings.timing().heartbeatNanos() : 0;
+  /** Forgets the lists of the others when the first configuration is confirmed. */
+  void forgetListsIfOver() {
+    if (!isInProgress()) {
+      state.setBootstrap(state.bootstrap().cleared());
+    }
+  }
+
+  // ---- existing clusters
+
+  /**
+   * Takes any reply, also an anonymous one, after the other rules have seen it. Safety: one reply
+   * that shows a cluster ends this node's bootstrap, however many founders agree with it.
+   */
+  void onAnswer(String peer, ReplyHeader reply, long nowNanos) {
+    boolean founding =
+        BootstrapState.isBeforeFirstElection(state.configuration())
+            || discoveredBootstrap.isAsking(peer);
+    if (!founding) {
+      return;
+    }
+    Optional<String> evidence = evidenceOfCluster(peer, reply);
+    if (evidence.isPresent()) {
+      waitToJoin(peer, evidence.get(), nowNanos);
+    } else {
+      discoveredBootstrap.onAnswer(peer, reply, nowNanos);
+    }
   }
 
   /**
-   * How long a lone founder listens in addition to an election timeout; 0 for other nodes. It may
-   * have lost its record of a larger cluster, whose leader needs time to reconnect.
+   * How a refusal shows that the peer has a cluster. A joining member of an earlier release also
+   * replies {@code NOT_A_MEMBER}, but in term 0. A member hides its incarnation once its bootstrap
+   * is over.
    */
-  long listeningAloneNanos() {
-    return state.term() == 0 && state.isSoleVoter() ? RECONNECT_NANOS : 0;
+  private Optional<String> evidenceOfCluster(String peer, ReplyHeader reply) {
+    return switch (reply.verdict()) {
+      case WRONG_IDENTITY -> Optional.of("knows this member with another " + state.storage);
+      case NOT_A_MEMBER ->
+          Optional.of("does not list this member").filter(text -> reply.term() > 0);
+      case FOUNDERS_DIFFER ->
+          Optional.of("has other members")
+              .filter(
+                  text ->
+                      discoveredBootstrap.isAsking(peer)
+                          && reply.sender().incarnation() == Incarnations.UNKNOWN);
+      default -> Optional.empty();
+    };
   }
 
-  /** Forgets outdated lists, and all of them when the first configuration is confirmed. */
-  void expireDisagreements(long nowNanos) {
-    BootstrapState current = state.bootstrap();
-    state.setBootstrap(isInProgress() ? current.withoutExpired(nowNanos) : current.cleared());
+  /** Drops this node's list for good, so that it can only be added to the cluster of a peer. */
+  private void waitToJoin(String peer, String evidence, long nowNanos) {
+    warnings.warnOnce(peer, "yielded", BootstrapMessages.waitsToJoin(state.self, peer, evidence));
+    state.setBootstrap(BootstrapState.YIELDED);
+    if (!state.configuration().equals(Configuration.NONE)) {
+      installer.replaceFirst(Configuration.NONE, nowNanos);
+    }
   }
 
   // ---- lists of others
 
   /**
-   * Handles a request with a different list. Returns whether that list concerns this node: the
-   * bootstrap is in progress, and either list names the other's owner.
+   * Handles a request with a different list. Returns whether that list has changed anything: its
+   * owner is on our list, or has a cluster that names this node. An owner that only names this node
+   * abstains by itself when it gets the refusal.
    */
   boolean onRequestWithOtherList(String peer, Configuration theirs, long nowNanos) {
     boolean named = state.configuration().names(peer);
     if (!isInProgress() || !(named || theirs.names(state.self))) {
       return false;
     }
-    recordDisagreement(peer, theirs, named ? Source.MEMBER : Source.NON_MEMBER, nowNanos);
-    return true;
+    if (givesWayTo(peer, theirs, nowNanos)) {
+      return true;
+    }
+    if (named) {
+      recordDisagreement(peer, theirs, nowNanos);
+    }
+    return named;
   }
 
-  /** Handles a reply that carries a different list: the peer's own, or one that it passes on. */
+  /**
+   * Handles a reply that carries a different list. With another verdict than {@code
+   * FOUNDERS_DIFFER} it is not the peer's own, but one that an earlier release passes on.
+   */
   void onReplyWithOtherList(PeerReply reply, Configuration theirs, long nowNanos) {
     Sender sender = reply.header().sender();
     // A bootstrapped cluster hides its incarnations from non-members, so UNKNOWN is not stale.
     boolean stale =
         sender.incarnation() != Incarnations.UNKNOWN && state.incarnations().isStale(sender);
-    if (isInProgress() && !stale) {
-      boolean own = reply.header().verdict() == Verdict.FOUNDERS_DIFFER;
-      recordDisagreement(sender.id(), theirs, own ? Source.MEMBER : Source.RELAYED, nowNanos);
+    boolean own = reply.header().verdict() == Verdict.FOUNDERS_DIFFER;
+    if (isInProgress() && own && !stale && !givesWayTo(sender.id(), theirs, nowNanos)) {
+      recordDisagreement(sender.id(), theirs, nowNanos);
     }
   }
 
-  private void recordDisagreement(String peer, Configuration theirs, Source source, long nowNanos) {
-    if (source != Source.RELAYED && discoveredBootstrap.yieldsTo(peer, theirs, nowNanos)) {
+  private void recordDisagreement(String peer, Configuration theirs, long nowNanos) {
+    Disagreement known = state.bootstrap().disagreements().get(peer);
+    if (known != null && known.list().origin() == theirs.origin()) {
       return;
     }
-    Optional<Disagreement> known =
-        Optional.ofNullable(state.bootstrap().disagreements().get(peer))
-            .filter(before -> before.list().origin() == theirs.origin());
-    String differences =
-        known
-            .map(Disagreement::differences)
-            .orElseGet(() -> BootstrapMessages.describeDifferences(state.configuration(), theirs));
-    long until = nowNanos + 2 * state.timing().maxElectionNanos();
-    Disagreement disagreement = new Disagreement(theirs, differences, source, until);
+    String differences = BootstrapMessages.describeDifferences(state.configuration(), theirs);
+    Disagreement disagreement = new Disagreement(theirs, differences);
     state.setBootstrap(state.bootstrap().with(peer, disagreement));
-    if (known.isEmpty() && requiresAbstention(disagreement)) {
+    if (requiresAbstention(disagreement)) {
       warnings.warnOnce(
           peer,
           WARNING_SUBJECT + theirs.origin(),
-          BootstrapMessages.warning(differences, peer, source, theirs));
+          BootstrapMessages.warning(differences, peer, theirs));
       stepDownIfCandidateOrLeader(nowNanos);
     }
+  }
+
+  /**
+   * Drops a list without a leader for one that has had a leader, and returns whether it did. A
+   * given list gives way only to a bootstrapped cluster that names this node: otherwise its address
+   * for the peer may be mistyped, and the user must be able to correct it.
+   */
+  private boolean givesWayTo(String peer, Configuration theirs, long nowNanos) {
+    Configuration ours = state.configuration();
+    if (BootstrapState.hasElectedLeader(ours) || !BootstrapState.hasElectedLeader(theirs)) {
+      return false;
+    }
+    boolean named = theirs.names(state.self);
+    boolean discovered = BootstrapState.isDiscovered(ours);
+    if (BootstrapState.isComplete(theirs) && (named || discovered)) {
+      String differences = BootstrapMessages.describeDifferences(ours, theirs);
+      waitToJoin(peer, "has a different list: " + differences, nowNanos);
+    } else if (named && discovered) {
+      // Not for good: their winner may crash before any disk has its list.
+      installer.replaceFirst(Configuration.NONE, nowNanos);
+    }
+    return state.configuration().equals(Configuration.NONE);
   }
 
   private void stepDownIfCandidateOrLeader(long nowNanos) {
@@ -181,7 +261,7 @@ final class BootstrapRules {
   /** A member has shown our list in a request. */
   void onRequestWithSameList(String peer) {
     if (isInProgress()) {
-      updateAgreement(peer, state.bootstrap().withAgreed(peer));
+      recordAgreement(peer);
     }
   }
 
@@ -190,21 +270,21 @@ final class BootstrapRules {
     // This node may have replaced its discovered list since it sent the request.
     Optional<Configuration> shown = configurationIn(request);
     boolean ours = shown.isPresent() && shown.get().origin() == state.configuration().origin();
-    if (ours && isInProgress()) {
-      String peer = reply.header().sender().id();
-      BootstrapState current = state.bootstrap().withoutRelayed(peer);
-      boolean agreed =
-          reply.header().verdict() != Verdict.UNAVAILABLE
-              && reply.header().verdict() != Verdict.FOUNDERS_DIFFER;
-      updateAgreement(peer, agreed ? current.withAgreed(peer) : current);
+    boolean agreed =
+        switch (reply.header().verdict()) {
+          case UNAVAILABLE, FOUNDERS_DIFFER, NOT_A_MEMBER, WRONG_IDENTITY -> false;
+          default -> true;
+        };
+    if (ours && agreed && isInProgress()) {
+      recordAgreement(reply.header().sender().id());
     }
   }
 
-  private void updateAgreement(String peer, BootstrapState current) {
-    if (current.disagreements().size() < state.bootstrap().disagreements().size()) {
+  private void recordAgreement(String peer) {
+    if (state.bootstrap().disagreements().containsKey(peer)) {
       warnings.clear(peer, WARNING_SUBJECT);
     }
-    state.setBootstrap(current);
+    state.setBootstrap(state.bootstrap().withAgreed(peer));
   }
 
   static Optional<Configuration> configurationIn(PeerRequest request) {
@@ -216,19 +296,13 @@ final class BootstrapRules {
     };
   }
 
-  /**
-   * The list to attach to a refusal: ours for a peer with a different one, or the conflicting one
-   * for a peer that shares ours and must abstain too.
-   */
+  /** The list to attach to the refusal of a peer that has a different one. */
   Optional<Configuration> configurationForRefusal(PeerRequest request, Verdict verdict) {
-    return switch (verdict) {
-      case FOUNDERS_DIFFER ->
-          ownConfigurationFor(request)
-              .map(BootstrapRules::withoutIdentities)
-              .map(list -> isInProgress() ? list : withoutAddresses(list));
-      case UNAVAILABLE -> firstDirectConflict().map(BootstrapRules::withoutIdentities);
-      default -> Optional.empty();
-    };
+    return verdict == Verdict.FOUNDERS_DIFFER
+        ? ownConfigurationFor(request)
+            .map(BootstrapRules::withoutIdentities)
+            .map(list -> isInProgress() ? list : withoutAddresses(list))
+        : Optional.empty();
   }
 
   /** Only members, and peers that name this node as one, learn our members. */
@@ -238,17 +312,6 @@ final class BootstrapRules {
         ours.names(request.header().sender().id())
             || configurationIn(request).filter(theirs -> theirs.names(state.self)).isPresent();
     return concerned ? Optional.of(ours) : Optional.empty();
-  }
-
-  /**
-   * The first conflicting list that this node has seen first-hand. If it passed on second-hand
-   * ones, two founders could make each other abstain forever.
-   */
-  private Optional<Configuration> firstDirectConflict() {
-    return state.bootstrap().disagreements().values().stream()
-        .filter(disagreement -> disagreement.source() != Source.RELAYED)
-        .map(Disagreement::list)
-        .findFirst();
   }
 
   /** Strips the addresses, because after the bootstrap the peer may not be a member. */
@@ -266,26 +329,11 @@ final class BootstrapRules {
 
   // ---- the winner
 
-  /**
-   * Whether the bootstrap allows a leader to become active. With a configured list, all founders
-   * have shown the same one, or have had the longest election timeout to show another. A discovered
-   * list must be durable at all its members.
-   */
-  boolean allowsActivation(Leader leading, long nowNanos) {
-    if (!isInProgress()) {
-      return true;
-    }
-    OptionalLong until = agreementDeadline(leading.tenure().start().electedAtNanos());
-    return until.isEmpty()
-        ? discoveredBootstrap.isDurableAtAll(leading)
-        : haveAllAgreed() || NanoTime.isDue(until.getAsLong(), nowNanos);
-  }
-
-  /** When a leader stops waiting for the founders. Empty for a discovered list, which needs all. */
-  OptionalLong agreementDeadline(long electedAtNanos) {
-    return BootstrapState.isDiscovered(state.configuration())
-        ? OptionalLong.empty()
-        : OptionalLong.of(electedAtNanos + state.timing().maxElectionNanos());
+  /** Whether the bootstrap allows a leader to become active. */
+  boolean allowsActivation(Leader leading) {
+    return !isInProgress()
+        || !BootstrapState.isDiscovered(state.configuration())
+        || discoveredBootstrap.isDurableAtAll(leading);
   }
 
   private boolean haveAllAgreed() {

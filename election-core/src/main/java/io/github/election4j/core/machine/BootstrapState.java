@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /**
  * What this node knows of the other founders' lists, until the first configuration is confirmed
- * (design, section 5 rule 12, Founders agree). Immutable.
+ * (design, section 5 rule 12, Bootstrap). Immutable.
  */
 record BootstrapState(
     Set<String> agreed, Map<String, Disagreement> disagreements, boolean yielded) {
@@ -30,24 +30,8 @@ record BootstrapState(
   /** As {@link #NONE}, for a node that has given up its own list to join another cluster. */
   static final BootstrapState YIELDED = new BootstrapState(Set.of(), Map.of(), true);
 
-  /** Why another list counts, and for how long. */
-  enum Source {
-    /** A member of our list has it. It counts until that member shows ours. */
-    MEMBER,
-    /**
-     * The list names this node, but its owner is not on ours. It expires unless it is seen again.
-     */
-    NON_MEMBER,
-    /** A member with our list has reported it. It expires unless it is reported again. */
-    RELAYED
-  }
-
-  record Disagreement(Configuration list, String differences, Source source, long untilNanos) {
-
-    boolean isExpired(long nowNanos) {
-      return source != Source.MEMBER && NanoTime.isDue(untilNanos, nowNanos);
-    }
-  }
+  /** Another list of a member of ours. It counts until that member shows ours. */
+  record Disagreement(Configuration list, String differences) {}
 
   /**
    * Whether the bootstrap is still in progress. It ends when an active leader writes the second
@@ -67,6 +51,11 @@ record BootstrapState(
   /** Whether a leader was elected with this list: it has written it again under its term. */
   static boolean hasElectedLeader(Configuration configuration) {
     return configuration.id().isNewerThan(ConfigurationId.FIRST);
+  }
+
+  /** Whether this is a list of founders, with which no leader was elected yet. */
+  static boolean isBeforeFirstElection(Configuration configuration) {
+    return isInProgress(configuration) && !hasElectedLeader(configuration);
   }
 
   /** Whether a leader was active with this list and a quorum has confirmed it. */
@@ -126,32 +115,20 @@ record BootstrapState(
         : stored;
   }
 
-  /**
-   * Records that a member has shown our list. That clears a disagreement about its own list, but
-   * not one that it has passed on.
-   */
+  /** Records that a member has shown our list, which ends a disagreement with it. */
   BootstrapState withAgreed(String member) {
     if (agreed.contains(member)) {
       return this;
     }
     Set<String> agreeing = new HashSet<>(agreed);
     agreeing.add(member);
-    BootstrapState updated =
-        new BootstrapState(Collections.unmodifiableSet(agreeing), disagreements, yielded);
-    return hasRelayed(member) ? updated : updated.without(member);
+    Map<String, Disagreement> others = new TreeMap<>(disagreements);
+    others.remove(member);
+    return new BootstrapState(
+        Collections.unmodifiableSet(agreeing), Collections.unmodifiableMap(others), yielded);
   }
 
-  /** Records that a member with our list no longer reports a conflicting one. */
-  BootstrapState withoutRelayed(String member) {
-    return hasRelayed(member) ? without(member) : this;
-  }
-
-  private boolean hasRelayed(String member) {
-    Disagreement disagreement = disagreements.get(member);
-    return disagreement != null && disagreement.source == Source.RELAYED;
-  }
-
-  /** A peer has another list, or has met one. */
+  /** Records that a member has another list. */
   BootstrapState with(String peer, Disagreement disagreement) {
     Set<String> agreeing = new HashSet<>(agreed);
     agreeing.remove(peer);
@@ -159,24 +136,6 @@ record BootstrapState(
     all.put(peer, disagreement);
     return new BootstrapState(
         Collections.unmodifiableSet(agreeing), Collections.unmodifiableMap(all), yielded);
-  }
-
-  /** Drops the disagreements that have expired. */
-  BootstrapState withoutExpired(long nowNanos) {
-    if (disagreements.isEmpty()) {
-      return this;
-    }
-    Map<String, Disagreement> unexpired = new TreeMap<>(disagreements);
-    unexpired.values().removeIf(disagreement -> disagreement.isExpired(nowNanos));
-    return unexpired.size() == disagreements.size()
-        ? this
-        : new BootstrapState(agreed, Collections.unmodifiableMap(unexpired), yielded);
-  }
-
-  private BootstrapState without(String member) {
-    Map<String, Disagreement> others = new TreeMap<>(disagreements);
-    others.remove(member);
-    return new BootstrapState(agreed, Collections.unmodifiableMap(others), yielded);
   }
 
   List<NodeView.OtherFounders> otherFounders() {

@@ -16,7 +16,6 @@ import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.PeerRequest.Release;
 import io.github.election4j.wire.PeerRequest.TimeoutNow;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
-import io.github.election4j.wire.RequestHeader;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +57,10 @@ final class Campaign {
     if (!evidence) {
       stepDown.forgetSilentLeader(nowNanos);
     }
-    if (state.mayCampaign()) {
+    if (state.isSoleVoter() && bootstrap.awaitsAnswers(state.configuration(), nowNanos)) {
+      // A pre-vote would ask nobody.
+      state.updateRoleState(new Follower(nowNanos + state.settings.timing().heartbeatNanos()));
+    } else if (state.mayCampaign()) {
       beginPreVote(
           nowNanos,
           Cause.NO_LEADER,
@@ -98,9 +100,12 @@ final class Campaign {
    * is a pre-vote for the current term rather than the next, so it cannot start an election.
    */
   void pollForLeader(long nowNanos) {
-    Round round = Round.begin(state.nextRound(), nowNanos, 0);
-    RequestHeader header = state.header(round.number());
-    broadcast(round, new PreVoteRequest(header, state.term(), state.configuration()), 0);
+    PreVoteRequest poll = newPoll();
+    broadcast(Round.begin(poll.header().round(), nowNanos, 0), poll, 0);
+  }
+
+  PreVoteRequest newPoll() {
+    return new PreVoteRequest(state.header(state.nextRound()), state.term(), state.configuration());
   }
 
   void onTimer(PreCandidate pre, long nowNanos) {
@@ -144,9 +149,8 @@ final class Campaign {
   }
 
   /**
-   * Begins the first election when all founders have shown the same list. Then there is nobody to
-   * listen for, and the highest in rank waits for no timeout (design, section 5 rule 12, Founders
-   * agree).
+   * Begins the first election when all founders have shown the same list. No answer is missing
+   * then, so the highest in rank waits for no timeout (design, section 5 rule 12, Bootstrap).
    */
   void beginFirstElection(long nowNanos) {
     if (state.term() > 0
@@ -215,7 +219,7 @@ final class Campaign {
         && state.isBallotDurable()
         && !state.holds().backingOff()
         && !state.holds().isQuiet(nowNanos)
-        && bootstrap.allowsCampaign();
+        && bootstrap.allowsCampaign(nowNanos);
   }
 
   /** A few round trips in a local network, relative to the heartbeat interval. */
@@ -230,7 +234,7 @@ final class Campaign {
       stepDown.stepDown(nowNanos, Cause.NOT_ELIGIBLE, "it may not campaign now");
       return;
     }
-    if (state.quorum() == 1 && bootstrap.allowsCampaign()) {
+    if (state.quorum() == 1 && bootstrap.allowsCampaign(nowNanos)) {
       beginVote(nowNanos, Cause.NO_LEADER, "its own vote is a quorum");
       return;
     }
@@ -270,7 +274,7 @@ final class Campaign {
     // list.
     Round round = reply.granted() ? pre.round().withGrant(voter) : pre.round();
     state.updateRoleState(pre.with(round));
-    if (isWon(round) && !pre.isHeld(nowNanos) && bootstrap.allowsCampaign()) {
+    if (isWon(round) && !pre.isHeld(nowNanos) && bootstrap.allowsCampaign(nowNanos)) {
       beginVote(nowNanos, Cause.NO_LEADER, "a quorum would vote for it");
     }
   }
@@ -353,14 +357,10 @@ final class Campaign {
     beginToLeadIfWon(counted, nowNanos);
   }
 
-  /**
-   * Restarts the election timeout, because the reply with this node's vote leaves only now. A lone
-   * founder starts listening now, because none of its replies could leave earlier.
-   */
+  /** Restarts the election timeout, because the reply with this node's vote leaves only now. */
   void onDurable(Follower follower, long nowNanos) {
-    long listening = bootstrap.listeningAloneNanos();
-    if (state.vote().isPresent() || listening > 0) {
-      long deadline = state.randomDeadline(nowNanos + listening);
+    if (state.vote().isPresent()) {
+      long deadline = state.randomDeadline(nowNanos);
       state.updateRoleState(new Follower(NanoTime.later(follower.deadlineNanos(), deadline)));
     }
   }

@@ -8,13 +8,25 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.PeerRequest.PreVoteRequest;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.Verdict;
+import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The bootstrap of founders that discover each other instead of being given a list (design, section
  * 5 rule 16, Founders that find each other). They may discover different members at first. A
  * discovered list can therefore be replaced until a leader is elected with it, and that leader is
  * active only when every member of the list is bound to it.
+ *
+ * <p>Safety: the discovered members beyond the expected number may already have a cluster. A node
+ * holds its list only while all of them have answered that they have none, so the list in its
+ * messages also stands for those answers.
  */
 final class DiscoveredBootstrap {
 
@@ -22,23 +34,85 @@ final class DiscoveredBootstrap {
   private final ConfigurationInstaller installer;
   private final Warnings warnings;
 
+  /** The list of the latest lookup; {@link Configuration#NONE} if it does not name this node. */
+  private Configuration found = Configuration.NONE;
+
+  /** The ids of the other members of the latest lookup, if this node is among the founders. */
+  private Set<String> others = Set.of();
+
+  /** Those of {@link #others} whose latest answer said that they have no cluster and no list. */
+  private Set<String> consenting = Set.of();
+
+  /** Since when an answer is missing, for the warning. */
+  private OptionalLong waitingSinceNanos = OptionalLong.empty();
+
   DiscoveredBootstrap(RaftState state, ConfigurationInstaller installer, Warnings warnings) {
     this.state = state;
     this.installer = installer;
     this.warnings = warnings;
   }
 
-  /** Takes the found founders. They may differ from the last ones, or not include this node. */
-  void onDiscovered(List<Member> founders, long nowNanos) {
-    Configuration ours = state.configuration();
-    if (!Configurations.allowsDiscovery(ours) || state.bootstrap().yielded()) {
+  /** Takes the result of a lookup, and asks all members in it that are no founders, again. */
+  void onDiscovered(Input.FoundersDiscovered discovered, long nowNanos) {
+    if (!isDiscovering()) {
       return;
     }
-    Configuration found = Configurations.discovered(founders);
-    Configuration next = found.names(state.self) ? found : Configuration.NONE;
-    if (next.origin() != ours.origin()) {
+    Configuration list = Configurations.discovered(discovered.founders());
+    found = list.names(state.self) ? list : Configuration.NONE;
+    List<Member> asked = list.names(state.self) ? discovered.others() : List.of();
+    others = asked.stream().map(Member::id).collect(Collectors.toUnmodifiableSet());
+    consenting =
+        consenting.stream().filter(others::contains).collect(Collectors.toUnmodifiableSet());
+    updateList(nowNanos);
+    for (Member other : asked) {
+      PeerRequest poll = new PreVoteRequest(state.header(state.nextRound()), state.term(), found);
+      state.emit(new Effect.CallNonMember(other, poll, state.settings.bootstrapWaitNanos()));
+      warnIfOverdue(other, nowNanos);
+    }
+  }
+
+  private boolean isDiscovering() {
+    return Configurations.allowsDiscovery(state.configuration()) && !state.bootstrap().yielded();
+  }
+
+  /** Whether this node needs the answer of a discovered member outside its list. */
+  boolean isAsking(String peer) {
+    return others.contains(peer) && isDiscovering();
+  }
+
+  /**
+   * Takes an answer that shows no cluster. A node without a configuration replies {@code
+   * NOT_A_VOTER}, or {@code NOT_A_MEMBER} if it is of an earlier release.
+   */
+  void onAnswer(String peer, ReplyHeader reply, long nowNanos) {
+    if (isAsking(peer)) {
+      Set<String> all = new HashSet<>(consenting);
+      if (reply.verdict() == Verdict.NOT_A_VOTER || reply.verdict() == Verdict.NOT_A_MEMBER) {
+        all.add(peer);
+      } else {
+        all.remove(peer);
+      }
+      consenting = Set.copyOf(all);
+      updateList(nowNanos);
+    }
+  }
+
+  private void updateList(long nowNanos) {
+    boolean answered = consenting.containsAll(others);
+    waitingSinceNanos =
+        answered ? OptionalLong.empty() : OptionalLong.of(waitingSinceNanos.orElse(nowNanos));
+    Configuration next = answered ? found : Configuration.NONE;
+    if (next.origin() != state.configuration().origin()) {
       installer.replaceFirst(next, nowNanos);
     }
+  }
+
+  private void warnIfOverdue(Member other, long nowNanos) {
+    boolean overdue =
+        !consenting.contains(other.id())
+            && nowNanos - waitingSinceNanos.orElse(nowNanos) > state.settings.bootstrapWaitNanos();
+    warnings.warnOrClear(
+        overdue, other.id(), "no answer", () -> BootstrapMessages.waitsForAnswer(other));
   }
 
   /**
@@ -47,29 +121,6 @@ final class DiscoveredBootstrap {
    */
   static boolean isReplaceable(Configuration list) {
     return BootstrapState.isDiscovered(list) && !BootstrapState.hasElectedLeader(list);
-  }
-
-  /**
-   * Gives up a list that has not begun for one that has, and joins that cluster. A given list is
-   * given up only for a founded cluster that names this node, because the user may have mistyped
-   * either list. Returns whether it did.
-   */
-  boolean yieldsTo(String peer, Configuration theirs, long nowNanos) {
-    Configuration ours = state.configuration();
-    boolean named = BootstrapState.isComplete(theirs) && theirs.names(state.self);
-    if (BootstrapState.hasElectedLeader(ours)
-        || !BootstrapState.hasElectedLeader(theirs)
-        || !(BootstrapState.isDiscovered(ours) || named)) {
-      return false;
-    }
-    warnings.warnOnce(
-        peer,
-        "yielded",
-        "This member drops its list of initial members and waits to join the cluster of '%s', which has a different list: %s. If no leader contacts this member, run 'election members add ID=HOST:PORT', or 'election members move' if its address has changed."
-            .formatted(peer, BootstrapMessages.describeDifferences(ours, theirs)));
-    state.setBootstrap(BootstrapState.YIELDED);
-    installer.replaceFirst(Configuration.NONE, nowNanos);
-    return true;
   }
 
   /**

@@ -6,6 +6,7 @@ package io.github.election4j.core.machine;
 
 import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.VoteRecord;
@@ -32,6 +33,12 @@ public sealed interface Effect {
    * Input.CallFailed}. A {@code timeoutNanos} of 0 means the default timeout.
    */
   record Call(String peer, PeerRequest request, long timeoutNanos) implements Effect {}
+
+  /**
+   * Sends a request to a process outside the configuration. The driver reports a reply as {@link
+   * Input.ReplyReceived}, and does not report a failure.
+   */
+  record CallNonMember(Member peer, PeerRequest request, long timeoutNanos) implements Effect {}
 
   /** Requests {@link Input.TimerFired} at {@code atNanos}, replacing any earlier request. */
   record ArmTimer(long atNanos) implements Effect {}

@@ -64,15 +64,15 @@ public final class ElectionMachine {
     Warnings warnings = new Warnings(state);
     installer = new ConfigurationInstaller(state, stepDown, terms, warnings);
     discoveredBootstrap = new DiscoveredBootstrap(state, installer, warnings);
-    bootstrap = new BootstrapRules(state, stepDown, discoveredBootstrap, warnings);
+    bootstrap = new BootstrapRules(state, stepDown, discoveredBootstrap, installer, warnings);
     duties = new LeaderDuties(state, stepDown, bootstrap);
     campaign = new Campaign(state, stepDown, duties, warnings, bootstrap);
     SenderCheck senders = new SenderCheck(state, installer, warnings, bootstrap);
-    voter = new Voter(state, terms, senders, stepDown, campaign);
+    voter = new Voter(state, terms, senders, stepDown, campaign, bootstrap);
     handOver = new HandOver(state, stepDown);
     reconfiguration = new Reconfiguration(state, duties, handOver, bootstrap);
     repetition = new RepetitionRules(state, duties, reconfiguration, handOver, bootstrap);
-    replies = new Replies(state, terms, senders, campaign, duties, handOver);
+    replies = new Replies(state, terms, senders, campaign, duties, handOver, bootstrap);
   }
 
   /**
@@ -82,22 +82,22 @@ public final class ElectionMachine {
   public List<Effect> step(Input input, long nowNanos) {
     try {
       if (state.isEnded()) {
-        stepEnded(input);
+        stepEnded(input, nowNanos);
       } else if (input instanceof Input.Failed failed) {
         state.fail(failed.reason());
       } else {
         stepAlive(input, nowNanos);
       }
     } catch (RuntimeException broken) {
-      fail(input, broken);
+      fail(input, broken, nowNanos);
     }
     return state.drain();
   }
 
-  private void stepEnded(Input input) {
+  private void stepEnded(Input input, long nowNanos) {
     String ended = "this member was closed or has failed";
     switch (input) {
-      case Input.RequestReceived received -> refuse(received);
+      case Input.RequestReceived received -> refuse(received, nowNanos);
       case Input.ResignRequested ignored ->
           state.emit(new Effect.HandOverEnded(Effect.HandOverOutcome.NOT_LEADER, ended));
       case Input.MembersProposed ignored ->
@@ -119,7 +119,6 @@ public final class ElectionMachine {
       detectLateTimer(nowNanos);
       duties.stepDownIfLeaseExpired(nowNanos);
     }
-    bootstrap.expireDisagreements(nowNanos);
     dispatch(input, nowNanos);
     campaign.beginFirstElection(nowNanos);
     handOver.resignIfIneligible(nowNanos);
@@ -128,7 +127,7 @@ public final class ElectionMachine {
       duties.activateIfReady(nowNanos);
     }
     reconfiguration.advance(nowNanos);
-    bootstrap.expireDisagreements(nowNanos);
+    bootstrap.forgetListsIfOver();
     state.publishChanges();
     rearm(nowNanos);
   }
@@ -155,6 +154,7 @@ public final class ElectionMachine {
       case Input.PromiseWanted wanted -> onPromiseWanted(wanted.promiseNanos(), nowNanos);
       case Input.CallFailed failed ->
           replies.onCallFailed(failed.peer(), failed.request(), nowNanos);
+      case Input.PeerReconnected reconnected -> onReconnected(reconnected.peer(), nowNanos);
       case Input.PeerSuspected suspected -> campaign.onSuspicion(suspected.peer(), nowNanos);
       case Input.ProcessDead dead ->
           campaign.onProofOfDeath(dead.peer(), dead.incarnation(), nowNanos);
@@ -164,7 +164,7 @@ public final class ElectionMachine {
       case Input.MembersProposed proposed ->
           reconfiguration.onProposed(proposed.members(), nowNanos);
       case Input.FoundersDiscovered discovered ->
-          discoveredBootstrap.onDiscovered(discovered.founders(), nowNanos);
+          discoveredBootstrap.onDiscovered(discovered, nowNanos);
       case Input.ResetRequested ignored -> reset(nowNanos);
       case Input.ClockJumped jumped -> onClockJump(jumped.nanos(), nowNanos);
       case Input.CloseRequested ignored -> state.end(Role.CLOSED, Cause.CLOSED, "it was closed");
@@ -179,18 +179,11 @@ public final class ElectionMachine {
     started = true;
     state.restorePromises(nowNanos);
     state.emit(new Effect.Announce(new ElectionEvent.Started(state.term(), state.role().role())));
-    // In term 0, a sole voter may have lost its record of a larger cluster.
     boolean alone = state.isSoleVoter() && state.term() > 0;
-    if (!alone) {
-      // A leader may be alive. A vote now could disturb it (thesis 4.2.3), or found a second
-      // cluster.
-      long quiet =
-          state.isFirstStart()
-              ? bootstrap.listeningNanos()
-              : state.settings.timing().minElectionNanos();
-      if (quiet > 0) {
-        state.setHolds(state.holds().quietUntil(nowNanos + quiet));
-      }
+    if (!alone && !state.isFirstStart()) {
+      // A leader may be alive, and a vote now could disturb it (thesis 4.2.3).
+      long quietUntil = nowNanos + state.settings.timing().minElectionNanos();
+      state.setHolds(state.holds().quietUntil(quietUntil));
     }
     if (state.role() instanceof Follower) {
       state.updateRoleState(new Follower(alone ? nowNanos : state.randomDeadline(nowNanos)));
@@ -200,6 +193,22 @@ public final class ElectionMachine {
     }
     if (state.isFirstStart() && bootstrap.isInProgress()) {
       campaign.pollForLeader(nowNanos);
+    }
+  }
+
+  /**
+   * Sends the configuration to a member at once, whatever the times. Safety: the member may have
+   * lost its disk, and bootstraps a second cluster if it hears of none (design, section 5 rule 12,
+   * Bootstrap). A candidate needs nothing, because it repeats its requests without stretching.
+   */
+  private void onReconnected(String peer, long nowNanos) {
+    if (!state.configuration().names(peer)) {
+      return;
+    }
+    if (state.role() instanceof Leader) {
+      duties.sendConfiguration(peer, nowNanos);
+    } else if (state.role() instanceof Follower || state.role() instanceof Observer) {
+      state.emit(new Effect.Call(peer, campaign.newPoll(), 0));
     }
   }
 
@@ -231,27 +240,29 @@ public final class ElectionMachine {
     }
   }
 
-  private void fail(Input input, RuntimeException broken) {
+  private void fail(Input input, RuntimeException broken, long nowNanos) {
     String reason =
         broken instanceof Invariants.BrokenException known
             ? known.reason()
             : "internal error in the election rules: " + broken;
     state.fail(reason);
     if (input instanceof Input.RequestReceived received) {
-      refuse(received);
+      refuse(received, nowNanos);
     }
   }
 
-  private void refuse(Input.RequestReceived received) {
+  private void refuse(Input.RequestReceived received, long nowNanos) {
     state.emit(
         new Effect.Respond(
-            received.number(), voter.refuseAnonymously(received.request(), Verdict.UNAVAILABLE)));
+            received.number(),
+            voter.refuseAnonymously(received.request(), Verdict.UNAVAILABLE, nowNanos)));
   }
 
   // ---- the disk
 
   private void onDurable(long nowNanos) {
     boolean ballotIsNew = state.onDurable();
+    bootstrap.onDurable(nowNanos);
     if (state.role() instanceof Leader) {
       reconfiguration.onDurable(nowNanos);
       return;

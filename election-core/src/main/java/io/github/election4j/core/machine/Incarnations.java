@@ -8,9 +8,11 @@ import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.WireLimits;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,13 +22,20 @@ import java.util.Set;
  * so numbers are comparable only within one identity (design, section 5 rule 13, Lost state
  * directory).
  *
- * @param ambiguous the ids that have, or may have, left the configuration since this node started.
- *     Such an id can return with another directory, which uses the same numbers again.
+ * @param ambiguous the ids that have, or may have, left the configuration since this node started,
+ *     oldest first. Such an id can return with another directory, which uses the same numbers
+ *     again.
  */
 record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
 
   /** Stands for an unknown incarnation; real ones count from 1. */
   static final long UNKNOWN = 0;
+
+  /**
+   * How many former members are remembered. Only a proof of death or a message that is still under
+   * way needs the entry, and none is under way for so many changes of members.
+   */
+  static final int MAX_FORMER_MEMBERS = WireLimits.MAX_MEMBERS;
 
   static final Incarnations NONE = new Incarnations(Map.of(), Set.of());
 
@@ -61,7 +70,7 @@ record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
    * Notes the members that have left, or may have left and returned, between two configurations.
    */
   Incarnations afterChange(Configuration before, Configuration after) {
-    Set<String> all = new HashSet<>(ambiguous);
+    Set<String> all = new LinkedHashSet<>(ambiguous);
     for (ConfigurationMember member : before.members()) {
       Optional<ConfigurationMember> now = after.member(member.id());
       boolean stays =
@@ -70,10 +79,17 @@ record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
                   ? now.get().identity() == member.identity()
                   : !maySkipVersions(before.id(), after.id()));
       if (!stays) {
+        all.remove(member.id());
         all.add(member.id());
       }
     }
-    return all.size() == ambiguous.size() ? this : new Incarnations(latest, Set.copyOf(all));
+    List<String> former = all.stream().filter(id -> !after.names(id)).toList();
+    Map<String, Sender> kept = new HashMap<>(latest);
+    for (String oldest : former.subList(0, Math.max(0, former.size() - MAX_FORMER_MEMBERS))) {
+      all.remove(oldest);
+      kept.remove(oldest);
+    }
+    return new Incarnations(Collections.unmodifiableMap(kept), Collections.unmodifiableSet(all));
   }
 
   /**

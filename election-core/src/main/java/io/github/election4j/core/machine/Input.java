@@ -81,6 +81,9 @@ public sealed interface Input {
   /** A request has failed, and will get no reply. */
   record CallFailed(String peer, PeerRequest request) implements Input {}
 
+  /** The transport has a connection to a peer again, whose process or disk may be a new one. */
+  record PeerReconnected(String peer) implements Input {}
+
   /** The transport has evidence that a peer's process is gone (design, section 6). */
   record PeerSuspected(String peer) implements Input {}
 
@@ -112,14 +115,21 @@ public sealed interface Input {
   }
 
   /**
-   * A node without a list has found founders. This may come again with other founders. A node with
-   * a cluster or a given list ignores it.
+   * A node without a list has discovered members: the {@code founders}, and {@code others} beyond
+   * the expected number. This comes again after each lookup, until the node has a cluster. A node
+   * with a given list ignores it.
    */
-  record FoundersDiscovered(List<Member> founders) implements Input {
+  record FoundersDiscovered(List<Member> founders, List<Member> others) implements Input {
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public FoundersDiscovered {
       founders = List.copyOf(founders);
+      others = List.copyOf(others);
+    }
+
+    /** Without other members. */
+    public FoundersDiscovered(List<Member> founders) {
+      this(founders, List.of());
     }
   }
 

@@ -13,26 +13,40 @@ import java.util.OptionalLong;
 
 /**
  * The leader that this node knows. {@code incarnation} is the one in its heartbeats, and is empty
- * if the leader is known only from other members' hints.
+ * if the leader is known only from a hint of the member {@code hintedBy}.
  */
 record LeaderContact(
-    long term, String id, OptionalLong incarnation, long heardAtNanos, boolean suspected) {
+    long term,
+    String id,
+    OptionalLong incarnation,
+    Optional<String> hintedBy,
+    long heardAtNanos,
+    boolean suspected) {
 
   static LeaderContact heard(long term, Sender leader, long nowNanos) {
     return new LeaderContact(
-        term, leader.id(), OptionalLong.of(leader.incarnation()), nowNanos, false);
+        term,
+        leader.id(),
+        OptionalLong.of(leader.incarnation()),
+        Optional.empty(),
+        nowNanos,
+        false);
   }
 
-  static LeaderContact hinted(long term, String id, long nowNanos) {
-    return new LeaderContact(term, id, OptionalLong.empty(), nowNanos, false);
+  static LeaderContact hinted(long term, String id, String peer, long nowNanos) {
+    return new LeaderContact(term, id, OptionalLong.empty(), Optional.of(peer), nowNanos, false);
   }
 
   LeaderContact withSuspicion() {
-    return new LeaderContact(term, id, incarnation, heardAtNanos, true);
+    return new LeaderContact(term, id, incarnation, hintedBy, heardAtNanos, true);
   }
 
   boolean heard() {
     return incarnation.isPresent();
+  }
+
+  boolean isHintedBy(String peer) {
+    return hintedBy.isPresent() && hintedBy.get().equals(peer);
   }
 
   /** The leader as the API reports it. Returns {@code last} itself if nothing has changed. */

@@ -169,10 +169,7 @@ final class LeaderDuties {
     return Math.min(target, leading.progress().grantedNanos(peer, target));
   }
 
-  /**
-   * The time between two regular rounds, which suits the member with the shortest promise. Safety:
-   * a member that was never met may be a founder that listens for two configured intervals only.
-   */
+  /** The time between two regular rounds, which suits the member with the shortest promise. */
   private long intervalNanos(Leader leading) {
     long configured = state.settings.timing().heartbeatNanos();
     long interval = state.timing().heartbeatNanos();
@@ -180,11 +177,8 @@ final class LeaderDuties {
     for (int i = 0; i < members.size() && interval > configured; i++) {
       String peer = members.get(i).id();
       if (!peer.equals(state.self)) {
-        boolean met =
-            members.get(i).isIdentified()
-                || state.incarnations().identityOf(peer) != ConfigurationMember.UNKNOWN_IDENTITY;
         long needed = state.settings.heartbeatNanosFor(regularPromiseNanos(peer, leading));
-        interval = met ? Math.min(interval, needed) : configured;
+        interval = Math.min(interval, needed);
       }
     }
     return interval;
@@ -192,13 +186,28 @@ final class LeaderDuties {
 
   /** Sends the configuration, too, if the peer does not have it. */
   private void send(RequestHeader header, long promiseNanos, String peer) {
+    send(
+        header,
+        promiseNanos,
+        peer,
+        !leading().progress().isHeldBy(peer, state.configuration().id()));
+  }
+
+  private void send(
+      RequestHeader header, long promiseNanos, String peer, boolean withConfiguration) {
     Configuration configuration = state.configuration();
-    Optional<Configuration> missing =
-        leading().progress().isHeldBy(peer, configuration.id())
-            ? Optional.empty()
-            : Optional.of(configuration);
+    Optional<Configuration> shown =
+        withConfiguration ? Optional.of(configuration) : Optional.empty();
     state.emit(
-        new Effect.Call(peer, new Heartbeat(header, promiseNanos, configuration.id(), missing), 0));
+        new Effect.Call(peer, new Heartbeat(header, promiseNanos, configuration.id(), shown), 0));
+  }
+
+  /** Sends a peer the configuration in a round of its own, even if it has confirmed that before. */
+  void sendConfiguration(String peer, long nowNanos) {
+    if (!isReleased()) {
+      RequestHeader header = beginRound(nowNanos, leading().progress().heartbeatDueNanos());
+      send(header, regularPromiseNanos(peer, leading()), peer, true);
+    }
   }
 
   /**
@@ -363,7 +372,7 @@ final class LeaderDuties {
     Tenure tenure = leading.tenure();
     if (tenure.stage() == Tenure.Stage.ELECTED
         && tenure.mayBecomeActive(nowNanos, untilNextRepliesNanos(leading, nowNanos))
-        && bootstrap.allowsActivation(leading, nowNanos)) {
+        && bootstrap.allowsActivation(leading)) {
       state.updateRoleState(leading.with(tenure.with(Tenure.Stage.GAINED)));
       state.publishChanges();
       state.emit(new Effect.Announce(new ElectionEvent.LeadershipGained(state.term())));
@@ -398,7 +407,8 @@ final class LeaderDuties {
   /**
    * When this leader must next send plain heartbeats. It sends none while the transport repeats
    * them to all peers, and one per shortest election timeout if all peers without a repetition have
-   * been silent for that long.
+   * been silent for that long. Safety: {@link MachineSettings#bootstrapWaitNanos} relies on that
+   * pace.
    */
   private long heartbeatDueNanos(Leader leading, long nowNanos) {
     ProgressTracker progress = leading.progress();
@@ -414,9 +424,7 @@ final class LeaderDuties {
       String peer = members.get(i).id();
       boolean repliedRecently = progress.hasAckedWithin(silence, peer, nowNanos);
       if (!peer.equals(state.self) && !(repliedRecently && isRepeatedTo(leading, peer))) {
-        // Safety: a member without an identity may be a founder that is about to start with another
-        // list. It listens only briefly before it votes, and must hear this leader by then.
-        if (!mayBeSilent || repliedRecently || !members.get(i).isIdentified()) {
+        if (!mayBeSilent || repliedRecently) {
           return progress.heartbeatDueNanos();
         }
         anySilent = true;
@@ -487,19 +495,10 @@ final class LeaderDuties {
     if (leading.handOver().hasDeadline()) {
       wake = NanoTime.earlier(wake, leading.handOver().deadlineNanos());
     }
-    return leading.tenure().stage() == Tenure.Stage.ELECTED
-        ? earliestActivation(leading, wake, nowNanos)
-        : wake;
-  }
-
-  private long earliestActivation(Leader leading, long wake, long nowNanos) {
-    Tenure.Start start = leading.tenure().start();
-    if (!NanoTime.isDue(start.activeFromNanos(), nowNanos)) {
-      return NanoTime.earlier(wake, start.activeFromNanos());
-    }
-    return bootstrap.allowsActivation(leading, nowNanos)
-        ? wake
-        : NanoTime.earlier(wake, bootstrap.agreementDeadline(start.electedAtNanos()).orElse(wake));
+    long activeFrom = leading.tenure().start().activeFromNanos();
+    boolean waits =
+        leading.tenure().stage() == Tenure.Stage.ELECTED && !NanoTime.isDue(activeFrom, nowNanos);
+    return waits ? NanoTime.earlier(wake, activeFrom) : wake;
   }
 
   private boolean isReleased() {

@@ -27,6 +27,12 @@ public record MachineSettings(
    */
   private static final int HEARTBEATS_PER_LONG_PROMISE = 5;
 
+  /**
+   * A transport that could not reach a member tries again within this time ({@link
+   * io.github.election4j.spi.Transport}).
+   */
+  private static final long RECONNECT_NANOS = 500_000_000;
+
   /** With fixed times. */
   public MachineSettings(
       Timing timing,
@@ -109,6 +115,21 @@ public record MachineSettings(
     return grantedNanos > 2 * timing.maxElectionNanos
         ? Math.max(timing.heartbeatNanos, grantedNanos / HEARTBEATS_PER_LONG_PROMISE)
         : timing.heartbeatNanos;
+  }
+
+  /** The times at the ceiling, which any member with these settings may be using. */
+  Timing ceiling() {
+    return timingFor(maxPromiseNanos);
+  }
+
+  /**
+   * How long a founder waits for members that do not answer (design, section 5 rule 12, Bootstrap).
+   * Safety: the leader of an existing cluster must reach the founder within this time. Its
+   * transport needs {@link #RECONNECT_NANOS}, it calls a silent member once per shortest election
+   * timeout, which may be stretched to the ceiling, and the configuration may need a second call.
+   */
+  public long bootstrapWaitNanos() {
+    return RECONNECT_NANOS + ceiling().minElectionNanos + timing.minElectionNanos;
   }
 
   /** The times that belong to a promise. */

@@ -67,6 +67,6 @@ public record NodeView(
     }
   }
 
-  /** Another member has a different list of founders, or has met one. */
+  /** Another member has a different list of founders. */
   public record OtherFounders(String member, String differences) {}
 }

@@ -79,6 +79,7 @@ final class Outbox {
           Parts.BALLOT_AND_CONFIGURATION;
       // A restart must not go back behind a term that others have seen.
       case Effect.Call ignored -> Parts.BALLOT;
+      case Effect.CallNonMember ignored -> Parts.BALLOT;
       case Effect.Announce ignored -> Parts.BALLOT;
       case Effect.Publish ignored -> Parts.BALLOT;
       case Effect.HandOverEnded ignored -> Parts.NONE;

@@ -146,6 +146,16 @@ final class RaftState {
     return leader.isPresent() && leader.get().id().equals(id);
   }
 
+  /**
+   * Whether this node refuses all candidates because of its leader (thesis 4.2.3). Safety: a leader
+   * that waits for its tasks is alive until it has released, or its vote would end their grace.
+   */
+  boolean isLeaderAlive(long nowNanos) {
+    return role instanceof RoleState.Leader leading
+        ? leading.handOver().phase() != HandOverProgress.Phase.RELEASED
+        : leader.isPresent() && leader.get().isAlive(nowNanos, timing.minElectionNanos());
+  }
+
   Optional<Release> release() {
     return release;
   }

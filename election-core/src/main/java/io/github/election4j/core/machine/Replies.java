@@ -8,6 +8,7 @@ import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.core.machine.RoleState.Candidate;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.core.machine.RoleState.PreCandidate;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
 import io.github.election4j.wire.PeerReply.PreVoteReply;
@@ -32,6 +33,7 @@ final class Replies {
   private final Campaign campaign;
   private final LeaderDuties duties;
   private final HandOver handOver;
+  private final BootstrapRules bootstrap;
   private final DuplicateSelfCheck duplicateSelfCheck;
 
   Replies(
@@ -40,19 +42,35 @@ final class Replies {
       SenderCheck senders,
       Campaign campaign,
       LeaderDuties duties,
-      HandOver handOver) {
+      HandOver handOver,
+      BootstrapRules bootstrap) {
     this.state = state;
     this.terms = terms;
     this.senders = senders;
     this.campaign = campaign;
     this.duties = duties;
     this.handOver = handOver;
+    this.bootstrap = bootstrap;
     duplicateSelfCheck = new DuplicateSelfCheck(state);
   }
 
   void onReply(Input.ReplyReceived input, long nowNanos) {
+    if (!matchesRequest(input)) {
+      return;
+    }
+    // A node without a configuration would take any for its own, also the incomplete one of a
+    // refusal.
+    if (!state.configuration().equals(Configuration.NONE)) {
+      onMatchingReply(input, nowNanos);
+    }
+    if (!state.isEnded()) {
+      bootstrap.onAnswer(input.peer(), input.reply().header(), nowNanos);
+    }
+  }
+
+  private void onMatchingReply(Input.ReplyReceived input, long nowNanos) {
     PeerReply reply = input.reply();
-    if (!matchesRequest(input) || senders.showsOtherFounders(reply, nowNanos)) {
+    if (senders.showsOtherFounders(reply, nowNanos)) {
       return;
     }
     if (refusesStretch(input)) {
@@ -60,7 +78,7 @@ final class Replies {
       return;
     }
     if (!senders.accepts(reply)) {
-      resendConfigurationIfWiped(reply.header());
+      resendConfigurationIfWiped(input.request(), reply.header(), nowNanos);
       return;
     }
     if (isFromReplacedDirectory(reply.header())) {
@@ -85,7 +103,10 @@ final class Replies {
     }
     terms.onReply(reply, nowNanos);
     if (hints.leader().isPresent()) {
-      onLeaderHint(hints.leader().get(), nowNanos);
+      onLeaderHint(input.peer(), hints.leader().get(), nowNanos);
+    } else if (state.leader().filter(contact -> contact.isHintedBy(input.peer())).isPresent()) {
+      // The member that named the leader hears it no more.
+      state.forgetLeader();
     }
     if (input.request().header().term() == state.term()) {
       dispatch(input.peer(), input.request(), reply, nowNanos);
@@ -112,11 +133,11 @@ final class Replies {
   }
 
   /**
-   * Makes the leader resend the configuration to a peer with a wiped disk, which learns from it
-   * that it has no vote. Skipped if the peer has replied to a newer round: the reply is then a late
-   * one from an earlier process or disk.
+   * Sends the configuration to a peer with a wiped disk, at once and then with each heartbeat. The
+   * peer learns from it that it has no vote, and must not bootstrap. Skipped if the peer has
+   * replied to a newer round: the reply is then a late one from an earlier process or disk.
    */
-  private void resendConfigurationIfWiped(ReplyHeader reply) {
+  private void resendConfigurationIfWiped(PeerRequest request, ReplyHeader reply, long nowNanos) {
     Sender peer = reply.sender();
     boolean wiped =
         state
@@ -127,6 +148,9 @@ final class Replies {
         && state.role() instanceof Leader leading
         && !leading.progress().hasAckedAfter(reply.round(), peer.id())) {
       state.updateRoleState(leading.with(leading.progress().withoutConfigurationOf(peer.id())));
+      if (BootstrapRules.configurationIn(request).isEmpty()) {
+        duties.sendConfiguration(peer.id(), nowNanos);
+      }
     }
   }
 
@@ -153,7 +177,7 @@ final class Replies {
    * A node that does not hear the leader learns of it from others (design, section 3 rule 4,
    * Pre-vote).
    */
-  private void onLeaderHint(LeaderHint hint, long nowNanos) {
+  private void onLeaderHint(String peer, LeaderHint hint, long nowNanos) {
     boolean isNew =
         state
             .leader()
@@ -166,7 +190,7 @@ final class Replies {
             && !(state.role() instanceof Leader)
             && !(state.role() instanceof Candidate);
     if (isNew && possible) {
-      state.setLeader(LeaderContact.hinted(hint.term(), hint.id(), nowNanos));
+      state.setLeader(LeaderContact.hinted(hint.term(), hint.id(), peer, nowNanos));
     }
   }
 

@@ -83,7 +83,7 @@ final class SenderCheck {
     if (shown.isPresent()) {
       bootstrap.onRequestWithSameList(sender.id());
     }
-    bootstrap.expireDisagreements(nowNanos);
+
     return bootstrap.abstains() && BootstrapState.isInProgress(effective)
         ? Verdict.UNAVAILABLE
         : Verdict.GRANTED;
@@ -320,11 +320,14 @@ final class SenderCheck {
 
   /**
    * Whether a configuration replaces ours. A replaceable discovered list never does: each founder
-   * discovers its own, and could otherwise get back a list that it has given up.
+   * discovers its own, and could otherwise get back a list that it has given up. Safety: a node
+   * that knows of a cluster takes no list of founders, or it would help them to bootstrap a second
+   * one.
    */
   private boolean isNewer(Configuration configuration) {
     return BootstrapState.isOutdated(state.configuration(), configuration)
-        && !DiscoveredBootstrap.isReplaceable(configuration);
+        && !DiscoveredBootstrap.isReplaceable(configuration)
+        && !(state.bootstrap().yielded() && BootstrapState.isBeforeFirstElection(configuration));
   }
 
   /**
@@ -343,9 +346,9 @@ final class SenderCheck {
    * addresses are withheld, because on a plain connection an outsider could use them to pose as a
    * member.
    */
-  ReplyHeader anonymousHeader(PeerRequest request, Verdict verdict) {
+  ReplyHeader anonymousHeader(PeerRequest request, Verdict verdict, long nowNanos) {
     // The incarnation is shown only during the bootstrap, so that founders can discard stale
-    // replies.
+    // replies. A founder takes its absence for an existing cluster.
     long incarnation = bootstrap.isInProgress() ? state.sender().incarnation() : 0;
     Sender anonymous = new Sender(state.self, incarnation, ConfigurationMember.UNKNOWN_IDENTITY);
     return new ReplyHeader(
@@ -354,17 +357,20 @@ final class SenderCheck {
         request.header().round(),
         verdict,
         new Hints(
-            leaderHint(), bootstrap.configurationForRefusal(request, verdict), Optional.empty()));
+            leaderHint(nowNanos),
+            bootstrap.configurationForRefusal(request, verdict),
+            Optional.empty()));
   }
 
   /**
-   * Only a leader that this node has heard itself. Two nodes that passed on what the other one said
-   * would name a dead leader without end (design, section 3 rule 4, Pre-vote).
+   * Only a leader that this node has just heard itself. Otherwise a node that has noticed the loss
+   * of the leader would learn of it again from one that has not (design, section 3 rule 4,
+   * Pre-vote).
    */
-  private Optional<LeaderHint> leaderHint() {
+  private Optional<LeaderHint> leaderHint(long nowNanos) {
     return state
         .leader()
-        .filter(LeaderContact::heard)
+        .filter(contact -> state.isLeaderAlive(nowNanos))
         .map(contact -> new LeaderHint(contact.term(), contact.id()));
   }
 
@@ -372,12 +378,12 @@ final class SenderCheck {
    * The reply header for a member, with hints of the leader, configuration and incarnation that it
    * may not know.
    */
-  ReplyHeader header(PeerRequest request, Verdict verdict) {
+  ReplyHeader header(PeerRequest request, Verdict verdict, long nowNanos) {
     // A granted heartbeat needs no hint, so one that names the leader says that this node is not
     // eligible. Earlier releases ignore it (design, section 6 rule 10, Eligibility).
     boolean declines = request instanceof PeerRequest.Heartbeat && !state.isEligible();
     Optional<LeaderHint> leader =
-        verdict == Verdict.GRANTED && !declines ? Optional.empty() : leaderHint();
+        verdict == Verdict.GRANTED && !declines ? Optional.empty() : leaderHint(nowNanos);
     boolean behind =
         switch (request) {
           case PeerRequest.PreVoteRequest preVote -> isOlder(preVote.configuration());
@@ -386,10 +392,7 @@ final class SenderCheck {
               state.configuration().id().isNewerThan(heartbeat.configurationId());
           case PeerRequest.TimeoutNow ignored -> false;
         };
-    Optional<Configuration> newer = bootstrap.configurationForRefusal(request, verdict);
-    if (newer.isEmpty() && behind && verdict != Verdict.FOUNDERS_DIFFER) {
-      newer = Optional.of(state.configuration());
-    }
+    Optional<Configuration> newer = behind ? Optional.of(state.configuration()) : Optional.empty();
     Optional<Long> incarnation =
         verdict == Verdict.STALE_INCARNATION
             ? state.incarnations().newerThan(request.header().sender())

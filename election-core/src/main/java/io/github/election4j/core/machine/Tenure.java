@@ -30,10 +30,6 @@ record Tenure(Start start, long leaseUntilNanos, Stage stage) {
     return new Tenure(start, leaseUntilNanos, newStage);
   }
 
-  boolean isGivenUp() {
-    return stage == Stage.GIVEN_UP;
-  }
-
   boolean wasAnnounced() {
     return stage == Stage.GAINED;
   }

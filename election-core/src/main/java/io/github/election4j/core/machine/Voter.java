@@ -37,6 +37,7 @@ final class Voter {
   private final SenderCheck senders;
   private final StepDown stepDown;
   private final Campaign campaign;
+  private final BootstrapRules bootstrap;
 
   /**
    * The newest accepted heartbeat, for detecting replays. It survives a campaign, not a restart.
@@ -48,36 +49,51 @@ final class Voter {
   /** The incarnation of the candidate that received this node's vote in a term. */
   private record GrantedVote(long term, long incarnation) {}
 
-  Voter(RaftState state, Terms terms, SenderCheck senders, StepDown stepDown, Campaign campaign) {
+  Voter(
+      RaftState state,
+      Terms terms,
+      SenderCheck senders,
+      StepDown stepDown,
+      Campaign campaign,
+      BootstrapRules bootstrap) {
     this.state = state;
     this.terms = terms;
     this.senders = senders;
     this.stepDown = stepDown;
     this.campaign = campaign;
+    this.bootstrap = bootstrap;
   }
 
   /** Returns the reply, which {@link Outbox} holds until its vote and promise are durable. */
   PeerReply onRequest(PeerRequest request, Input.Caller caller, long nowNanos) {
     Verdict sender = senders.check(request, caller, nowNanos);
+    if (sender == Verdict.NOT_A_MEMBER
+        && !(request instanceof Heartbeat)
+        && state.configuration().equals(Configuration.NONE)) {
+      // A founder takes NOT_A_MEMBER for a cluster, and a reply with an identity for agreement.
+      return refuseAnonymously(request, Verdict.NOT_A_VOTER, nowNanos);
+    }
     if (sender != Verdict.GRANTED) {
       boolean known =
-          caller.proved()
+          (caller.proved() && sender != Verdict.FOUNDERS_DIFFER)
               || sender == Verdict.UNAVAILABLE
               || sender == Verdict.STALE_INCARNATION
               || sender == Verdict.ANOTHER_ALIVE
               || (sender == Verdict.NOT_A_MEMBER && senders.missedItsRemoval(request));
-      return known ? refuse(request, sender) : refuseAnonymously(request, sender);
+      return known
+          ? refuse(request, sender, nowNanos)
+          : refuseAnonymously(request, sender, nowNanos);
     }
     boolean disruptive = isDisruptive(request, nowNanos);
     senders.recordSender(request.header().sender(), caller, disruptive);
     if (request instanceof Heartbeat && isOfSecondLeader(request.header())) {
-      return refuse(request, Verdict.IMPLAUSIBLE);
+      return refuse(request, Verdict.IMPLAUSIBLE, nowNanos);
     }
     if (!terms.isCurrent(request, disruptive, nowNanos)) {
-      return refuse(request, Verdict.STALE_TERM);
+      return refuse(request, Verdict.STALE_TERM, nowNanos);
     }
     if (request instanceof Heartbeat && isReplay(request.header())) {
-      return refuse(request, Verdict.ALREADY_HEARD);
+      return refuse(request, Verdict.ALREADY_HEARD, nowNanos);
     }
     return switch (request) {
       case PreVoteRequest preVote -> onPreVote(preVote, nowNanos);
@@ -89,20 +105,24 @@ final class Voter {
 
   private boolean isDisruptive(PeerRequest request, long nowNanos) {
     return switch (request) {
-      case PreVoteRequest ignored -> checkDisruption(Optional.empty(), nowNanos) != Verdict.GRANTED;
-      case VoteRequest vote -> checkDisruption(vote.release(), nowNanos) != Verdict.GRANTED;
+      case PreVoteRequest ignored ->
+          checkDisruption(request, Optional.empty(), nowNanos) != Verdict.GRANTED;
+      case VoteRequest vote ->
+          checkDisruption(request, vote.release(), nowNanos) != Verdict.GRANTED;
       case Heartbeat ignored -> false;
       case TimeoutNow ignored -> false;
     };
   }
 
-  private PeerReply refuse(PeerRequest request, Verdict verdict) {
-    return refusal(request, senders.header(request, verdict), state.durableConfigurationId());
+  private PeerReply refuse(PeerRequest request, Verdict verdict, long nowNanos) {
+    return refusal(
+        request, senders.header(request, verdict, nowNanos), state.durableConfigurationId());
   }
 
   /** Refuses an unknown sender, which learns nothing about the members. */
-  PeerReply refuseAnonymously(PeerRequest request, Verdict verdict) {
-    return refusal(request, senders.anonymousHeader(request, verdict), ConfigurationId.NONE);
+  PeerReply refuseAnonymously(PeerRequest request, Verdict verdict, long nowNanos) {
+    return refusal(
+        request, senders.anonymousHeader(request, verdict, nowNanos), ConfigurationId.NONE);
   }
 
   private static PeerReply refusal(
@@ -119,11 +139,14 @@ final class Voter {
 
   private PeerReply onPreVote(PreVoteRequest request, long nowNanos) {
     Verdict verdict = checkPreVote(request, nowNanos);
-    if (verdict == Verdict.GRANTED) {
+    // Also after a refusal: the only holder of the configuration may be a member that cannot lead.
+    if (!state.isLeaderAlive(nowNanos)) {
       senders.installNewer(request, nowNanos);
+    }
+    if (verdict == Verdict.GRANTED) {
       campaign.deferTo(request.header().sender().id(), nowNanos);
     }
-    return new PreVoteReply(senders.header(request, verdict));
+    return new PreVoteReply(senders.header(request, verdict, nowNanos));
   }
 
   private Verdict checkPreVote(PreVoteRequest request, long nowNanos) {
@@ -131,15 +154,15 @@ final class Voter {
     if (eligible != Verdict.GRANTED) {
       return eligible;
     }
-    Verdict disruption = checkDisruption(Optional.empty(), nowNanos);
+    Verdict disruption = checkDisruption(request, Optional.empty(), nowNanos);
     boolean later = request.proposedTerm() > state.term();
-    // A founder that is still quiet returns TERM_NOT_NEWER to Campaign.pollForLeader, not
+    // A founder that still waits returns TERM_NOT_NEWER to Campaign.pollForLeader, not
     // UNAVAILABLE, so that the reply counts as agreement with the sender's list.
     return later || disruption == Verdict.LEADER_ALIVE ? disruption : Verdict.TERM_NOT_NEWER;
   }
 
   /** Whether every candidate is refused: a leader is alive, or this node cannot know yet. */
-  private Verdict checkDisruption(Optional<Release> release, long nowNanos) {
+  private Verdict checkDisruption(PeerRequest request, Optional<Release> release, long nowNanos) {
     boolean released =
         state
             .leader()
@@ -153,19 +176,13 @@ final class Voter {
     if (released) {
       return Verdict.GRANTED;
     }
-    if (isLeaderAlive(nowNanos)) {
+    if (state.isLeaderAlive(nowNanos)) {
       return Verdict.LEADER_ALIVE;
     }
-    return state.holds().isQuiet(nowNanos) ? Verdict.UNAVAILABLE : Verdict.GRANTED;
-  }
-
-  private boolean isLeaderAlive(long nowNanos) {
-    return state.role() instanceof Leader leading
-        ? !leading.tenure().isGivenUp()
-        : state
-            .leader()
-            .map(contact -> contact.isAlive(nowNanos, state.timing().minElectionNanos()))
-            .orElse(false);
+    boolean waits =
+        state.holds().isQuiet(nowNanos)
+            || bootstrap.awaitsAnswers(senders.effectiveConfiguration(request), nowNanos);
+    return waits ? Verdict.UNAVAILABLE : Verdict.GRANTED;
   }
 
   /**
@@ -192,9 +209,9 @@ final class Voter {
   // ---- vote
 
   private PeerReply onVote(VoteRequest request, long nowNanos) {
-    Verdict verdict = checkDisruption(request.release(), nowNanos);
+    Verdict verdict = checkDisruption(request, request.release(), nowNanos);
     if (verdict != Verdict.GRANTED) {
-      return refuse(request, verdict);
+      return refuse(request, verdict, nowNanos);
     }
     verdict = checkVote(request);
     if (verdict == Verdict.GRANTED) {
@@ -204,7 +221,7 @@ final class Voter {
       beginTermOf(request, verdict, nowNanos);
     }
     if (verdict != Verdict.GRANTED) {
-      return refuse(request, verdict);
+      return refuse(request, verdict, nowNanos);
     }
     String candidate = request.header().sender().id();
     request
@@ -215,7 +232,7 @@ final class Voter {
     state.useTimesOf(request.promiseNanos());
     state.promise(state.term(), candidate, nowNanos, request.promiseNanos());
     granted = Optional.of(new GrantedVote(state.term(), request.header().sender().incarnation()));
-    return new VoteReply(senders.header(request, Verdict.GRANTED), remaining);
+    return new VoteReply(senders.header(request, Verdict.GRANTED, nowNanos), remaining);
   }
 
   /**
@@ -271,7 +288,7 @@ final class Voter {
     boolean installed = !state.configuration().id().equals(before);
     acceptLeader(request, nowNanos);
     return new HeartbeatReply(
-        senders.header(request, Verdict.GRANTED),
+        senders.header(request, Verdict.GRANTED, nowNanos),
         installed ? state.configuration().id() : state.durableConfigurationId());
   }
 
@@ -353,9 +370,9 @@ final class Voter {
         request.release().leader().equals(request.header().sender().id())
             && request.release().term() == request.header().term();
     if (!fromLeader || !ready || !own) {
-      return refuse(request, ready ? Verdict.UNAVAILABLE : Verdict.NOT_ELIGIBLE);
+      return refuse(request, ready ? Verdict.UNAVAILABLE : Verdict.NOT_ELIGIBLE, nowNanos);
     }
     campaign.onTimeoutNow(request, nowNanos);
-    return new TimeoutNowReply(senders.header(request, Verdict.GRANTED));
+    return new TimeoutNowReply(senders.header(request, Verdict.GRANTED, nowNanos));
   }
 }

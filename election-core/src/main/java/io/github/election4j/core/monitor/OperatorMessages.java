@@ -167,9 +167,14 @@ public final class OperatorMessages {
     }
     List<Member> founders = found.subList(0, count);
     boolean own = founders.stream().anyMatch(member -> member.id().equals(self.id()));
+    String others =
+        found.size() == count
+            ? ""
+            : ", and no other discovered member (%s) has a cluster or fails to answer"
+                .formatted(names(found.subList(count, found.size())));
     return own
-        ? "Member '%s' has found %s. The cluster bootstraps when all of them have found the same %d."
-            .formatted(self.id(), names(founders), count)
+        ? "Member '%s' has found %s. The cluster bootstraps when all of them have found the same %d%s."
+            .formatted(self.id(), names(founders), count, others)
         : "Member '%s' waits to join: it has found %d members, and only the first %d by id bootstrap the cluster (%s). Run on the leader's machine: election members add %s=%s"
             .formatted(self.id(), found.size(), count, names(founders), self.id(), self.address());
   }

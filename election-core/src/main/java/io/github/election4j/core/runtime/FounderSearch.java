@@ -84,7 +84,11 @@ final class FounderSearch implements Discovery.Purpose {
     if (siblings.shouldRank(founders)) {
       founders = Member.rankedFor(parts.settings().group(), founders);
     }
-    parts.blocking().submit(new Input.FoundersDiscovered(founders));
+    parts
+        .blocking()
+        .submit(
+            new Input.FoundersDiscovered(
+                founders, members.subList(expected.count(), members.size())));
   }
 
   @Override

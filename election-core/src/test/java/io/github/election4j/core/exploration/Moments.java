@@ -53,7 +53,9 @@ final class Moments {
           "receivedAtNanos",
           "resendAtNanos",
           "sentAtNanos",
-          "untilNanos");
+          "untilNanos",
+          "waitEndNanos",
+          "waitingSinceNanos");
   private static final Set<String> DURATIONS =
       Set.of(
           "pauseNanos",

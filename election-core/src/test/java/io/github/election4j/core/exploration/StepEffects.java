@@ -131,6 +131,7 @@ final class StepEffects {
         case Effect.EndTasks ignored -> {}
         case Effect.ReplyRefused ignored -> {}
         case Effect.StopRepeating ignored -> {}
+        case Effect.CallNonMember ignored -> {}
         case Effect.HandOverEnded ignored -> {}
         case Effect.MembersProgress ignored -> {}
       }

@@ -38,6 +38,10 @@ class FoundersTest {
   private static final Configuration OTHERS = listOf("a", "b", "d");
 
   static final MachineSettings SETTINGS = MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1);
+
+  /** How long a founder with {@link #SETTINGS} waits for answers, in milliseconds. */
+  static final long WAIT = 500 + 2 * MachineDriver.MIN_ELECTION;
+
   static final Optional<VoteRecord> NO_RECORD = Optional.empty();
 
   private static Configuration listOf(String... ids) {
@@ -70,37 +74,42 @@ class FoundersTest {
         .toList();
   }
 
-  // ---- the winner
+  // ---- answers
 
   @Test
-  @DisplayName("a winner is active only when the last founder has shown the same list")
+  @DisplayName("a quorum elects nobody before the last founder has shown the same list")
   void waitsForTheLastFounder() {
-    MachineDriver a = founder("a", "b", "c").elect("b");
-    assertFalse(a.isActive());
+    MachineDriver a = founder("a", "b", "c").untilPreCandidate();
+    a.grantPreVote("b");
+    assertEquals(Role.PRE_CANDIDATE, a.role());
 
     a.grantPreVote("c");
+    a.grantVote("b", 0);
 
     assertTrue(a.isActive());
   }
 
   @Test
-  @DisplayName("a winner is active when the longest election timeout has passed in any case")
-  void waitsForTheLongestElectionTimeout() {
-    MachineDriver a = founder("a", "b", "c").elect("b");
-    long elected = a.nowNanos();
+  @DisplayName("two of three founders elect when the wait for the third is over")
+  void twoOfThree() {
+    MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
+    a.grantPreVote("b");
+    assertEquals(Role.PRE_CANDIDATE, a.role());
 
-    long gained = a.untilActive("b");
+    a.pass(1).grantPreVote("b");
+    a.grantVote("b", 0);
 
-    assertEquals(MachineDriver.MAX_ELECTION * MachineDriver.MILLISECOND, gained - elected);
+    assertTrue(a.isActive());
   }
 
   @Test
-  @DisplayName("a winner waits alike that would be active when it is elected")
+  @DisplayName("a founder waits alike that would be active when it is elected")
   void waitsWhateverItsActivation() {
-    MachineDriver a = founder(Activation.WHEN_ELECTED, Optional.empty(), "a", "b", "c").elect("b");
+    MachineDriver a = founder(Activation.WHEN_ELECTED, NO_RECORD, "a", "b", "c");
 
-    assertEquals(Role.LEADER, a.role());
-    assertFalse(a.isActive());
+    a.untilPreCandidate().grantPreVote("b");
+
+    assertEquals(Role.PRE_CANDIDATE, a.role());
   }
 
   @Test
@@ -108,10 +117,9 @@ class FoundersTest {
   void costsNothingWhereAllAnswer() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     List<String> preVotes = a.asked(PreVoteRequest.class);
-
     a.grantPreVote("b");
-    List<String> votes = a.asked(VoteRequest.class);
     a.grantPreVote("c");
+    List<String> votes = a.asked(VoteRequest.class);
     a.grantVote("b", 0);
 
     assertTrue(a.isActive());
@@ -126,34 +134,39 @@ class FoundersTest {
   void observersAreAsked() {
     MachineDriver a = founder("a", "b", "o:observer").untilPreCandidate();
     List<String> asked = a.asked(PreVoteRequest.class);
-
     a.grantPreVote("b");
-    a.grantVote("b", 0);
-    assertFalse(a.isActive());
+    a.grantPreVote("b");
+    assertEquals(Role.PRE_CANDIDATE, a.role());
+
     a.refuse("o", a.lastCall("o", PreVoteRequest.class), Verdict.NOT_A_VOTER, 0);
+    a.grantPreVote("b");
 
     assertEquals(List.of("b", "o"), asked);
-    assertTrue(a.isActive());
+    assertEquals(Role.CANDIDATE, a.role());
   }
 
   @Test
-  @DisplayName("a founder that does not take part yet has not shown its list")
+  @DisplayName("a founder that does not take part yet, or has no list, has not shown ours")
   void unavailableIsNoAnswer() {
-    MachineDriver a = founder("a", "b", "c").elect("b");
+    for (Verdict verdict : List.of(Verdict.UNAVAILABLE, Verdict.NOT_A_MEMBER)) {
+      MachineDriver a = founder("a", "b", "c").untilPreCandidate();
 
-    a.refuse("c", a.lastCall("c", PreVoteRequest.class), Verdict.UNAVAILABLE, 0);
+      a.refuse("c", a.lastCall("c", PreVoteRequest.class), verdict, 0);
+      a.grantPreVote("b");
 
-    assertFalse(a.isActive());
+      assertEquals(Role.PRE_CANDIDATE, a.role(), verdict::name);
+    }
   }
 
   @Test
   @DisplayName("a request shows a list as an answer does")
   void requestsShowTheList() {
-    MachineDriver a = founder("a", "b", "c").elect("b");
+    MachineDriver a = founder("a", "b", "c").untilPreCandidate();
 
     preVote(a, "c", listOf("a", "b", "c"));
+    a.grantPreVote("b");
 
-    assertTrue(a.isActive());
+    assertEquals(Role.CANDIDATE, a.role());
   }
 
   // ---- who differs
@@ -161,7 +174,7 @@ class FoundersTest {
   @Test
   @DisplayName("who asks with another list is told of ours, and both take no part")
   void askedWithAnotherList() {
-    MachineDriver a = founder("a", "b", "c").pass(MachineDriver.MIN_ELECTION / 2);
+    MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
     PeerReply reply = a.request(new PreVoteRequest(a.header("b", 0), 1, OTHERS));
 
@@ -194,7 +207,7 @@ class FoundersTest {
   @Test
   @DisplayName("an answer that shows another list counts as a request does")
   void toldByAnAnswer() {
-    MachineDriver a = founder("a", "b", "c").untilPreCandidate();
+    MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
     answer(a, "b", Verdict.FOUNDERS_DIFFER, OTHERS);
     a.grantPreVote("c");
@@ -207,10 +220,10 @@ class FoundersTest {
   @Test
   @DisplayName("a candidate stands down at a contradiction, and so does a leader")
   void standsDown() {
-    MachineDriver candidate = founder("a", "b", "c").untilPreCandidate();
+    MachineDriver candidate = founder("a", "b", "c").pass(WAIT);
     candidate.grantPreVote("c");
     assertEquals(Role.CANDIDATE, candidate.role());
-    MachineDriver leader = founder("a", "b", "c").elect("c");
+    MachineDriver leader = founder("a", "b", "c").pass(WAIT).elect("c");
 
     preVote(candidate, "b", OTHERS);
     preVote(leader, "b", OTHERS);
@@ -222,20 +235,21 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a list that names us counts though we do not name who has it")
+  @DisplayName("a stranger that names us learns our list, by which it abstains and we need not")
   void strangerThatNamesUs() {
-    MachineDriver a = founder("a", "b", "c");
+    MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
-    preVote(a, "x", listOf("a", "x", "y"));
+    PeerReply reply = a.request(new PreVoteRequest(a.header("x", 0), 1, listOf("a", "x", "y")));
 
-    assertEquals(Verdict.UNAVAILABLE, preVote(a, "c", a.configuration()));
-    assertTrue(warnings(a).getFirst().contains("lists this member"), warnings(a).getFirst());
+    assertEquals(Optional.of(a.configuration()), reply.header().hints().configuration());
+    assertEquals(Verdict.GRANTED, preVote(a, "c", a.configuration()));
+    assertTrue(warnings(a).getFirst().contains("'x' were given different"), warnings(a).getFirst());
   }
 
   @Test
   @DisplayName("a list that has nothing to do with us disturbs nobody")
   void strangerThatDoesNot() {
-    MachineDriver a = founder("a", "b", "c").pass(MachineDriver.MIN_ELECTION / 2 + 25);
+    MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
     PeerReply reply = a.request(new PreVoteRequest(a.header("x", 0), 1, listOf("w", "x", "y")));
 
@@ -245,37 +259,16 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("who has our list is warned by us of another that we have met")
-  void passesItOn() {
-    MachineDriver a = founder("a", "b", "c");
-    preVote(a, "x", listOf("a", "x", "y"));
+  @DisplayName("a list that an earlier release passes on is no agreement, and changes nothing else")
+  void passedOn() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
-    PeerReply told = a.request(new PreVoteRequest(a.header("c", 0), 1, listOf("a", "b", "c")));
 
-    answer(c, "a", told.header().verdict(), told.header().hints().configuration().orElseThrow());
+    answer(c, "a", Verdict.UNAVAILABLE, listOf("a", "x", "y"));
     c.grantPreVote("b");
-
-    assertEquals(Optional.of(listOf("a", "x", "y")), told.header().hints().configuration());
     assertEquals(Role.PRE_CANDIDATE, c.role());
-    assertTrue(
-        warnings(c).getFirst().contains("reports that a third member"), warnings(c).getFirst());
-    PeerReply next = c.request(new PreVoteRequest(c.header("b", 0), 1, c.configuration()));
-    assertEquals(Verdict.UNAVAILABLE, next.header().verdict());
-    assertEquals(Hints.NONE, next.header().hints());
-  }
 
-  @Test
-  @DisplayName("what is passed on is said once, and counts though who passes it on has our list")
-  void passedOnIsSaidOnce() {
-    MachineDriver c = founder("c", "a", "b").untilPreCandidate();
-
-    for (int round = 0; round < 10; round++) {
-      answer(c, "a", Verdict.UNAVAILABLE, listOf("a", "x", "y"));
-      preVote(c, "a", c.configuration());
-      assertEquals(Verdict.UNAVAILABLE, preVote(c, "b", c.configuration()));
-    }
-
-    assertEquals(1, warnings(c).size());
+    c.pass(WAIT).grantPreVote("b");
+    assertEquals(Role.CANDIDATE, c.role());
   }
 
   @Test
@@ -406,7 +399,7 @@ class FoundersTest {
   void silence() {
     MachineDriver a = founder("a", "b", "c");
     preVote(a, "b", OTHERS);
-    MachineDriver strange = founder("a", "b", "c");
+    MachineDriver strange = founder("a", "b", "c").pass(WAIT);
     preVote(strange, "x", listOf("a", "x", "y"));
 
     a.pass(60_000);
@@ -447,8 +440,7 @@ class FoundersTest {
   @Test
   @DisplayName("it is over when a quorum has confirmed: another list then disturbs nobody")
   void disturbsNobodyAfterwards() {
-    MachineDriver a = founder("a", "b", "c").elect("c");
-    a.grantPreVote("b");
+    MachineDriver a = founder("a", "b", "c").pass(WAIT).elect("c");
     a.acknowledge("c");
 
     PeerReply reply = a.request(new PreVoteRequest(a.header("b", 0), 1, OTHERS));
@@ -477,7 +469,7 @@ class FoundersTest {
   @Test
   @DisplayName("a cluster of one writes the later version though there is nobody to record")
   void clusterOfOne() {
-    MachineDriver a = founder("a").pass(500 + MachineDriver.MAX_ELECTION);
+    MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
 
     assertTrue(a.isActive());
     assertEquals(2, a.configurationId().version());
@@ -507,9 +499,9 @@ class FoundersTest {
   // ---- listening
 
   @Test
-  @DisplayName("a founder listens for two heartbeats before it votes for the first time")
+  @DisplayName("a founder that misses an answer waits before it votes for the first time")
   void listensFirst() {
-    MachineDriver a = founder("a", "b", "c").pass(2 * MachineDriver.HEARTBEAT - 1);
+    MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     assertEquals(Verdict.UNAVAILABLE, preVote(a, "b", a.configuration()));
 
     a.pass(1);
@@ -519,7 +511,7 @@ class FoundersTest {
 
   /** The last word of a start of b, after a later one of it has asked. */
   private static MachineDriver toldAfterALaterStart(Sender sender, long term, Configuration shown) {
-    MachineDriver a = founder("a", "b", "c").untilPreCandidate();
+    MachineDriver a = founder("a", "b", "c").pass(WAIT);
     PreVoteRequest asked = a.lastCall("b", PreVoteRequest.class);
     RequestHeader later = new RequestHeader(new Sender("b", 5, 1), 0, 1);
     a.request(new PreVoteRequest(later, 1, a.configuration()), new Input.Caller("b:1", true));
@@ -571,12 +563,13 @@ class FoundersTest {
   @Test
   @DisplayName("requests that show no list say nothing about one")
   void requestsWithoutAList() {
-    MachineDriver a = founder("a", "b", "c").elect("b");
+    MachineDriver a = founder("a", "b", "c");
     PeerRequest beat =
         new Heartbeat(a.header("c", 0), 1_000_000, a.configurationId(), Optional.empty());
 
     a.request(beat);
 
-    assertFalse(a.isActive());
+    assertEquals(
+        Verdict.UNAVAILABLE, preVote(a.pass(MachineDriver.MAX_ELECTION), "b", a.configuration()));
   }
 }

@@ -152,13 +152,13 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a list that is not begun is given up for one that is, for good")
+  @DisplayName("a list that is not begun is given up for one that is, and for good for a cluster")
   void yields() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
     assertTrue(heartbeat(a, "d", begun(OTHERS, 1)).granted());
     MachineDriver late = found(looking(), "a", "b", "c");
-    preVote(late, "b", begun(listOf("b", "c", "d"), 1));
+    preVote(late, "b", listOf("b", "c", "d").withId(new ConfigurationId(1, 2)));
     found(late, "a", "b", "c");
 
     assertEquals(begun(OTHERS, 1), a.configuration());
@@ -170,7 +170,7 @@ class GatheringTest {
   void noNews() {
     MachineDriver a = looking();
 
-    assertEquals(Verdict.NOT_A_MEMBER, preVote(a, "b", OURS).header().verdict());
+    assertEquals(Verdict.NOT_A_VOTER, preVote(a, "b", OURS).header().verdict());
     assertEquals(Configuration.NONE, a.configuration());
   }
 

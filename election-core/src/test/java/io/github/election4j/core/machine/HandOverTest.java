@@ -348,4 +348,16 @@ class HandOverTest {
     assertTrue(a.isActive());
     assertTrue(a.events(ElectionEvent.LeadershipLost.class).isEmpty());
   }
+
+  @Test
+  @DisplayName("Design 4 rule 8: a leader that waits for its tasks helps nobody else to lead")
+  void staysAliveDuringTheGrace() {
+    MachineDriver a = MachineDriver.resigning("a", "b", "c");
+
+    assertEquals(Verdict.LEADER_ALIVE, a.askPreVote("c", a.term() + 1).header().verdict());
+    assertEquals(Verdict.LEADER_ALIVE, a.askVote("c", a.term() + 1).header().verdict());
+
+    a.step(new Input.TasksEnded(a.term()));
+    assertTrue(a.askVote("c", a.term() + 1).granted());
+  }
 }

@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Role;
 import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.ReplyHeader.Hints;
 import io.github.election4j.wire.ReplyHeader.LeaderHint;
 import io.github.election4j.wire.Verdict;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -83,5 +85,35 @@ class HearsayTest {
             reply.header().verdict(),
             reply.header().hints());
     asking.reply(request, new PeerReply.PreVoteReply(header));
+  }
+
+  @Test
+  @DisplayName("a member that has lost its leader does not name it to others")
+  void namesNoLostLeader() {
+    MachineDriver silent =
+        MachineDriver.following(3, "b", "a", "c").standStill(MachineDriver.MIN_ELECTION);
+    MachineDriver suspecting = MachineDriver.following(3, "b", "a", "c");
+    suspecting.step(new Input.EligibilityChanged(false));
+    suspecting.step(new Input.PeerSuspected("a"));
+
+    for (MachineDriver b : List.of(silent, suspecting)) {
+      assertEquals(Optional.empty(), b.askPreVote("c", 3).header().hints().leader());
+    }
+  }
+
+  @Test
+  @DisplayName("a leader is forgotten when the member that named it does so no more")
+  void hintIsWithdrawn() {
+    MachineDriver b = MachineDriver.following(3, "b", "a", "c").untilPreCandidate();
+    PeerRequest request = b.lastCall("c", PeerRequest.PreVoteRequest.class);
+    ReplyHeader.Hints named =
+        new ReplyHeader.Hints(
+            Optional.of(new ReplyHeader.LeaderHint(3, "a")), Optional.empty(), Optional.empty());
+    b.refuse("c", request, Verdict.LEADER_ALIVE, 3, named);
+    assertEquals("a", b.view().leader().orElseThrow().id());
+
+    b.refuse("c", request, Verdict.TERM_NOT_NEWER, 3);
+
+    assertEquals(Optional.empty(), b.view().leader());
   }
 }

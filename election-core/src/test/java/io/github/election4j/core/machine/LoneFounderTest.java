@@ -6,6 +6,7 @@ package io.github.election4j.core.machine;
 
 import static io.github.election4j.core.machine.FoundersTest.NO_RECORD;
 import static io.github.election4j.core.machine.FoundersTest.SETTINGS;
+import static io.github.election4j.core.machine.FoundersTest.WAIT;
 import static io.github.election4j.core.machine.FoundersTest.founder;
 import static io.github.election4j.core.machine.FoundersTest.grown;
 import static io.github.election4j.core.machine.FoundersTest.heartbeat;
@@ -35,7 +36,7 @@ class LoneFounderTest {
   @Test
   @DisplayName("a founder that was alone and lost its disk hears who leads before it could lead")
   void loneFounderListens() {
-    MachineDriver a = founder("a").pass(500 + MachineDriver.MIN_ELECTION - 1);
+    MachineDriver a = founder("a").pass(WAIT - 1);
 
     assertTrue(heartbeat(a, "b", grown(a, 6, "a", "b", "c")).granted());
     a.pass(5_000);
@@ -48,7 +49,7 @@ class LoneFounderTest {
   @Test
   @DisplayName("if it was cut off and leads by then, it stands down, whoever of the members asks")
   void loneFounderStandsDown() {
-    MachineDriver a = founder("a").pass(500 + MachineDriver.MAX_ELECTION);
+    MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
 
     // Its own last configuration: without its vote nobody leads a later term.
@@ -67,7 +68,7 @@ class LoneFounderTest {
   @Test
   @DisplayName("so it does for a cluster that was recovered since, whose terms are of a later era")
   void loneFounderOfRecoveredCluster() {
-    MachineDriver a = founder("a").pass(500 + MachineDriver.MAX_ELECTION);
+    MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     long term = (1L << 40) + 6;
     Configuration shown = grown(a, term, "a", "b", "c");
 
@@ -82,7 +83,7 @@ class LoneFounderTest {
   @Test
   @DisplayName("so it does when its own terms have come further than those of its cluster")
   void loneFounderOfOvertakenCluster() {
-    MachineDriver a = founder("a").pass(500 + MachineDriver.MAX_ELECTION);
+    MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     for (int starts = 0; starts < 9; starts++) {
       a = founder(Activation.WHEN_EXCLUSIVE, a.durable(), "a");
     }
@@ -129,9 +130,9 @@ class LoneFounderTest {
     a.step(new Input.TimerFired(), 2_000 * MachineDriver.MILLISECOND);
     assertEquals(Role.FOLLOWER, a.view().role());
     a.step(new Input.RecordDurable(), 2_299 * MachineDriver.MILLISECOND);
-    a.step(new Input.TimerFired(), 2_900 * MachineDriver.MILLISECOND);
+    a.step(new Input.TimerFired(), 3_098 * MachineDriver.MILLISECOND);
     assertEquals(Role.FOLLOWER, a.view().role());
-    a.step(new Input.TimerFired(), 3_100 * MachineDriver.MILLISECOND);
+    a.step(new Input.TimerFired(), 3_150 * MachineDriver.MILLISECOND);
 
     assertEquals(Role.CANDIDATE, a.view().role());
   }

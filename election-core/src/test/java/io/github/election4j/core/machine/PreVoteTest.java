@@ -5,10 +5,12 @@
 package io.github.election4j.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Verdict;
@@ -229,5 +231,16 @@ class PreVoteTest {
     a.pass(MachineDriver.MIN_ELECTION / 2).grantPreVote("c");
     assertEquals(Role.CANDIDATE, a.role());
     assertEquals(2, a.term());
+  }
+
+  @Test
+  @DisplayName("Design 5 rule 4: a refused poll of a witness brings its newer configuration")
+  void refusedPollBringsConfiguration() {
+    MachineDriver b = MachineDriver.of("b", "a", "c");
+    Configuration newer = b.changed(1, 6, "a", "b", "d:0");
+
+    assertFalse(b.request(new PeerRequest.PreVoteRequest(b.header("d", 1), 0, newer)).granted());
+
+    assertEquals(newer, b.configuration());
   }
 }

@@ -369,6 +369,7 @@ final class ScenarioCommands {
         case Effect.ArmTimer ignored -> {}
         case Effect.ReplyRefused ignored -> {}
         case Effect.StopRepeating ignored -> {}
+        case Effect.CallNonMember ignored -> {}
         case Effect.Publish ignored -> {}
       }
     }

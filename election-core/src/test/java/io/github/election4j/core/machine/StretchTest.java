@@ -194,12 +194,16 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A founder that was never met gets a heartbeat in every configured interval")
-  void keepsTheIntervalForUnknownMembers() {
+  @DisplayName("A founder waits for longer than a leader at the ceiling leaves it without a call")
+  void callsUnknownMembersWithinTheirWait() {
     MachineDriver a = started("a", "b", "c");
     want(a, CEILING);
     a.elect("b");
-    assertEquals(List.of(HEARTBEAT, HEARTBEAT), List.of(untilNextRound(a), untilNextRound(a)));
+
+    assertEquals(CEILING / 5, untilNextRound(a));
+    assertEquals(
+        (500 + CEILING + MachineDriver.MIN_ELECTION) * MachineDriver.MILLISECOND,
+        a.machine().settings().bootstrapWaitNanos());
   }
 
   private static long untilNextRound(MachineDriver a) {

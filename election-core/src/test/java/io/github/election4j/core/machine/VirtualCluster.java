@@ -64,10 +64,19 @@ final class VirtualCluster {
 
   // ---- nodes
 
-  /** Their first questions get lost, so that the timeouts choose the first leader. */
+  /**
+   * Starts founders whose first requests get lost, and whose wait for answers is over at time 0. So
+   * the timeouts choose the first leader.
+   */
   void found(List<Member> members) {
+    nowNanos = -settings.bootstrapWaitNanos();
     meet(members);
     underWay().forEach(this::lose);
+    nowNanos = 0;
+    for (String id : nodes.keySet()) {
+      step(id, new Input.ResetRequested());
+      step(id, new Input.TimerFired());
+    }
   }
 
   /** Starts founders that hear of each other at once. */

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.Election;
+import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
+import io.github.election4j.Registration;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.util.LinkedHashMap;
@@ -145,5 +147,32 @@ class FounderSearchTest {
     Await.until("one leads", () -> leading() == 1, members::values);
     Await.until(
         "the fourth joins", () -> members.get("d").status().members().isEmpty(), members::values);
+  }
+
+  @Test
+  @DisplayName("wait to be added when they start beside a cluster, even with the lowest ids")
+  void scaleUp() {
+    Stream.of("x", "y", "z").forEach(this::appear);
+    Await.until("one leads", () -> leading() == 1, members::values);
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    Stream.of("a", "b", "c").forEach(id -> there.add(Member.of(id, id)));
+
+    for (String id : List.of("a", "b", "c")) {
+      Election added = start(id, () -> warnings.isEmpty() ? List.of() : List.copyOf(there));
+      Registration unused =
+          added.addListener(
+              (at, event) -> {
+                if (event instanceof ElectionEvent.Warning warning
+                    && warning.message().contains("already has one")) {
+                  warnings.add(id);
+                }
+              });
+    }
+    warnings.add("all listen");
+
+    Await.until(
+        "all three say so", () -> warnings.containsAll(List.of("a", "b", "c")), members::values);
+    Stream.of("a", "b", "c")
+        .forEach(id -> assertEquals(List.of(), members.get(id).status().members()));
   }
 }

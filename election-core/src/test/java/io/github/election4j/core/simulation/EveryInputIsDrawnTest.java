@@ -35,7 +35,7 @@ class EveryInputIsDrawnTest {
   private static final long SEEDS = 250;
 
   /** Founders find one another in runs of their own: GatheringTest. */
-  private static final Set<String> DRAWN_ELSEWHERE = Set.of("FoundersDiscovered");
+  private static final Set<String> DRAWN_ELSEWHERE = Set.of("FoundersDiscovered", "CallNonMember");
 
   /** All founders are given the same members here, and a successor is rarely found unfit. */
   private static final Set<Verdict> RARE =

@@ -6,7 +6,6 @@ package io.github.election4j.core.simulation;
 
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
-import io.github.election4j.core.machine.NodeView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,7 +29,7 @@ final class FoundingRun extends FoundersRun {
   private static final long SLOW_LINK = 40 * Nanos.MILLISECOND;
 
   /** For so long all run before it is looked at what has become of them. */
-  private static final long SETTLING = 24 * HEARTBEAT;
+  private static final long SETTLING = SETTINGS.bootstrapWaitNanos() + 24 * HEARTBEAT;
 
   /** Once all have the same list there is a leader within so long. */
   private static final long LEADER_WITHIN = 60 * HEARTBEAT;
@@ -40,12 +39,8 @@ final class FoundingRun extends FoundersRun {
   private final Map<SimulatedNode, Long> founded = new HashMap<>();
   private boolean isOneCluster;
 
-  /** Pairs of tenures that nobody could keep apart when the later one began. */
-  private final Set<Set<Tenure>> beyondReach = new HashSet<>();
-
-  private final Map<Tenure, Long> elected = new HashMap<>();
-
-  private record Tenure(SimulatedNode leader, long term) {}
+  /** The origins of pairs of clusters that nobody could keep apart when the later one began. */
+  private final Set<Set<Long>> beyondReach = new HashSet<>();
 
   FoundingRun(FoundingPlan lists) {
     this(lists, new SplittableRandom(lists.seed()));
@@ -133,34 +128,26 @@ final class FoundingRun extends FoundersRun {
     }
   }
 
-  @Override
-  public void publishes(
-      int node, NodeView before, NodeView view, long stepNanos, NodeProcess.Instant instant) {
-    super.publishes(node, before, view, stepNanos, instant);
-    if (view.role() == Role.LEADER) {
-      elected.putIfAbsent(new Tenure(nodes().get(node), view.term()), timeline().now());
-    }
-  }
-
+  /** A leader calls a silent member once per shortest election timeout. */
   private long timeToTell() {
-    return 2 * HEARTBEAT + 4 * (lists.latestNanos() + (lists.slow() ? SLOW_LINK : 0));
+    return SETTINGS.timing().minElectionNanos()
+        + 4 * (lists.latestNanos() + (lists.slow() ? SLOW_LINK : 0));
   }
 
   /**
-   * Nobody can know of a list whose members he does not name, if nobody whom both name has been
-   * there for long enough to be told and to tell, if its answer was not waited for.
+   * Two clusters are excused only if no member on both lists has run for long enough to be called
+   * by the one, and to pass that on to the other.
    */
   private void requireApart(SimulatedNode node, SimulatedNode other) {
-    Set<Tenure> both = Set.of(tenureOf(node), tenureOf(other));
+    Set<Long> both = Set.copyOf(List.of(originOf(node), originOf(other)));
     if (beyondReach.contains(both)) {
       return;
     }
-    boolean allAgreed = timeline().now() - elected.get(tenureOf(node)) < UNIT;
-    long enough = allAgreed ? 0 : timeToTell();
+    long enough = timeToTell();
     List<Integer> common = new ArrayList<>(lists.lists().get(node.index()));
     common.retainAll(lists.lists().get(other.index()));
     boolean couldKnow = common.stream().anyMatch(member -> hasRunFor(enough, nodes().get(member)));
-    if (isOneCluster || couldKnow) {
+    if (isOneCluster || both.size() == 1 || couldKnow) {
       throw new Violation(
           Invariant.ONE_ACTIVE_LEADER,
           "%s and %s are both active: %s".formatted(node.id(), other.id(), this));
@@ -172,8 +159,8 @@ final class FoundingRun extends FoundersRun {
     return node.isRunning() && timeline().now() - startedAt.get(node) >= nanos;
   }
 
-  private static Tenure tenureOf(SimulatedNode node) {
-    return new Tenure(node, node.view().term());
+  private static long originOf(SimulatedNode node) {
+    return node.view().cluster().configuration().origin();
   }
 
   @Override

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.Configuration;
@@ -73,9 +74,10 @@ final class GatheringRun extends FoundersRun {
     }
     List<Integer> seen = found.picture(node.index(), looks);
     if (seen.size() >= found.expected()) {
+      List<Member> all = seen.stream().map(PlayedCluster::member).toList();
+      int count = found.expected();
       node.deliver(
-          new Input.FoundersDiscovered(
-              seen.stream().limit(found.expected()).map(PlayedCluster::member).toList()));
+          new Input.FoundersDiscovered(all.subList(0, count), all.subList(count, all.size())));
     }
     timeline().after(GatheringPlan.LOOK, () -> lookAround(node, process, looks + 1));
   }

@@ -9,6 +9,7 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
@@ -28,6 +29,7 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +52,9 @@ final class InvariantChecker implements Watch {
   private final MachineSettings[] settings;
   private final boolean[] mayFail;
 
+  /** The lease that each node has published last. */
+  private final Lease[] leases;
+
   /** Of leaders whose new voters are durable, and who do not know it yet: those before. */
   private final Map<Integer, Long> votersBefore = new HashMap<>();
 
@@ -61,6 +66,8 @@ final class InvariantChecker implements Watch {
     this.membership = new MembershipRules(roster, plan.settings().smallestMinimumQuorum());
     this.settings = plan.settings().atFirst().toArray(MachineSettings[]::new);
     this.mayFail = new boolean[roster.size()];
+    this.leases = new Lease[roster.size()];
+    Arrays.fill(leases, Lease.NONE);
     for (int node = 0; node < roster.size(); node++) {
       nodes.add(nodeChecks(node));
       processes.add(processChecks(node));
@@ -127,6 +134,7 @@ final class InvariantChecker implements Watch {
 
   @Override
   public void crashed(int node) {
+    leases[node] = Lease.NONE;
     votersBefore.remove(node);
     membership.crashed(node);
     nodes.get(node).tally().crashed();
@@ -308,8 +316,16 @@ final class InvariantChecker implements Watch {
         leaders.leads(term, asking.node());
         checks.promises().promised(asking, term, stepNanos, stepNanos + heartbeat.promiseNanos());
       }
-      case PeerRequest.PreVoteRequest ignored -> {}
+      case PeerRequest.PreVoteRequest ignored -> requireNoGrace(node, stepNanos);
       case PeerRequest.TimeoutNow ignored -> {}
+    }
+  }
+
+  private void requireNoGrace(int node, long nowNanos) {
+    if (leases[node].isGivenUp(nowNanos)) {
+      throw new Violation(
+          Invariant.GRACE_IS_RESPECTED,
+          "%s grants a pre-vote while its tasks end".formatted(roster.id(node)));
     }
   }
 
@@ -324,6 +340,7 @@ final class InvariantChecker implements Watch {
     checks.sent().shows(view, instant.durable());
     checks.progress().shows(view.term(), view.cluster().configuration().id());
     requireNoFailure(node, view);
+    leases[node] = view.lease();
     if (view.role() == Role.LEADER
         && (before.role() != Role.LEADER || before.term() != view.term())) {
       processes.get(node).continuity().elected(stepNanos);

@@ -25,6 +25,8 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     CLUSTER,
     FOUNDERS,
     GATHERING,
+    EMPTY_START,
+    SURVIVORS,
     ATTACK,
     EXPLORATION
   }
@@ -73,6 +75,11 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
       }
     }
     return all;
+  }
+
+  /** Whether a test is to plant this fault. {@code -Dmutants.only=REGEX} selects some by name. */
+  public boolean isSelected() {
+    return Pattern.compile(System.getProperty("mutants.only", "")).matcher(fault).find();
   }
 
   public static Mutant called(String fault) throws IOException {

@@ -58,7 +58,7 @@ public final class MutantTable {
 
   /** The seed that is known still finds the fault. */
   public void keep(Mutant mutant) {
-    lines.add(written.get(mutant.fault()));
+    Optional.ofNullable(written.get(mutant.fault())).ifPresent(lines::add);
   }
 
   public void add(Mutant mutant, long seed, long events, Violation broken) {

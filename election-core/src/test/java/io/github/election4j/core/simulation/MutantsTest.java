@@ -32,7 +32,8 @@ class MutantsTest {
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
 
   /** Writing the table anew may take long for faults that show in one run of thousands. */
-  private static final int MAX_SEEDS = UPDATE ? 20_000 : 1_500;
+  private static final int MAX_SEEDS =
+      Integer.getInteger("simulation.search", UPDATE ? 20_000 : 1_500);
 
   private static final int FEWEST_FAULTS = 114;
 
@@ -46,7 +47,9 @@ class MutantsTest {
     MutantTable table = new MutantTable();
     for (Mutant mutant : mutants) {
       Path folder = directory.resolve("mutant" + mutants.indexOf(mutant));
-      if (!find(mutant, new MutantLoader(folder, mutant), table)) {
+      if (!mutant.isSelected()) {
+        table.keep(mutant);
+      } else if (!find(mutant, new MutantLoader(folder, mutant), table)) {
         survivors.add(mutant.fault());
       }
     }

@@ -88,7 +88,9 @@ public final class NodeProgress {
             Invariant.TERM_NEVER_GOES_BACK,
             "%s %s term %d after %d".formatted(id, verb, newTerm, term));
       }
-      if (newConfiguration.compareTo(configuration) < 0) {
+      // A founder drops its list when it meets an existing cluster.
+      boolean dropsList = configuration.equals(ConfigurationId.FIRST);
+      if (newConfiguration.compareTo(configuration) < 0 && !dropsList) {
         throw new Violation(
             Invariant.CONFIGURATION_NEVER_GOES_BACK,
             "%s %s configuration %s after %s".formatted(id, verb, newConfiguration, configuration));

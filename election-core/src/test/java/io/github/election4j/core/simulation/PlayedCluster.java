@@ -58,7 +58,11 @@ abstract class PlayedCluster extends Cluster implements Run, Watch {
   }
 
   static ClusterPlan alike(List<Member> members) {
-    SettingsPlan settings = SettingsPlan.alike(members.size(), SETTINGS);
+    return alike(members, SETTINGS);
+  }
+
+  static ClusterPlan alike(List<Member> members, MachineSettings ofAll) {
+    SettingsPlan settings = SettingsPlan.alike(members.size(), ofAll);
     return new ClusterPlan(members, members.size(), settings, CALL_TIMEOUT);
   }
 

@@ -69,7 +69,12 @@ final class RepeatedCall {
 
   private void beat() {
     long sentNanos = leader.now();
-    if (sentNanos - confirmedAtNanos > cluster.plan().cluster().rpcTimeoutNanos()) {
+    // The timeout stretches with the interval, or no stretched heartbeat would ever be repeated.
+    long timeoutNanos =
+        Math.max(
+            cluster.plan().cluster().rpcTimeoutNanos(),
+            3 * call.receiver().repeatEvery().toNanos());
+    if (sentNanos - confirmedAtNanos > timeoutNanos) {
       reportEnd();
     }
     if (leaderRepeats) {

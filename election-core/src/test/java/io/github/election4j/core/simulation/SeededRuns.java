@@ -15,6 +15,8 @@ public final class SeededRuns implements MutantSearch {
         switch (ground) {
           case FOUNDERS -> new FoundingRun(FoundingRun.FoundingPlan.random(seed));
           case GATHERING -> new GatheringRun(GatheringRun.GatheringPlan.random(seed));
+          case EMPTY_START -> new EmptyStartRun(seed);
+          case SURVIVORS -> new SurvivorsRun(seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER, EXPLORATION -> new SimulatedRun(RunId.of(seed));
         };

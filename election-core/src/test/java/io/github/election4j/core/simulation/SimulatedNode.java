@@ -18,6 +18,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Cluster.World;
 import io.github.election4j.core.simulation.NodeFaults.Hazard;
 import io.github.election4j.spi.StartOptions;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.VoteRecord;
 import io.github.election4j.wire.VoteRecordCodec;
@@ -182,8 +183,16 @@ final class SimulatedNode {
       return id() + " is down";
     }
     String leader = view().leader().map(known -> ", leader " + known.id()).orElse("");
-    return "%s is %s in term %d%s%s"
-        .formatted(id(), view().role(), view().term(), leader, eligible ? "" : ", not eligible");
+    Configuration held = view().cluster().configuration();
+    return "%s is %s in term %d with %s %s%s%s"
+        .formatted(
+            id(),
+            view().role(),
+            view().term(),
+            held.id(),
+            held.voters(),
+            leader,
+            eligible ? "" : ", not eligible");
   }
 
   void start() {

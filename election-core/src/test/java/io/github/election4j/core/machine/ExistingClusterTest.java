@@ -1,0 +1,202 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import static io.github.election4j.core.machine.FoundersTest.NO_RECORD;
+import static io.github.election4j.core.machine.FoundersTest.SETTINGS;
+import static io.github.election4j.core.machine.FoundersTest.founder;
+import static io.github.election4j.core.machine.FoundersTest.warnings;
+import static io.github.election4j.core.machine.MachineDriver.MILLISECOND;
+import static io.github.election4j.core.machine.MachineDriver.membersOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.PeerRequest.PreVoteRequest;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.ReplyHeader.LeaderHint;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Design, section 5 rule 12. {@code EmptyStartRun} has the same cases with random faults. */
+@DisplayName("Beside an existing cluster")
+class ExistingClusterTest {
+
+  private static final Hints LED_BY_X =
+      new Hints(Optional.of(new LeaderHint(4, "x")), Optional.empty(), Optional.empty());
+
+  private static ReplyHeader anonymous(
+      String from, PeerRequest request, Verdict verdict, long term, Hints hints) {
+    // A member shows its incarnation until its bootstrap is over.
+    Sender sender = new Sender(from, term == 0 ? 1 : 0, ConfigurationMember.UNKNOWN_IDENTITY);
+    return new ReplyHeader(sender, term, request.header().round(), verdict, hints);
+  }
+
+  private static void refuse(
+      MachineDriver asking,
+      PeerRequest request,
+      String from,
+      Verdict verdict,
+      long term,
+      Hints hints) {
+    asking.reply(
+        request, new PeerReply.PreVoteReply(anonymous(from, request, verdict, term, hints)));
+  }
+
+  // ---- listed founders
+
+  @Test
+  @DisplayName("one refusal of its identity, or of its membership, ends a founder's bootstrap")
+  void refusedFounder() {
+    for (Verdict verdict : List.of(Verdict.WRONG_IDENTITY, Verdict.NOT_A_MEMBER)) {
+      MachineDriver b = founder("b", "a", "c");
+      Configuration list = b.configuration();
+
+      refuse(b, b.lastCall("a", PreVoteRequest.class), "a", verdict, 4, LED_BY_X);
+      b.pass(60_000);
+
+      assertFalse(b.request(new PreVoteRequest(b.header("c", 0), 1, list)).granted());
+      assertEquals(Configuration.NONE, b.durable().orElseThrow().configuration());
+      assertTrue(warnings(b).getFirst().contains("waits to be added"), warnings(b)::toString);
+    }
+  }
+
+  @Test
+  @DisplayName("a lone founder waits for a leader whose times are stretched to the ceiling")
+  void loneFounderWaitsForTheCeiling() {
+    List<Member> alone = membersOf("a");
+    MachineSettings stretching = SETTINGS.stretchingUpTo(2_000 * MILLISECOND);
+    MachineDriver a =
+        new MachineDriver(alone, Configurations.bootstrap(alone), stretching, NO_RECORD);
+
+    assertEquals(Role.FOLLOWER, a.pass(2_500).role());
+    assertTrue(a.pass(250).isActive());
+  }
+
+  @Test
+  @DisplayName("a joining member waits like a founder before it helps to elect a first leader")
+  void joinerWaits() {
+    MachineDriver b = new MachineDriver(membersOf("b"), Configuration.NONE, SETTINGS, NO_RECORD);
+    Configuration list = Configurations.bootstrap(membersOf("a", "b", "c"));
+
+    assertFalse(b.request(new PreVoteRequest(b.header("c", 0), 1, list)).granted());
+    assertTrue(
+        b.pass(FoundersTest.WAIT).request(new PreVoteRequest(b.header("c", 0), 1, list)).granted());
+  }
+
+  // ---- members of the cluster
+
+  @Test
+  @DisplayName("the leader sends the configuration at once to a peer that does not know it")
+  void answeredByAnEmptyMember() {
+    MachineDriver a = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
+    Heartbeat plain = a.lastCall("b", Heartbeat.class);
+
+    refuseHeartbeat(a, plain);
+    Heartbeat full = a.calls(Heartbeat.class).getFirst();
+    refuseHeartbeat(a, full);
+
+    assertEquals(Optional.empty(), plain.configuration());
+    assertEquals(Optional.of(a.configuration()), full.configuration());
+    assertEquals(List.of(), a.calls(Heartbeat.class), "a second refusal must not cause a loop");
+  }
+
+  private static void refuseHeartbeat(MachineDriver leader, Heartbeat request) {
+    ReplyHeader header = anonymous("b", request, Verdict.NOT_A_MEMBER, 0, Hints.NONE);
+    leader.reply(request, new PeerReply.HeartbeatReply(header, Configuration.NONE.id()));
+  }
+
+  @Test
+  @DisplayName("leader and follower send the configuration at once to a member that reconnects")
+  void reconnected() {
+    for (MachineDriver a :
+        List.of(
+            MachineDriver.confirmed("a", "b", "c"), MachineDriver.following(3, "a", "b", "c"))) {
+      a.step(new Input.PeerReconnected("c"));
+
+      Effect.Call call = a.only(Effect.Call.class);
+      assertEquals("c", call.peer());
+      assertEquals(Optional.of(a.configuration()), BootstrapRules.configurationIn(call.request()));
+      a.step(new Input.PeerReconnected("stranger"));
+      assertEquals(List.of(), a.every(Effect.Call.class));
+    }
+  }
+
+  // ---- discovered founders
+
+  private static MachineDriver discovering() {
+    return lookUp(
+        new MachineDriver(membersOf("a"), Configuration.NONE, SETTINGS, NO_RECORD), "x", "y");
+  }
+
+  private static MachineDriver lookUp(MachineDriver a, String... others) {
+    a.step(new Input.FoundersDiscovered(membersOf("a", "b", "c"), membersOf(others)));
+    return a;
+  }
+
+  private static void answer(
+      MachineDriver a, String from, Verdict verdict, long term, Hints hints) {
+    PeerRequest request =
+        a.effects(Effect.CallNonMember.class).reversed().stream()
+            .filter(call -> call.peer().id().equals(from))
+            .findFirst()
+            .orElseThrow()
+            .request();
+    refuse(a, request, from, verdict, term, hints);
+  }
+
+  @Test
+  @DisplayName(
+      "a discovered list is taken only while all other members have said that they have none")
+  void asksTheOthers() {
+    MachineDriver a = discovering();
+    answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
+    assertEquals(Configuration.NONE, a.configuration());
+
+    answer(a, "y", Verdict.NOT_A_MEMBER, 0, Hints.NONE);
+    assertEquals(Configurations.discovered(membersOf("a", "b", "c")), a.configuration());
+
+    assertEquals(Configuration.NONE, lookUp(a, "x", "y", "z").configuration());
+    answer(a, "z", Verdict.FOUNDERS_DIFFER, 0, Hints.NONE);
+    assertEquals(Configuration.NONE, a.configuration());
+    assertEquals(List.of(), warnings(a));
+  }
+
+  @Test
+  @DisplayName("a discovered member with a cluster ends the discovery, even if it disappears later")
+  void otherHasACluster() {
+    MachineDriver a = discovering();
+
+    answer(a, "x", Verdict.FOUNDERS_DIFFER, 4, LED_BY_X);
+
+    assertEquals(Configuration.NONE, lookUp(a).configuration());
+    assertTrue(warnings(a).getFirst().contains("waits to be added"), warnings(a)::toString);
+  }
+
+  @Test
+  @DisplayName("a discovered member that does not answer is waited for without an end, and named")
+  void otherIsSilent() {
+    MachineDriver a = discovering();
+    answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
+
+    lookUp(a.pass(60_000), "x", "y");
+
+    assertEquals(Configuration.NONE, a.configuration());
+    assertEquals(1, warnings(a).size());
+    assertTrue(warnings(a).getFirst().contains("'y' at y:1"), warnings(a)::toString);
+  }
+}
