@@ -29,7 +29,7 @@ public interface Leadership {
    * lease with the monotonic clock during the call. Lock-free; never blocks; never throws. The
    * answer may be out of date a moment later: act at once, and use the term as a fencing token.
    *
-   * @return true while the lease is valid; always false after it was lost
+   * @return true while the lease is valid; once false, it stays false, and the leadership ends
    */
   boolean isValid();
 

@@ -30,6 +30,9 @@ import java.util.TreeSet;
  */
 final class MemberChecker {
 
+  /** More than the inputs that are queued ahead of a step-down can cause. */
+  private static final int MAX_ROUNDS_AFTER_EXPIRY = 10;
+
   private final RunContext run;
   private final GroupRecord group;
   private final SimulatedProcess process;
@@ -43,6 +46,12 @@ final class MemberChecker {
 
   /** The latest lease that was held in the term of {@link #shown}. */
   private Lease held = Lease.NONE;
+
+  /** The latest term whose leadership a task has found invalid. */
+  private long invalidTerm;
+
+  /** The rounds of heartbeats since then, while the member has held the lease of that term. */
+  private int roundsAfterExpiry;
 
   /** The true end of the lease that the member had when it ended. */
   private long leaseAtEndUntil;
@@ -73,8 +82,9 @@ final class MemberChecker {
     tasks =
         new SimulatedTasks(
             run,
-            process.newThread(),
-            leadership -> run.preemption().without(() -> onTaskStart(leadership)));
+            process,
+            leadership -> run.preemption().without(() -> onTaskStart(leadership)),
+            leadership -> invalidTerm = Math.max(invalidTerm, leadership.term()));
   }
 
   TaskLauncher tasks() {
@@ -104,6 +114,7 @@ final class MemberChecker {
     group.ballots().onTerm(id, view.term());
     if (view.term() != before.term()) {
       held = Lease.NONE;
+      roundsAfterExpiry = 0;
       change = Optional.empty();
     }
     if (view.role() == Role.LEADER) {
@@ -156,9 +167,11 @@ final class MemberChecker {
   private void checkLease(Lease before, Lease lease) {
     long now = process.nanoTime();
     boolean grows = !held.held() || lease.untilNanos() - held.untilNanos() > 0;
-    // A thread that is preempted after it has read a time within the lease still publishes its
-    // renewal. The promises cover that renewal, and no clock can be read atomically with a write.
-    boolean expired = held.held() && now - held.untilNanos() >= 0 && !process.isCallerPreempted();
+    // A thread that is preempted after it has read a time within the lease may still publish its
+    // renewal, unless a task has seen the expiry. No clock can be read atomically with a write.
+    boolean expired =
+        shown.term() == invalidTerm
+            || (held.held() && now - held.untilNanos() >= 0 && !process.isCallerPreempted());
     if (lease.isValid(now) && (expired || (held.held() && !before.held()))) {
       report(Invariant.LEASE_IS_NOT_RESUMED, "is active again in term " + shown.term());
     }
@@ -215,12 +228,22 @@ final class MemberChecker {
       return;
     }
     if (request instanceof PeerRequest.Heartbeat) {
-      lastHeartbeat = Optional.of(request.header());
+      onHeartbeatSent(request.header());
     } else if (request instanceof PeerRequest.TimeoutNow handOver) {
       group.exclusivity().leaseEnds().released(host, handOver.release().term());
       if (!tasks.running().isEmpty()) {
         report(Invariant.RELEASED_WHEN_DONE, "releases its lease while a task runs");
       }
+    }
+  }
+
+  private void onHeartbeatSent(RequestHeader header) {
+    boolean newRound = !lastHeartbeat.equals(Optional.of(header));
+    lastHeartbeat = Optional.of(header);
+    if (newRound
+        && shown.holdsLease(invalidTerm)
+        && ++roundsAfterExpiry > MAX_ROUNDS_AFTER_EXPIRY) {
+      report(Invariant.LEASE_IS_NOT_RESUMED, "leads on after its task has seen the lease expire");
     }
   }
 

@@ -14,20 +14,20 @@ import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.concurrent.Executor;
 
 /**
  * Passes everything on to the real transport, and shows the checker each request, its result and
- * each confirmed beat.
+ * each confirmed beat. Replies and confirmations reach the driver through {@code deliveries}.
  */
-record ObservedTransport(NonBlockingTransport real, MemberChecker checker)
+record ObservedTransport(NonBlockingTransport real, MemberChecker checker, Executor deliveries)
     implements NonBlockingTransport {
 
   @Override
   public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
     PeerRequest toPeer = (PeerRequest) request;
     checker.onRequestSent(toPeer);
-    real.send(
-        member, request, timeout, new ObservedReceiver(receiver, checker, member.id(), toPeer));
+    real.send(member, request, timeout, new ObservedReceiver(receiver, member.id(), toPeer));
   }
 
   @Override
@@ -45,16 +45,14 @@ record ObservedTransport(NonBlockingTransport real, MemberChecker checker)
     real.close();
   }
 
-  private static final class ObservedReceiver implements ReplyReceiver {
+  private final class ObservedReceiver implements ReplyReceiver {
     private final ReplyReceiver real;
-    private final MemberChecker checker;
     private final String peer;
     private final PeerRequest request;
     private boolean completed;
 
-    ObservedReceiver(ReplyReceiver real, MemberChecker checker, String peer, PeerRequest request) {
+    ObservedReceiver(ReplyReceiver real, String peer, PeerRequest request) {
       this.real = real;
-      this.checker = checker;
       this.peer = peer;
       this.request = request;
     }
@@ -70,14 +68,14 @@ record ObservedTransport(NonBlockingTransport real, MemberChecker checker)
     public void replied(Reply reply) {
       complete();
       checker.onReplyReceived(peer, request, reply);
-      real.replied(reply);
+      deliveries.execute(() -> real.replied(reply));
     }
 
     @Override
     public void replied(Reply reply, Runnable end) {
       complete();
       checker.onReplyReceived(peer, request, reply);
-      real.replied(reply, end);
+      deliveries.execute(() -> real.replied(reply, end));
     }
 
     @Override
@@ -94,7 +92,7 @@ record ObservedTransport(NonBlockingTransport real, MemberChecker checker)
     @Override
     public void repliedAgain(long sentNanos) {
       checker.onConfirmationReceived(peer, request, sentNanos);
-      real.repliedAgain(sentNanos);
+      deliveries.execute(() -> real.repliedAgain(sentNanos));
     }
 
     @Override

@@ -41,6 +41,17 @@ final class Preemption {
     target = Optional.empty();
   }
 
+  /** Like {@link #arm}, for the reads of one action only. Does not replace an earlier target. */
+  void during(Target next, int reads, Runnable action) {
+    if (target.isPresent()) {
+      action.run();
+      return;
+    }
+    arm(next, reads);
+    action.run();
+    target = target.filter(armed -> !armed.equals(next));
+  }
+
   /** Runs code of the checker, which must see one instant although it reads a member's clock. */
   void without(Runnable check) {
     Optional<Target> armed = target;

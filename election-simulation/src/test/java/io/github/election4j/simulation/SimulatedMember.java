@@ -59,7 +59,12 @@ final class SimulatedMember {
     view = new PublishedView(machine.view(), parts.core(), this::onLease);
     TransportContext context =
         new TransportContext(group.name(), self, machine.sender().incarnation());
-    transport = new ObservedTransport(parts.provider().open(context), checker);
+    String name = group.name() + "/" + self.id();
+    transport =
+        new ObservedTransport(
+            parts.provider().open(context),
+            checker,
+            new RenewalPreemption(run, parts, view, name, this::check));
     MemberLog log = MemberLog.beforeStart(group.name(), self.id());
     Monitor.Sources sources =
         new Monitor.Sources(
@@ -70,7 +75,6 @@ final class SimulatedMember {
             () -> new ElectionCounters.Events(0, 0),
             observation -> {});
     Monitor monitor = new Monitor(self, settings, machine.settings(), parts.core(), log, sources);
-    String name = group.name() + "/" + self.id();
     Outputs outputs =
         new Outputs(
             transport,

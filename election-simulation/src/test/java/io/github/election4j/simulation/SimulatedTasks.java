@@ -4,6 +4,8 @@
  */
 package io.github.election4j.simulation;
 
+import static io.github.election4j.core.simulation.Nanos.SECOND;
+
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.core.driver.TaskLauncher;
@@ -11,18 +13,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The task of one member. A run lasts until its interrupt, and may then be slow to end. */
+/**
+ * The task of one member. A run lasts until its interrupt, and may then be slow to end. Half of the
+ * runs also read their leadership whenever its lease is due to end.
+ */
 final class SimulatedTasks implements TaskLauncher {
 
   private final RunContext run;
+  private final SimulatedProcess process;
   private final SimulatedThread thread;
   private final Consumer<Leadership> onStart;
+  private final Consumer<Leadership> onInvalid;
   private final List<Leadership> running = new ArrayList<>();
 
-  SimulatedTasks(RunContext run, SimulatedThread thread, Consumer<Leadership> onStart) {
+  /** {@code onInvalid} learns of each leadership that a run has found invalid. */
+  SimulatedTasks(
+      RunContext run,
+      SimulatedProcess process,
+      Consumer<Leadership> onStart,
+      Consumer<Leadership> onInvalid) {
     this.run = run;
-    this.thread = thread;
+    this.process = process;
+    this.thread = process.newThread();
     this.onStart = onStart;
+    this.onInvalid = onInvalid;
   }
 
   /** The leaderships of the runs that have not ended. */
@@ -54,6 +68,19 @@ final class SimulatedTasks implements TaskLauncher {
     public void start() {
       onStart.accept(leadership);
       running.add(leadership);
+      if (run.dice().oneIn(2)) {
+        thread.execute(this::poll);
+      }
+    }
+
+    private void poll() {
+      // A sole voter's lease has no end, and may get one at any time.
+      long nanos = Math.min(leadership.remaining().toNanos(), SECOND);
+      if (nanos == 0) {
+        onInvalid.accept(leadership);
+      } else {
+        thread.executeAt(process.trueTimeOf(process.nanoTime() + nanos), this::poll);
+      }
     }
 
     @Override

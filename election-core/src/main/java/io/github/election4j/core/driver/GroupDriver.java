@@ -439,6 +439,10 @@ public final class GroupDriver {
     peers.update(next.cluster().configuration());
     // A member that has ended will hear of no later leader, so it names none.
     lifecycle.publish(next.isEnded() ? endedView(next.role(), next.term(), next.cluster()) : next);
+    if (view.isMarkedExpired()) {
+      // The machine may hold a longer lease than readers see, and would lead without being active.
+      submit(new Input.LeaseExpired(next.term()));
+    }
     campaigns.onPublished(next);
     context.listener().onPublished(next);
   }

@@ -16,15 +16,21 @@ import io.github.election4j.core.platform.Clock;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicMarkableReference;
 
 /**
  * The view of one election that readers see. It takes no lock, so that {@code isLeader()} never
  * waits and a loss is visible at once. For any thread.
+ *
+ * <p>A reader that finds the lease expired marks the view before it says so, and a marked lease is
+ * never extended (design, section 4 rule 10, Validity). Otherwise a thread that has computed a
+ * renewal before a pause could publish it after a task has returned because of the expiry.
  */
 public final class PublishedView {
 
-  private final AtomicReference<NodeView> current;
+  /** The mark says that a reader has seen the lease of this view expired. */
+  private final AtomicMarkableReference<NodeView> current;
+
   private final Clock clock;
   private final LeaseListener leaseListener;
   private final Queue<Runnable> watchers = new ConcurrentLinkedQueue<>();
@@ -40,18 +46,38 @@ public final class PublishedView {
   }
 
   public PublishedView(NodeView first, Clock clock, LeaseListener leaseListener) {
-    this.current = new AtomicReference<>(first);
+    this.current = new AtomicMarkableReference<>(first, false);
     this.clock = clock;
     this.leaseListener = leaseListener;
   }
 
   public NodeView current() {
-    return requireNonNull(current.get());
+    return requireNonNull(current.getReference());
   }
 
   /** Whether this member is the active leader at this moment. */
   public boolean isActive() {
-    return current().isActive(clock.nanoTime());
+    return remainingNanos(current().term()) > 0;
+  }
+
+  /**
+   * How long this member stays active in a term without a renewal; 0 if it is not active. Once the
+   * result has fallen to 0, it stays 0 for that term.
+   */
+  public long remainingNanos(long term) {
+    for (NodeView view = current(); view.holdsLease(term); view = current()) {
+      long now = clock.nanoTime();
+      // If attemptMark fails, the view was replaced, and its successor may have a longer lease.
+      if (!view.lease().isExpired(now) || current.attemptMark(view, true)) {
+        return view.remainingNanos(now);
+      }
+    }
+    return 0;
+  }
+
+  /** Whether a reader has seen the published lease expired, so that nothing can extend it. */
+  boolean isMarkedExpired() {
+    return current.isMarked();
   }
 
   /**
@@ -69,15 +95,19 @@ public final class PublishedView {
 
   /**
    * Replaces the view, and returns false if the member has ended. The view of an ended member is
-   * final: a step that was stuck meanwhile must not make a closed member lead again.
+   * final: a step that was stuck meanwhile must not make a closed member lead again. A marked lease
+   * stays in place of any lease that {@code next} holds in the same term.
    */
-  boolean publish(NodeView view) {
+  boolean publish(NodeView next) {
     for (NodeView before = current(); !before.isEnded(); before = current()) {
+      boolean marked = current.isMarked();
+      boolean staysExpired = marked && next.holdsLease(before.term());
+      NodeView view = staysExpired ? withLease(next, before.lease()) : next;
       if (view.lease().equals(Lease.NONE) && !before.lease().equals(Lease.NONE)) {
         // Before the view, so that no reader of the new view misses it.
         endedLease = before.lease();
       }
-      if (current.compareAndSet(before, view)) {
+      if (current.compareAndSet(before, view, marked, staysExpired)) {
         leaseListener.onLease(before.lease(), view.lease(), clock.nanoTime());
         notifyWatchers();
         return true;
@@ -86,12 +116,17 @@ public final class PublishedView {
     return false;
   }
 
+  private static NodeView withLease(NodeView view, Lease lease) {
+    return new NodeView(view.role(), view.term(), view.leader(), lease, view.cluster());
+  }
+
   /**
-   * Replaces a view by its renewal, unless a step has published another view meanwhile. The next
-   * confirmation then renews that one, by its own configuration.
+   * Replaces a view by its renewal, unless a reader has marked it, or a step has published another
+   * view meanwhile. The next confirmation then renews that one, by its own configuration.
    */
   void renew(NodeView view, NodeView renewed, long nowNanos) {
-    if (!renewed.lease().equals(view.lease()) && current.compareAndSet(view, renewed)) {
+    if (!renewed.lease().equals(view.lease())
+        && current.compareAndSet(view, renewed, false, false)) {
       leaseListener.onLease(view.lease(), renewed.lease(), nowNanos);
     }
   }
@@ -115,16 +150,12 @@ public final class PublishedView {
 
     @Override
     public boolean isValid() {
-      NodeView view = published.current();
-      return view.holdsLease(term) && view.isActive(published.clock.nanoTime());
+      return published.remainingNanos(term) > 0;
     }
 
     @Override
     public Duration remaining() {
-      NodeView view = published.current();
-      return view.holdsLease(term)
-          ? Duration.ofNanos(view.remainingNanos(published.clock.nanoTime()))
-          : Duration.ZERO;
+      return Duration.ofNanos(published.remainingNanos(term));
     }
 
     @Override

@@ -150,6 +150,7 @@ public final class ElectionMachine {
         handOver.yieldToPriority(nowNanos);
         handOver.tryToBegin(nowNanos);
       }
+      case Input.LeaseExpired expired -> onLeaseExpired(expired.term(), nowNanos);
       case Input.RepetitionEnded ignored -> duties.sendHeartbeatsSoon(nowNanos);
       case Input.PromiseWanted wanted -> onPromiseWanted(wanted.promiseNanos(), nowNanos);
       case Input.CallFailed failed ->
@@ -237,6 +238,12 @@ public final class ElectionMachine {
           Cause.SUSPENDED,
           "the machine was suspended or its clock was set: the wall clock jumped by %d ms"
               .formatted(nanos / 1_000_000));
+    }
+  }
+
+  private void onLeaseExpired(long term, long nowNanos) {
+    if (state.view().holdsLease(term)) {
+      stepDown.stepDown(nowNanos, Cause.LEASE_ENDED, "its lease expired during a renewal");
     }
   }
 

@@ -69,6 +69,12 @@ public sealed interface Input {
     }
   }
 
+  /**
+   * A reader has seen the lease of a term expired before its renewal was published. Tasks may have
+   * returned because of that, so the leadership must end (design, section 4 rule 10, Validity).
+   */
+  record LeaseExpired(long term) implements Input {}
+
   /** The transport has stopped repeating this leader's heartbeat to a peer. */
   record RepetitionEnded() implements Input {}
 

@@ -42,6 +42,11 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
     return held && nowNanos - fromNanos >= 0 && nowNanos - untilNanos < 0;
   }
 
+  /** Whether the leader holds it beyond its end, because it has not stepped down yet. */
+  public boolean isExpired(long nowNanos) {
+    return held && nowNanos - untilNanos >= 0;
+  }
+
   /** Whether the leader has given it up, and nobody else can be active yet. */
   public boolean isGivenUp(long nowNanos) {
     return !held && !equals(NONE) && nowNanos - untilNanos < 0;

@@ -143,7 +143,7 @@ public final class Monitor implements GroupListener {
 
   public ElectionStatus status() {
     NodeView view = sources.view().current();
-    long now = clock.nanoTime();
+    long remainingNanos = sources.view().remainingNanos(view.term());
     List<PeerStatus> others = health.peers(view);
     return new ElectionStatus(
         self.id(),
@@ -151,8 +151,8 @@ public final class Monitor implements GroupListener {
         view.role(),
         view.term(),
         view.leader(),
-        view.isActive(now),
-        Duration.ofNanos(view.remainingNanos(now)),
+        remainingNanos > 0,
+        Duration.ofNanos(remainingNanos),
         sources.margin().smallest(),
         view.cluster().configuration().id(),
         Configurations.of(view.cluster().configuration()),

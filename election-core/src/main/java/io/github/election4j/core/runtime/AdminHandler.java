@@ -70,15 +70,15 @@ final class AdminHandler {
    */
   private StatusReply status(Origin origin) {
     NodeView view = parts.view().current();
-    long now = parts.platform().nanoTime();
+    long remainingNanos = parts.view().remainingNanos(view.term());
     boolean showAddresses = origin.loopback() || isOperator(origin);
     return new StatusReply(
         new Sender(self, 0, ConfigurationMember.UNKNOWN_IDENTITY),
         MemberRole.valueOf(view.role().name()),
         view.term(),
         view.leader().map(Leader::id),
-        view.isActive(now),
-        Math.min(view.remainingNanos(now), WireLimits.MAX_PROMISE_NANOS),
+        remainingNanos > 0,
+        Math.min(remainingNanos, WireLimits.MAX_PROMISE_NANOS),
         view.cluster()
             .configuration()
             .mapMembers(

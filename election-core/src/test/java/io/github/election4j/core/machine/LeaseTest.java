@@ -224,6 +224,19 @@ class LeaseTest {
   }
 
   @Test
+  @DisplayName("Design 4: an expiry that a reader has seen ends the leadership of that term only")
+  void expirySeenByReader() {
+    MachineDriver a = MachineDriver.confirmed("a", "b", "c");
+    a.step(new Input.LeaseExpired(a.term() - 1));
+    assertTrue(a.isActive());
+
+    a.step(new Input.LeaseExpired(a.term()));
+
+    assertEquals(Role.FOLLOWER, a.role());
+    assertEquals(1, a.events(ElectionEvent.LeadershipLost.class).size());
+  }
+
+  @Test
   @DisplayName("Design 4: a sole voter's lease has no end, however late its timer is")
   void soleVoter() {
     MachineDriver a = MachineDriver.leading("a");

@@ -5,6 +5,7 @@
 package io.github.election4j.core.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
@@ -14,6 +15,8 @@ import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.DriverParts;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.Verdict;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
@@ -68,6 +71,24 @@ class GroupDriverTest {
     assertTrue(
         lost.isBefore(gained.plus(HandDrivenGroup.LONGER_THAN_THE_LEASE)),
         () -> "gained at %s, lost at %s".formatted(gained, lost));
+  }
+
+  @Test
+  @DisplayName("steps down if a reader has seen the lease expire before a step publishes a renewal")
+  void renewalAfterSeenExpiry() {
+    member.pass(HandDrivenGroup.HEARTBEAT);
+    Duration left = Duration.ofNanos(member.view().remainingNanos(member.nanoTime()));
+    member.passUnnoticed(left);
+    assertFalse(member.parts().view().isActive());
+
+    // The earlier time stands for a step that has read the clock before the pause.
+    member.passUnnoticed(left.negated());
+    member.answer("b", Heartbeat.class, Verdict.GRANTED);
+    member.passUnnoticed(left);
+
+    assertFalse(member.parts().view().isActive());
+    assertTrue(only(LeadershipLost.class).reason().contains("lease expired"));
+    assertEquals(Role.FOLLOWER, member.role());
   }
 
   @Test

@@ -34,8 +34,12 @@ class EveryInputIsDrawnTest {
   /** At most: it ends when all has been drawn. */
   private static final long SEEDS = 250;
 
-  /** Founders find one another in runs of their own: GatheringTest. */
-  private static final Set<String> DRAWN_ELSEWHERE = Set.of("FoundersDiscovered", "CallNonMember");
+  /**
+   * Founders find one another in runs of their own: GatheringTest. {@code LeaseExpired} needs a
+   * reader beside a preempted step, which only the byte-level simulation has.
+   */
+  private static final Set<String> DRAWN_ELSEWHERE =
+      Set.of("FoundersDiscovered", "CallNonMember", "LeaseExpired");
 
   /** All founders are given the same members here, and a successor is rarely found unfit. */
   private static final Set<Verdict> RARE =

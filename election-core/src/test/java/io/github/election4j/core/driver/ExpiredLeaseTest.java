@@ -1,0 +1,127 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Leadership;
+import io.github.election4j.Role;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.wire.Configuration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Design, section 4 rule 10, Validity. The first lease ends at 100, and its renewal at 200. */
+@DisplayName("A published lease")
+class ExpiredLeaseTest {
+
+  private enum Reader {
+    IS_LEADER,
+    IS_VALID,
+    REMAINING
+  }
+
+  private final PausingClock clock = new PausingClock();
+  private final NodeView first = leading(1, 100);
+  private final PublishedView view = new PublishedView(first, clock, (before, after, now) -> {});
+  private final Leadership leadership = view.leadership(1);
+
+  /** Runs {@link #pause} once, between a reader's reading of the view and that of the time. */
+  private static final class PausingClock implements Clock {
+
+    private long nowNanos;
+    private Runnable pause = () -> {};
+
+    @Override
+    public long nanoTime() {
+      Runnable once = pause;
+      pause = () -> {};
+      once.run();
+      return nowNanos;
+    }
+
+    @Override
+    public Instant wallTime() {
+      return Instant.EPOCH;
+    }
+  }
+
+  private static NodeView leading(long term, long untilNanos) {
+    return new NodeView(
+        Role.LEADER,
+        term,
+        Optional.empty(),
+        new Lease(true, 0, untilNanos),
+        new NodeView.Cluster(Configuration.NONE, Optional.empty()));
+  }
+
+  private boolean isValidFor(Reader reader) {
+    return switch (reader) {
+      case IS_LEADER -> view.isActive();
+      case IS_VALID -> leadership.isValid();
+      case REMAINING -> leadership.remaining().isPositive();
+    };
+  }
+
+  private void expireFor(Reader reader) {
+    clock.nowNanos = 100;
+    assertFalse(isValidFor(reader));
+  }
+
+  private void assertExpiredForAll() {
+    for (Reader reader : Reader.values()) {
+      assertFalse(isValidFor(reader), reader::name);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("that a reader has seen expired is not renewed by a confirmation that came in time")
+  void lateConfirmation(Reader reader) {
+    expireFor(reader);
+    view.renew(first, leading(1, 200), 99);
+    assertExpiredForAll();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("that a reader has seen expired is not renewed by steps that began in time")
+  void lateSteps(Reader reader) {
+    expireFor(reader);
+    view.publish(leading(1, 150));
+    view.publish(leading(1, 200));
+    assertExpiredForAll();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("that a reader has seen expired does not affect the next term")
+  void nextTerm(Reader reader) {
+    expireFor(reader);
+    view.publish(leading(2, 150));
+    view.renew(view.current(), leading(2, 200), 100);
+    assertEquals(100, view.leadership(2).remaining().toNanos());
+    assertFalse(leadership.isValid());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @DisplayName("that was renewed while a reader was paused is valid for that reader")
+  void pausedReader(Reader reader) {
+    clock.pause =
+        () -> {
+          view.renew(first, leading(1, 200), 50);
+          clock.nowNanos = 150;
+        };
+    assertTrue(isValidFor(reader));
+  }
+}
