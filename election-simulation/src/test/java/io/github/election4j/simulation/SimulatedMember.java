@@ -9,19 +9,19 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
-import io.github.election4j.Role;
+import io.github.election4j.core.driver.CloseSequence;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.core.driver.PublishedView;
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.LeaseMargin;
 import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.RequestHeader;
@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One start of one member: the real machine, driver, monitor and transport. It wires, starts and
- * closes them in the order of the core's runtime, which cannot run here because it blocks.
+ * One start of one member: the real machine, driver, monitor, transport and close. It wires and
+ * starts them in the order of the core's runtime, which cannot run here because it blocks.
  */
 final class SimulatedMember {
 
@@ -43,6 +43,7 @@ final class SimulatedMember {
   private final MemberChecker checker;
   private final PublishedView view;
   private final NonBlockingTransport transport;
+  private final MemberLog log;
   private final GroupDriver driver;
   private final PeerHandler peers;
 
@@ -65,7 +66,7 @@ final class SimulatedMember {
             parts.provider().open(context),
             checker,
             new RenewalPreemption(run, parts, view, name, this::check));
-    MemberLog log = MemberLog.beforeStart(group.name(), self.id());
+    log = MemberLog.beforeStart(group.name(), self.id());
     Monitor.Sources sources =
         new Monitor.Sources(
             view,
@@ -170,34 +171,19 @@ final class SimulatedMember {
     parts.main().execute(() -> peers.onTransportFailed("an injected fault"));
   }
 
-  /** Hands over, ends the machine, waits for the tasks or for a lease, and closes the transport. */
   void close(Runnable onClosed) {
     closing = true;
-    parts.main().execute(() -> handOver(() -> closeMachine(onClosed)));
+    Duration timeout = settings.handOver().closeTimeout();
+    parts
+        .main()
+        .execute(
+            () ->
+                CloseSequence.begin(driver, view, parts.core(), log)
+                    .finish(timeout, this::await, () -> closeTransport(onClosed)));
   }
 
-  private void handOver(Runnable next) {
-    if (view().role() != Role.LEADER) {
-      next.run();
-      return;
-    }
-    CompletableFuture<?> outcome =
-        driver.ask(Effect.HandOverEnded.class, () -> new Input.ResignRequested(Optional.empty()));
-    Duration timeout = settings.handOver().closeTimeout().multipliedBy(3).dividedBy(4);
-    parts.await(CompletableFuture.anyOf(outcome, driver.ended()), timeout, next);
-  }
-
-  private void closeMachine(Runnable onClosed) {
-    command(new Input.CloseRequested());
-    parts.await(
-        driver.ended(),
-        settings.handOver().closeTimeout().dividedBy(10),
-        () -> {
-          if (!view().isEnded()) {
-            driver.abandon();
-          }
-          parts.await(driver.inactive(), driver.leaseLeft(), () -> closeTransport(onClosed));
-        });
+  private void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
+    parts.await(done, Duration.ofNanos(deadline.remainingNanos()), next);
   }
 
   /** Production releases the store at the driver's end, so no new start can come before that. */

@@ -244,18 +244,22 @@ public final class GroupDriver {
 
   /** Takes the application's word on eligibility. Completes after the step, or at the end. */
   public CompletableFuture<?> setEligible(boolean eligible) {
+    return changeEligibility(() -> eligibility.set(Eligibility.Reason.APPLICATION, !eligible));
+  }
+
+  /** Makes the member ineligible for good. Completes after the step, or at the end. */
+  CompletableFuture<?> retire() {
+    return changeEligibility(eligibility::close);
+  }
+
+  private CompletableFuture<?> changeEligibility(Runnable change) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     executor.executeAsync(
         () -> {
-          eligibility.set(Eligibility.Reason.APPLICATION, !eligible);
+          change.run();
           executor.execute(() -> done.complete(null));
         });
     return CompletableFuture.anyOf(done, ended);
-  }
-
-  /** Makes the member ineligible for good, because its close has begun. */
-  public void retire() {
-    executor.executeAsync(eligibility::close);
   }
 
   public boolean isEligible() {

@@ -15,8 +15,10 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import java.time.Duration;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicMarkableReference;
+import java.util.function.Predicate;
 
 /**
  * The view of one election that readers see. It takes no lock, so that {@code isLeader()} never
@@ -135,6 +137,20 @@ public final class PublishedView {
   public Registration watch(Runnable watcher) {
     watchers.add(watcher);
     return () -> watchers.remove(watcher);
+  }
+
+  /** Completes as soon as the current view is {@code wanted}, possibly within a step. */
+  CompletableFuture<?> when(Predicate<NodeView> wanted) {
+    CompletableFuture<Void> found = new CompletableFuture<>();
+    Runnable check =
+        () -> {
+          if (wanted.test(current())) {
+            found.complete(null);
+          }
+        };
+    Registration watch = watch(check);
+    check.run();
+    return found.thenRun(watch::close);
   }
 
   public void notifyWatchers() {

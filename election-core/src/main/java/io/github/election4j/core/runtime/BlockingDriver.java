@@ -55,12 +55,7 @@ final class BlockingDriver {
    */
   <T extends Effect> T ask(Class<T> outcomeType, Supplier<Input> command, Deadline deadline)
       throws InterruptedException, TimeoutException {
-    return await(driver.ask(outcomeType, command), deadline);
-  }
-
-  /** The second half of {@link #ask}, for a command that has been given already. */
-  <T> T await(CompletableFuture<T> outcome, Deadline deadline)
-      throws InterruptedException, TimeoutException {
+    CompletableFuture<T> outcome = driver.ask(outcomeType, command);
     try {
       CompletableFuture.anyOf(outcome, driver.ended())
           .get(deadline.remainingNanos(), TimeUnit.NANOSECONDS);

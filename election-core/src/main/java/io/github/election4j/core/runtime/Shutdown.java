@@ -5,32 +5,22 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.ElectionException;
-import io.github.election4j.Role;
 import io.github.election4j.core.app.ElectionThreads;
+import io.github.election4j.core.driver.CloseSequence;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.Effect.HandOverEnded;
-import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 
 /**
- * Closes one election within its close timeout: hand-over, machine, port, threads. The sequence
- * runs once, on a thread of the {@link ClosePool}, so an interrupt of the caller cannot break it
- * off.
+ * Closes one election within its close timeout: it waits between the steps of the {@link
+ * CloseSequence}, and then for the election's threads. That runs once, on a thread of the {@link
+ * ClosePool}, so an interrupt of the caller cannot break it off.
  */
 final class Shutdown {
-
-  /** The hand-over may take this fraction of the close timeout. */
-  private static final double HAND_OVER_FRACTION = 0.75;
-
-  /** After this fraction of the close timeout the member ends without its machine. */
-  private static final double MACHINE_FRACTION = 0.85;
 
   private static final Duration LOG_FLUSH_TIMEOUT = Duration.ofMillis(100);
 
@@ -75,9 +65,8 @@ final class Shutdown {
     Deadline deadline = parts.deadline(closeTimeout);
     if (begun.complete(deadline)) {
       // Not on the pool's thread: the tasks of all elections must get their grace at the same time.
-      Optional<CompletableFuture<HandOverEnded>> handOver = beginHandOver();
-      driver.retire();
-      parts.host().closePool().submit(() -> run(handOver, deadline));
+      CloseSequence sequence = CloseSequence.begin(driver, parts.view(), parts.platform(), log);
+      parts.host().closePool().submit(() -> run(sequence, deadline));
     }
   }
 
@@ -98,24 +87,12 @@ final class Shutdown {
     }
   }
 
-  private void run(Optional<CompletableFuture<HandOverEnded>> handOver, Deadline deadline) {
+  private void run(CloseSequence sequence, Deadline deadline) {
     boolean queued = deadline.remainingNanos() < closeTimeout.toNanos() / 2;
-    Deadline handOverDeadline = afterFraction(HAND_OVER_FRACTION);
-    Deadline machineDeadline = afterFraction(MACHINE_FRACTION);
     try {
-      // A candidate may have won just as its close began.
-      Optional<CompletableFuture<HandOverEnded>> outcome = handOver.or(this::beginHandOver);
-      if (outcome.isPresent()) {
-        awaitHandOver(outcome.get(), handOverDeadline);
-      }
-      closeMachine(machineDeadline);
-      // Safety: peers may take a closed port as proof that no task of this member runs.
-      parts.blocking().awaitInactive();
-      parts.transport().close();
+      sequence.finish(closeTimeout, Shutdown::blockThenRun, parts.transport()::close);
       parts.events().close();
       awaitThreads(deadline, queued);
-    } catch (InterruptedException unexpected) {
-      log.warning("The close was interrupted", unexpected);
     } catch (RuntimeException | Error failure) {
       log.warning("The close failed, so the member was stopped by force", failure);
       driver.abandon();
@@ -136,40 +113,10 @@ final class Shutdown {
     }
   }
 
-  private Deadline afterFraction(double fraction) {
-    return parts.deadline(Duration.ofNanos((long) (closeTimeout.toNanos() * fraction)));
-  }
-
-  private Optional<CompletableFuture<HandOverEnded>> beginHandOver() {
-    return parts.view().current().role() == Role.LEADER
-        ? Optional.of(
-            driver.ask(HandOverEnded.class, () -> new Input.ResignRequested(Optional.empty())))
-        : Optional.empty();
-  }
-
-  private void awaitHandOver(CompletableFuture<HandOverEnded> outcome, Deadline deadline)
-      throws InterruptedException {
-    try {
-      HandOverEnded ended = parts.blocking().await(outcome, deadline);
-      log.debug(() -> "Hand-over at the close: " + ended);
-    } catch (IllegalStateException endedMeanwhile) {
-      log.debug(endedMeanwhile::getMessage);
-    } catch (TimeoutException late) {
-      log.warning(
-          "Closed without a hand-over, which did not finish within closeTimeout. The others elect a"
-              + " leader when the lease has expired.");
-    }
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // The view shows the result of the step.
-  private void closeMachine(Deadline deadline) throws InterruptedException {
-    driver.submitAsync(new Input.CloseRequested());
-    if (parts.blocking().awaitView(NodeView::isEnded, deadline).isEmpty()) {
-      log.warning(
-          "The member did not stop within closeTimeout and was stopped by force, which is safe."
-              + " Either the process is overloaded, or a call into the transport blocks.");
-      driver.abandon();
-    }
+  /** Because this blocks, {@link CloseSequence#finish} returns only after its last step. */
+  private static void blockThenRun(CompletableFuture<?> done, Deadline deadline, Runnable next) {
+    BlockingDriver.awaitUninterruptibly(done, deadline);
+    next.run();
   }
 
   /**

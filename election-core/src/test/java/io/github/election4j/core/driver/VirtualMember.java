@@ -60,6 +60,7 @@ final class VirtualMember {
   final GroupDriver driver;
   final Monitor monitor;
   final PublishedView view;
+  final SimulatedPlatform platform;
   int leaderships;
 
   /** How long a request takes to reach this member. */
@@ -83,8 +84,7 @@ final class VirtualMember {
     this.network = network;
     ElectionSettings settings = ElectionSettings.DEFAULTS.withGroup(group);
     SplittableRandom random = new SplittableRandom(self.id().hashCode());
-    SimulatedPlatform platform =
-        new SimulatedPlatform(timeline, new NodeClock(0, NodeClock.TRUE_RATE), random.split());
+    platform = new SimulatedPlatform(timeline, new NodeClock(0, NodeClock.TRUE_RATE), random.split());
     ElectionMachine machine =
         new ElectionMachine(
             new NodeIdentity(self, 1, Long.MIN_VALUE + self.id().hashCode()),
