@@ -29,9 +29,9 @@ import java.util.stream.Stream;
  * step for each of 1,000 elections would take 17 ms.
  *
  * <p>Confined to the executor, except for {@link #onConfirmed}, {@link #isStalled} and {@link
- * #confirmedNanos}.
+ * #leaseEndNanos}.
  */
-final class HeartbeatRepeater implements Confirmations {
+final class HeartbeatRepeater {
 
   /** An election is stalled when it has not run for this many leases. */
   static final int STALL_LEASES = 5;
@@ -44,6 +44,7 @@ final class HeartbeatRepeater implements Confirmations {
   private final LeaseRenewal renewal;
   private final long intervalNanos;
   private final MachineSettings settings;
+  private final Confirmations leaseEnds = this::leaseEndNanos;
 
   /** Immutable and replaced as a whole, because the transport's thread reads it. */
   private volatile List<Repetition> repetitions = List.of();
@@ -153,13 +154,12 @@ final class HeartbeatRepeater implements Confirmations {
     // One renewal for each beat is enough, so peers that confirm after the quorum cost no work.
     if (Lease.untilNanos(sentNanos, repetition.leaseNanos) - current.lease().untilNanos()
         >= intervalNanos / 2) {
-      view.renew(current, renewal.renew(current, this, nowNanos), nowNanos);
+      view.renew(current, renewal.renew(current, leaseEnds, nowNanos), nowNanos);
     }
   }
 
   /** Until when the confirmed beats of a peer support the lease. */
-  @Override
-  public long confirmedNanos(String peer, long neverNanos) {
+  private long leaseEndNanos(String peer, long neverNanos) {
     List<Repetition> all = repetitions;
     // By index: each beat of each election comes here, and an iterator would be garbage.
     for (int i = 0; i < all.size(); i++) {

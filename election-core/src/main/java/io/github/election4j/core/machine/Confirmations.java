@@ -12,5 +12,5 @@ package io.github.election4j.core.machine;
 public interface Confirmations {
 
   /** The latest such moment of a peer, or {@code neverNanos} if it has confirmed nothing. */
-  long confirmedNanos(String peer, long neverNanos);
+  long momentNanos(String peer, long neverNanos);
 }

@@ -49,7 +49,7 @@ final class Quorum {
       ConfigurationMember member = members.get(i);
       if (member.voter()) {
         moments[voters++] =
-            (member.id().equals(leader) ? leaderNanos : peers.confirmedNanos(member.id(), never))
+            (member.id().equals(leader) ? leaderNanos : peers.momentNanos(member.id(), never))
                 - never;
       }
     }
