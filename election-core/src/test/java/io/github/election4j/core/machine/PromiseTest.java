@@ -7,8 +7,13 @@ package io.github.election4j.core.machine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerReply.VoteReply;
 import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.PeerRequest.VoteRequest;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord.Ballot;
 import java.util.Optional;
@@ -216,5 +221,26 @@ class PromiseTest {
     a.heartbeat("b", 4, 10);
 
     assertEquals(LONG * MachineDriver.MILLISECOND, a.durable().orElseThrow().longestPromiseNanos());
+  }
+
+  /** Granting the repeated vote would make c the holder of the promise that b's lease rests on. */
+  @Test
+  @DisplayName("Design 4: a vote that the loser repeats does not take over the winner's promise")
+  void repeatedVoteAfterTheWinner() {
+    MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
+    Configuration ofLoser = a.configuration();
+    assertTrue(a.askVote("c", 1).granted());
+    Configuration ofWinner = ofLoser.withId(new ConfigurationId(1, ofLoser.id().version()));
+    long promiseNanos = LONG * MachineDriver.MILLISECOND;
+    a.request(new Heartbeat(a.header("b", 1), promiseNanos, ofWinner.id(), Optional.of(ofWinner)));
+    a.pass(200);
+
+    PeerReply repeated =
+        a.request(new VoteRequest(a.header("c", 1), ofLoser, promiseNanos, Optional.empty()));
+
+    assertEquals(Verdict.CONFIGURATION_OLDER, repeated.header().verdict());
+    VoteReply next = a.askVote("c", 2);
+    assertTrue(next.granted());
+    assertEquals((LONG - 200) * MachineDriver.MILLISECOND, next.remainingPromiseNanos());
   }
 }
