@@ -58,6 +58,10 @@ public interface Leadership {
    * Returns the remaining lease time, measured by the monotonic clock. A healthy leader renews the
    * lease with every heartbeat. Lock-free; never blocks; never throws.
    *
+   * <p>The lease of a sole voter has no end, so the result is decades. It shrinks to an ordinary
+   * lease when a second voter is added, and the leader then waits for one lease before it adds a
+   * third. If you keep the result as a deadline, read it again in each heartbeat interval.
+   *
    * @return zero if it is not valid
    */
   Duration remaining();

@@ -15,6 +15,7 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -28,6 +29,9 @@ final class Reconfiguration {
   private final LeaderDuties duties;
   private final HandOver handOver;
   private final BootstrapRules bootstrap;
+
+  /** Until when a leader that was the sole voter adds no third voter: see {@link #isHeld}. */
+  private OptionalLong heldUntilNanos = OptionalLong.empty();
 
   Reconfiguration(
       RaftState state, LeaderDuties duties, HandOver handOver, BootstrapRules bootstrap) {
@@ -190,7 +194,11 @@ final class Reconfiguration {
             state.settings.minimumQuorum(),
             peer -> handOver.isReady(leading, peer, nowNanos));
     switch (plan.next()) {
-      case ReconfigurationPlanner.Step step -> write(step.configuration());
+      case ReconfigurationPlanner.Step step -> {
+        if (!isHeld(step.configuration(), nowNanos)) {
+          write(step.configuration());
+        }
+      }
       case ReconfigurationPlanner.Wait ignored -> {}
       case ReconfigurationPlanner.LeaveLast ignored -> {
         if (handOver.hasSuccessor(leading, nowNanos)) {
@@ -205,6 +213,18 @@ final class Reconfiguration {
                 .formatted(state.configuration().id()));
       }
     }
+  }
+
+  /**
+   * Whether a step must wait because its voters could elect without this leader, whose lease had no
+   * end less than one lease ago. Tasks get that time to read the shorter lease. Otherwise a
+   * supervisor would keep its program running through a pause of this process, beside the next
+   * leader's (design, section 4 rule 14).
+   */
+  private boolean isHeld(Configuration next, long nowNanos) {
+    return next.voterCount() > 2
+        && heldUntilNanos.isPresent()
+        && !NanoTime.isDue(heldUntilNanos.getAsLong(), nowNanos);
   }
 
   /**
@@ -227,8 +247,10 @@ final class Reconfiguration {
     if (before.voters().equals(state.configuration().voters())) {
       state.updateRoleState(leading.with(change));
     } else {
-      ReconfigurationState unconfirmed =
-          change.unconfirmed(before, leaseBefore(leading, before, nowNanos));
+      long leaseUntilNanos = leaseBefore(leading, before, nowNanos);
+      heldUntilNanos =
+          before.voterCount() == 1 ? OptionalLong.of(leaseUntilNanos) : OptionalLong.empty();
+      ReconfigurationState unconfirmed = change.unconfirmed(before, leaseUntilNanos);
       state.updateRoleState(
           leading
               .with(unconfirmed)
