@@ -109,7 +109,7 @@ public final class ThreadLimiter {
 
   private void awaitRoom(Deque<Started> counted) {
     while (true) {
-      long now = System.nanoTime();
+      long now = platform.nanoTime();
       counted.removeIf(job -> job.ended || now - job.sinceNanos >= countedNanos);
       if (counted.size() < limit) {
         return;
@@ -118,7 +118,7 @@ public final class ThreadLimiter {
     }
   }
 
-  private static Started start(Job job) {
+  private Started start(Job job) {
     Thread dispatcher = Thread.currentThread();
     Started started = new Started();
     job.threads()
@@ -131,7 +131,7 @@ public final class ThreadLimiter {
                 LockSupport.unpark(dispatcher);
               }
             });
-    started.sinceNanos = System.nanoTime();
+    started.sinceNanos = platform.nanoTime();
     return started;
   }
 }
