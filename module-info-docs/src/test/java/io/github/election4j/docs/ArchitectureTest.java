@@ -4,7 +4,9 @@
  */
 package io.github.election4j.docs;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -12,7 +14,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,11 +44,12 @@ class ArchitectureTest {
       Pattern.compile(
           "io\\.github\\.election4j\\.(core\\.machine|wire)\\..*"
               + "|io\\.github\\.election4j\\.(Activation|ConfigurationException|Leader|Member"
-              + "|MembershipRules|Role|Election(Counters|Event|Settings))(\\$.*)?"
+              + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence"
+              + "|Election(Counters|Event|Exception|Settings))(\\$.*)?"
               + "|java\\.lang\\.(invoke\\.|runtime\\.)?(?!Thread|Inheritable|Scoped|System|Runtime\\b"
               + "|Process|Stack|Class\\w|Module)\\w+(\\$.*)?"
-              + "|java\\.util\\.(function\\.|stream\\.)?(?!Timer|Random|Splittable|UUID|Date|Cal"
-              + "|Greg|Scanner|Formatter|Service|Properties)\\w+(\\$.*)?"
+              + "|java\\.util\\.(function\\.|regex\\.|stream\\.)?(?!Timer|Random|Splittable|UUID"
+              + "|Date|Cal|Greg|Scanner|Formatter|Service|Properties)\\w+(\\$.*)?"
               + "|java\\.util\\.random\\.RandomGenerator|java\\.time\\.Duration"
               + "|java\\.nio\\.charset\\.\\w+");
 
@@ -151,16 +156,30 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("those of the machine use values alone: time and random are handed in")
+  @DisplayName("the limiter of threads reads the clock of its platform")
+  void threadLimiter() {
+    Set<String> used = graph(ArchitectureTest::topLevel).get(CORE + "platform.ThreadLimiter");
+    assertFalse(requireNonNull(used).contains("java.lang.System"));
+  }
+
+  @Test
+  @DisplayName("those of the machine, and all that they reach, use values alone")
   void machine() {
-    List<MatchResult> machine =
-        USES.stream().filter(use -> packageOf(use.group(1)).equals(CORE + "machine")).toList();
-    assertTrue(machine.size() > 100, "uses: " + machine.size());
-    assertEquals(
-        List.of(),
-        machine.stream()
-            .filter(use -> !PURE.matcher(use.group(2)).matches())
-            .map(use -> use.group(1) + " uses " + use.group(2))
-            .toList());
+    Map<String, Set<String>> graph = graph(UnaryOperator.identity());
+    Set<String> reached = new TreeSet<>(graph.keySet());
+    reached.removeIf(type -> !packageOf(type).equals(CORE + "machine"));
+    assertTrue(reached.size() > 100, "classes: " + reached.size());
+    Deque<String> open = new ArrayDeque<>(reached);
+    List<String> violations = new ArrayList<>();
+    for (String user = open.poll(); user != null; user = open.poll()) {
+      for (String used : graph.getOrDefault(user, Set.of())) {
+        if (!PURE.matcher(used).matches()) {
+          violations.add(user + " uses " + used);
+        } else if (reached.add(used)) {
+          open.add(used);
+        }
+      }
+    }
+    assertEquals(List.of(), violations);
   }
 }
