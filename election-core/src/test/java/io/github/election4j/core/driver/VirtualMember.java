@@ -84,7 +84,8 @@ final class VirtualMember {
     this.network = network;
     ElectionSettings settings = ElectionSettings.DEFAULTS.withGroup(group);
     SplittableRandom random = new SplittableRandom(self.id().hashCode());
-    platform = new SimulatedPlatform(timeline, new NodeClock(0, NodeClock.TRUE_RATE), random.split());
+    platform =
+        new SimulatedPlatform(timeline, new NodeClock(0, NodeClock.TRUE_RATE), random.split());
     ElectionMachine machine =
         new ElectionMachine(
             new NodeIdentity(self, 1, Long.MIN_VALUE + self.id().hashCode()),
