@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @DisplayName("A published lease")
 class ExpiredLeaseTest {
 
-  private enum Reader {
+  enum Reader {
     IS_LEADER,
     IS_VALID,
     REMAINING
