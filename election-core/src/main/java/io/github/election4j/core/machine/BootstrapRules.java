@@ -82,10 +82,18 @@ final class BootstrapRules {
     }
   }
 
+  /** Safety: a paused process reads no call of its cluster, so a pause is no part of the wait. */
+  void onPaused(long pauseNanos) {
+    if (waitEndNanos.isPresent()) {
+      waitEndNanos = OptionalLong.of(waitEndNanos.getAsLong() + pauseNanos);
+    }
+  }
+
   /**
-   * Whether this node must not help to elect the first leader of a given list yet: not all founders
-   * have shown that list, and the wait for them is not over. A sole voter has nobody to ask, and
-   * always waits. A discovered list has no such wait, because its winner needs all its members.
+   * * Whether this node must not help to elect the first leader of a given list yet: not all
+   * founders have shown that list, and the wait for them is not over. A sole voter has nobody to
+   * ask, and always waits. A discovered list has no such wait, because its winner needs all its
+   * members.
    */
   boolean awaitsAnswers(Configuration list, long nowNanos) {
     return BootstrapState.isBeforeFirstElection(list)
@@ -148,15 +156,20 @@ final class BootstrapRules {
   }
 
   /**
-   * How a refusal shows that the peer has a cluster. A joining member of an earlier release also
-   * replies {@code NOT_A_MEMBER}, but in term 0. A member hides its incarnation once its bootstrap
-   * is over.
+   * How a refusal shows that the peer has a cluster. A member hides its incarnation once its
+   * bootstrap is over. In an earlier release, a member without a configuration also replies {@code
+   * NOT_A_MEMBER} to a discovered list, but names no leader.
    */
   private Optional<String> evidenceOfCluster(String peer, ReplyHeader reply) {
     return switch (reply.verdict()) {
       case WRONG_IDENTITY -> Optional.of("knows this member with another " + state.storage);
       case NOT_A_MEMBER ->
-          Optional.of("does not list this member").filter(text -> reply.term() > 0);
+          Optional.of("does not list this member")
+              .filter(
+                  text ->
+                      reply.hints().leader().isPresent()
+                          || (reply.term() > 0
+                              && !Configurations.allowsDiscovery(state.configuration())));
       case FOUNDERS_DIFFER ->
           Optional.of("has other members")
               .filter(

@@ -85,6 +85,15 @@ record BootstrapState(
     return new BootstrapState(Set.of(), disagreements, yielded);
   }
 
+  /**
+   * A stored record without members, at a node that was given a list, shows that it has yielded.
+   */
+  static BootstrapState initial(VoteRecord record, Configuration given) {
+    return record.configuration().equals(Configuration.NONE) && isInProgress(given)
+        ? YIELDED
+        : NONE;
+  }
+
   /** The record that a node starts with. */
   static VoteRecord initialRecord(Optional<VoteRecord> stored, Configuration given, long identity) {
     return stored
@@ -95,17 +104,21 @@ record BootstrapState(
   /**
    * Gives a restarted founder its new list if the stored one is unconfirmed, so that a mistyped
    * list can be corrected without a new state directory. Vote and promise are kept. Safety: a
-   * discovered list with which a leader was elected stays, because that leader may be active.
+   * discovered list with which a leader was elected stays, because that leader may be active. Any
+   * other discovered list is dropped.
    */
   private static VoteRecord withCorrectedFounders(VoteRecord stored, Configuration given) {
     boolean bound =
         isDiscovered(stored.configuration()) && hasElectedLeader(stored.configuration());
+    // Safety: the other discovered members may have founded a cluster since they were asked.
+    boolean unasked =
+        isDiscovered(stored.configuration()) && isBeforeFirstElection(stored.configuration());
     boolean corrected =
         isInProgress(stored.configuration())
             && !bound
             && isInProgress(given)
             && stored.configuration().origin() != given.origin();
-    return corrected
+    return corrected || unasked
         ? new VoteRecord(
             stored.ballot(),
             given,

@@ -12,8 +12,9 @@ import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.Verdict;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,6 +31,9 @@ import java.util.stream.Collectors;
  */
 final class DiscoveredBootstrap {
 
+  /** An answer counts for this many lookups, because its sender may found a cluster afterwards. */
+  private static final int MAX_CONSENT_LOOKUPS = 3;
+
   private final RaftState state;
   private final ConfigurationInstaller installer;
   private final Warnings warnings;
@@ -40,8 +44,11 @@ final class DiscoveredBootstrap {
   /** The ids of the other members of the latest lookup, if this node is among the founders. */
   private Set<String> others = Set.of();
 
-  /** Those of {@link #others} whose latest answer said that they have no cluster and no list. */
-  private Set<String> consenting = Set.of();
+  /**
+   * Those of {@link #others} whose latest answer said that they have no cluster and no list, with
+   * the number of lookups since that answer.
+   */
+  private Map<String, Integer> consenting = Map.of();
 
   /** Since when an answer is missing, for the warning. */
   private OptionalLong waitingSinceNanos = OptionalLong.empty();
@@ -62,7 +69,9 @@ final class DiscoveredBootstrap {
     List<Member> asked = list.names(state.self) ? discovered.others() : List.of();
     others = asked.stream().map(Member::id).collect(Collectors.toUnmodifiableSet());
     consenting =
-        consenting.stream().filter(others::contains).collect(Collectors.toUnmodifiableSet());
+        consenting.entrySet().stream()
+            .filter(each -> others.contains(each.getKey()) && each.getValue() < MAX_CONSENT_LOOKUPS)
+            .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, each -> each.getValue() + 1));
     updateList(nowNanos);
     for (Member other : asked) {
       PeerRequest poll = new PreVoteRequest(state.header(state.nextRound()), state.term(), found);
@@ -82,23 +91,24 @@ final class DiscoveredBootstrap {
 
   /**
    * Takes an answer that shows no cluster. A node without a configuration replies {@code
-   * NOT_A_VOTER}, or {@code NOT_A_MEMBER} if it is of an earlier release.
+   * NOT_A_VOTER}, or {@code NOT_A_MEMBER} in term 0 if it is of an earlier release.
    */
   void onAnswer(String peer, ReplyHeader reply, long nowNanos) {
     if (isAsking(peer)) {
-      Set<String> all = new HashSet<>(consenting);
-      if (reply.verdict() == Verdict.NOT_A_VOTER || reply.verdict() == Verdict.NOT_A_MEMBER) {
-        all.add(peer);
+      Map<String, Integer> all = new HashMap<>(consenting);
+      if (reply.verdict() == Verdict.NOT_A_VOTER
+          || (reply.verdict() == Verdict.NOT_A_MEMBER && reply.term() == 0)) {
+        all.put(peer, 0);
       } else {
         all.remove(peer);
       }
-      consenting = Set.copyOf(all);
+      consenting = Map.copyOf(all);
       updateList(nowNanos);
     }
   }
 
   private void updateList(long nowNanos) {
-    boolean answered = consenting.containsAll(others);
+    boolean answered = consenting.keySet().containsAll(others);
     waitingSinceNanos =
         answered ? OptionalLong.empty() : OptionalLong.of(waitingSinceNanos.orElse(nowNanos));
     Configuration next = answered ? found : Configuration.NONE;
@@ -109,7 +119,7 @@ final class DiscoveredBootstrap {
 
   private void warnIfOverdue(Member other, long nowNanos) {
     boolean overdue =
-        !consenting.contains(other.id())
+        !consenting.containsKey(other.id())
             && nowNanos - waitingSinceNanos.orElse(nowNanos) > state.settings.bootstrapWaitNanos();
     warnings.warnOrClear(
         overdue, other.id(), "no answer", () -> BootstrapMessages.waitsForAnswer(other));

@@ -327,6 +327,7 @@ public final class ElectionMachine {
   private void detectLateTimer(long nowNanos) {
     long limit = state.settings.timing().heartbeatNanos();
     if (armedNanos.isPresent() && nowNanos - armedNanos.getAsLong() > limit) {
+      bootstrap.onPaused(nowNanos - armedNanos.getAsLong());
       armedNanos = OptionalLong.empty();
       boolean trusts =
           state.leader().isPresent()

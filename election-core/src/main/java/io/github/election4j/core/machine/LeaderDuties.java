@@ -186,28 +186,19 @@ final class LeaderDuties {
 
   /** Sends the configuration, too, if the peer does not have it. */
   private void send(RequestHeader header, long promiseNanos, String peer) {
-    send(
-        header,
-        promiseNanos,
-        peer,
-        !leading().progress().isHeldBy(peer, state.configuration().id()));
-  }
-
-  private void send(
-      RequestHeader header, long promiseNanos, String peer, boolean withConfiguration) {
     Configuration configuration = state.configuration();
-    Optional<Configuration> shown =
-        withConfiguration ? Optional.of(configuration) : Optional.empty();
+    Optional<Configuration> missing =
+        leading().progress().isHeldBy(peer, configuration.id())
+            ? Optional.empty()
+            : Optional.of(configuration);
     state.emit(
-        new Effect.Call(peer, new Heartbeat(header, promiseNanos, configuration.id(), shown), 0));
+        new Effect.Call(peer, new Heartbeat(header, promiseNanos, configuration.id(), missing), 0));
   }
 
-  /** Sends a peer the configuration in a round of its own, even if it has confirmed that before. */
+  /** Sends the next round at once, with the configuration for a peer that may have lost it. */
   void sendConfiguration(String peer, long nowNanos) {
-    if (!isReleased()) {
-      RequestHeader header = beginRound(nowNanos, leading().progress().heartbeatDueNanos());
-      send(header, regularPromiseNanos(peer, leading()), peer, true);
-    }
+    state.updateRoleState(leading().with(leading().progress().withoutConfigurationOf(peer)));
+    sendHeartbeatsUnlessReleased(nowNanos);
   }
 
   /**

@@ -64,7 +64,7 @@ final class RaftState {
   private Optional<List<ConfigurationMember>> inherited = Optional.empty();
   private Incarnations incarnations = Incarnations.NONE;
   private CampaignHolds holds = CampaignHolds.NONE;
-  private BootstrapState bootstrap = BootstrapState.NONE;
+  private BootstrapState bootstrap;
   private boolean eligible = true;
 
   /** The peers whose latest heartbeat reply said that they are not eligible. */
@@ -98,6 +98,7 @@ final class RaftState {
         new DurableState(
             new Sender(self, incarnation, record.identity(), identity.self().priority()), record);
     this.outbox = new Outbox(durable);
+    this.bootstrap = BootstrapState.initial(record, founders);
     this.role = isVoter() ? new RoleState.Follower(0) : new RoleState.Observer(0);
   }
 

@@ -148,6 +148,7 @@ final class Replies {
         && state.role() instanceof Leader leading
         && !leading.progress().hasAckedAfter(reply.round(), peer.id())) {
       state.updateRoleState(leading.with(leading.progress().withoutConfigurationOf(peer.id())));
+      // A request that had the configuration is not repeated, or each refusal would cause the next.
       if (BootstrapRules.configurationIn(request).isEmpty()) {
         duties.sendConfiguration(peer.id(), nowNanos);
       }

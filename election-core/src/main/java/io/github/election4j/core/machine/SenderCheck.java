@@ -77,10 +77,14 @@ final class SenderCheck {
     if (duplicate != Verdict.GRANTED) {
       return duplicate;
     }
-    if (state.isSoleVoter() && !effective.equals(state.configuration())) {
+    boolean newer = !effective.equals(state.configuration());
+    if (newer && state.isSoleVoter()) {
       installer.rejoin(effective, nowNanos);
+    } else if (newer && isEmptyFounderIn(effective)) {
+      // Safety: this ends the bootstrap, so it must not depend on whether the request is granted.
+      installer.install(effective, nowNanos);
     }
-    if (shown.isPresent()) {
+    if (shown.isPresent() && !BootstrapState.isComplete(shown.get())) {
       bootstrap.onRequestWithSameList(sender.id());
     }
 
@@ -89,10 +93,17 @@ final class SenderCheck {
         : Verdict.GRANTED;
   }
 
+  /** Whether this node still bootstraps, although a cluster has recorded another disk for it. */
+  private boolean isEmptyFounderIn(Configuration newer) {
+    return BootstrapState.isBeforeFirstElection(state.configuration())
+        && BootstrapState.isComplete(newer)
+        && !state.isVoterIn(newer);
+  }
+
   /**
-   * Records the sender of a request. Its incarnation counts only if the sender is verified and the
-   * request is not refused as disruptive. Otherwise a copy of a state directory could silence the
-   * real member.
+   * * Records the sender of a request. Its incarnation counts only if the sender is verified and
+   * the request is not refused as disruptive. Otherwise a copy of a state directory could silence
+   * the real member.
    */
   void recordSender(Sender sender, Input.Caller caller, boolean disruptive) {
     boolean verified = caller.proved() || isIdentified(sender);

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Activation;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.wire.Configuration;
@@ -98,6 +99,40 @@ class ExistingClusterTest {
         b.pass(FoundersTest.WAIT).request(new PreVoteRequest(b.header("c", 0), 1, list)).granted());
   }
 
+  @Test
+  @DisplayName("a refused vote request of the cluster is no agreement, and ends the bootstrap")
+  void askedForAVote() {
+    MachineDriver a = founder("a", "b", "c");
+    a.request(new PreVoteRequest(a.header("b", 0), 1, a.configuration()));
+    Configuration grown = FoundersTest.grown(a, 4, "a", "b", "c", "d", "e");
+
+    a.request(new PeerRequest.VoteRequest(a.header("c", 5), grown, MILLISECOND, Optional.empty()));
+
+    assertEquals(grown, a.configuration());
+    assertEquals(Role.OBSERVER, a.pass(60_000).role());
+  }
+
+  @Test
+  @DisplayName("a pause of the founder's process is no part of its wait")
+  void pausedFounder() {
+    MachineDriver a = founder("a").pass(200).standStill(10_000);
+
+    assertEquals(Role.FOLLOWER, a.pass(FoundersTest.WAIT - 300).role());
+    assertTrue(a.pass(200).isActive());
+  }
+
+  @Test
+  @DisplayName("a founder that has dropped its list takes none after a restart either")
+  void yieldedAndRestarted() {
+    MachineDriver b = founder("b", "a", "c");
+    Configuration list = b.configuration();
+    refuse(b, b.lastCall("a", PreVoteRequest.class), "a", Verdict.WRONG_IDENTITY, 4, Hints.NONE);
+
+    b = founder(Activation.WHEN_EXCLUSIVE, b.durable(), "b", "a", "c").pass(60_000);
+
+    assertFalse(b.request(new PreVoteRequest(b.header("c", 0), 1, list)).granted());
+  }
+
   // ---- members of the cluster
 
   @Test
@@ -107,7 +142,7 @@ class ExistingClusterTest {
     Heartbeat plain = a.lastCall("b", Heartbeat.class);
 
     refuseHeartbeat(a, plain);
-    Heartbeat full = a.calls(Heartbeat.class).getFirst();
+    Heartbeat full = a.lastCall("b", Heartbeat.class);
     refuseHeartbeat(a, full);
 
     assertEquals(Optional.empty(), plain.configuration());
@@ -128,7 +163,7 @@ class ExistingClusterTest {
             MachineDriver.confirmed("a", "b", "c"), MachineDriver.following(3, "a", "b", "c"))) {
       a.step(new Input.PeerReconnected("c"));
 
-      Effect.Call call = a.only(Effect.Call.class);
+      Effect.Call call = a.every(Effect.Call.class).getLast();
       assertEquals("c", call.peer());
       assertEquals(Optional.of(a.configuration()), BootstrapRules.configurationIn(call.request()));
       a.step(new Input.PeerReconnected("stranger"));
@@ -198,5 +233,29 @@ class ExistingClusterTest {
     assertEquals(Configuration.NONE, a.configuration());
     assertEquals(1, warnings(a).size());
     assertTrue(warnings(a).getFirst().contains("'y' at y:1"), warnings(a)::toString);
+  }
+
+  @Test
+  @DisplayName("an answer counts for a few lookups, and not after a restart")
+  void consentAges() {
+    MachineDriver a = lookUp(discovering(), "x");
+    answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
+    MachineDriver restarted =
+        new MachineDriver(membersOf("a"), Configuration.NONE, SETTINGS, a.durable());
+
+    assertEquals(3, lookUp(lookUp(lookUp(a, "x"), "x"), "x").configuration().members().size());
+    assertEquals(Configuration.NONE, lookUp(a, "x").configuration());
+    assertEquals(Configuration.NONE, restarted.configuration());
+  }
+
+  @Test
+  @DisplayName("an earlier release that has voted and has no list is waited for, not joined")
+  void earlierReleaseWithoutAList() {
+    MachineDriver a = lookUp(discovering(), "x");
+
+    answer(a, "x", Verdict.NOT_A_MEMBER, 1, Hints.NONE);
+
+    assertEquals(Configuration.NONE, a.configuration());
+    assertEquals(3, lookUp(a).configuration().members().size());
   }
 }

@@ -129,10 +129,15 @@ class LoneFounderTest {
     a.step(new Input.TimerFired(), 1_000 * MachineDriver.MILLISECOND);
     a.step(new Input.TimerFired(), 2_000 * MachineDriver.MILLISECOND);
     assertEquals(Role.FOLLOWER, a.view().role());
+    a.step(new Input.TimerFired(), 2_298 * MachineDriver.MILLISECOND);
     a.step(new Input.RecordDurable(), 2_299 * MachineDriver.MILLISECOND);
-    a.step(new Input.TimerFired(), 3_098 * MachineDriver.MILLISECOND);
+    for (long millis = 2_300; millis < 2_299 + WAIT; millis += MachineDriver.HEARTBEAT) {
+      a.step(new Input.TimerFired(), millis * MachineDriver.MILLISECOND);
+    }
     assertEquals(Role.FOLLOWER, a.view().role());
-    a.step(new Input.TimerFired(), 3_150 * MachineDriver.MILLISECOND);
+    a.step(
+        new Input.TimerFired(),
+        (2_300 + WAIT + MachineDriver.HEARTBEAT) * MachineDriver.MILLISECOND);
 
     assertEquals(Role.CANDIDATE, a.view().role());
   }

@@ -71,9 +71,11 @@ final class VirtualCluster {
   void found(List<Member> members) {
     nowNanos = -settings.bootstrapWaitNanos();
     meet(members);
+    nodes.keySet().forEach(id -> step(id, new Input.EligibilityChanged(false)));
+    pass(-nowNanos / MachineDriver.MILLISECOND, false);
     underWay().forEach(this::lose);
-    nowNanos = 0;
     for (String id : nodes.keySet()) {
+      step(id, new Input.EligibilityChanged(true));
       step(id, new Input.ResetRequested());
       step(id, new Input.TimerFired());
     }

@@ -162,6 +162,10 @@ class CountersTest {
     Configuration given = Configurations.bootstrap(HandDrivenGroup.MEMBERS);
     Configuration others = Configurations.bootstrap(HandDrivenGroup.MEMBERS.subList(1, 3));
     try (HandDrivenGroup founder = new HandDrivenGroup(new TestStore(), given)) {
+      // The founder waits for the answers of the others before it campaigns.
+      for (int beat = 0; beat < 100; beat++) {
+        founder.elapse(HandDrivenGroup.HEARTBEAT);
+      }
       assertLost(Defeat.INTERRUPTED, founder, it -> it.ask(it.preVoteRequest("c", 1, others)));
     }
   }
