@@ -72,6 +72,16 @@ public interface Election extends AutoCloseable {
   }
 
   /**
+   * Returns a builder for a replica, which has no id of its own and no disk. Call {@link
+   * ElectionBuilder#replicas(String)} on it.
+   *
+   * @return a builder with the default settings
+   */
+  static ElectionBuilder builder() {
+    return new ElectionBuilder("");
+  }
+
+  /**
    * Returns a builder that is configured from properties, with the same keys and values as the
    * options file of {@code election run}.
    *

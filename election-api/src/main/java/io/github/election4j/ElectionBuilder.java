@@ -25,11 +25,12 @@ import java.util.function.Supplier;
 /**
  * Configures and starts a member of a cluster. {@link Election} has an example.
  *
- * <p>Two settings are required. The first is the members: {@link #member(String, String)}, {@link
- * #expectMembers} or {@link #joining}. The second is where the vote is stored: exactly one of
- * {@link #stateDirectory}, {@link #voteStore} and {@link #volatileVotes()}. All other settings have
- * a default: {@link ElectionSettings#DEFAULTS}. Give all members of a cluster the same settings.
- * The initial members of a cluster must have the same list of members.
+ * <p>A replica needs only {@link #replicas(String)}. Any other member needs two settings. The first
+ * is the members: {@link #member(String, String)}, {@link #expectMembers} or {@link #joining}. The
+ * second is where the vote is stored: exactly one of {@link #stateDirectory}, {@link #voteStore}
+ * and {@link #volatileVotes()}. All other settings have a default: {@link
+ * ElectionSettings#DEFAULTS}. Give all members of a cluster the same settings. The initial members
+ * of a cluster must have the same list of members.
  *
  * <p>{@link #start()} checks all settings and reports all errors together. Only null is rejected
  * immediately, with a {@link NullPointerException} that names the argument. A builder is not
@@ -62,6 +63,8 @@ public final class ElectionBuilder {
   private ElectionPlan.UserThreads userThreads = ElectionPlan.UserThreads.VIRTUAL;
   private boolean rehearse = true;
   private boolean eligible = true;
+  private boolean firstTermFromClock;
+  private final ReplicaChoice replicas = new ReplicaChoice();
   private Optional<GivenProperties> properties = Optional.empty();
 
   ElectionBuilder(String id) {
@@ -164,7 +167,84 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the priority of this member. It replaces the priority in the list of members. Initial
+   * Makes this member a replica: one of any number of equal processes without stable names and
+   * without disks, such as the pods of a Deployment. Use it with {@link Election#builder()}, in
+   * place of the members and the state directory. The member's id is its address. The leader admits
+   * and drops the members, so {@link Election#updateMembers} and {@link Election#syncMembers} are
+   * refused.
+   *
+   * <p>At most one leader is active <b>if the list names every process that runs,</b> apart from
+   * the {@linkplain #replicaStaleness staleness}. A cluster is founded only when every listed
+   * process has answered, and has run for that long. The same holds after most voters have crashed
+   * together.
+   *
+   * @param addresses one {@code NAME:PORT}, which stands for all addresses of that DNS name, or a
+   *     fixed list such as {@code 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}
+   * @return this builder
+   */
+  public ElectionBuilder replicas(String addresses) {
+    replicas.text = Optional.of(requireNonNull(addresses, "addresses"));
+    replicas.supplier = Optional.empty();
+    return this;
+  }
+
+  /**
+   * Makes this member a replica, as {@link #replicas(String)} does, with addresses from any source.
+   *
+   * @param addresses returns the addresses of all running replicas, spelled alike for all of them.
+   *     It is called about once a second on a virtual thread while this member leads or has no
+   *     leader, and once by {@link #start()} unless {@link #replicaAddress} is set. It may block.
+   *     An exception or an empty result changes nothing
+   * @return this builder
+   */
+  public ElectionBuilder replicas(Supplier<? extends Collection<String>> addresses) {
+    replicas.supplier = Optional.of(requireNonNull(addresses, "addresses"));
+    replicas.text = Optional.empty();
+    return this;
+  }
+
+  /**
+   * Sets the address of this replica. By default it takes the first listed address of this machine
+   * that is free. If a DNS name does not list this machine yet, it takes the address of its host
+   * name.
+   *
+   * @param address as the list spells it. With a DNS name, a host without a port will do
+   * @return this builder
+   */
+  public ElectionBuilder replicaAddress(String address) {
+    replicas.address = Optional.of(requireNonNull(address, "address"));
+    return this;
+  }
+
+  /**
+   * Sets how far the list of replicas may lag behind the running processes, through all caches. The
+   * founding of a cluster waits this long. A value that is too short can make two leaders active.
+   *
+   * @param longest by default 0 for a fixed list and 70 s for a supplier. For a DNS name it is 40 s
+   *     more than the JVM's address cache ({@code networkaddress.cache.ttl}), so usually 70 s too
+   * @return this builder
+   */
+  public ElectionBuilder replicaStaleness(Duration longest) {
+    replicas.staleness = Optional.of(requireNonNull(longest, "longest"));
+    return this;
+  }
+
+  /**
+   * Sets whether a new cluster begins at a term from the wall clock, in hundredths of a second
+   * since 1970, instead of at 1. A cluster that is created again then has higher fencing tokens
+   * than the one before. Such terms need 64 bits. Set it on all initial members or on none. It has
+   * no effect on a cluster that exists, and replicas always begin so.
+   *
+   * @param enabled default false
+   * @return this builder
+   */
+  public ElectionBuilder firstTermFromClock(boolean enabled) {
+    firstTermFromClock = enabled;
+    return this;
+  }
+
+  /**
+   * * Sets the priority of this member. It replaces the priority in the list of members. Initial
    * members need not know each other's priorities: each declares its own, and the leader records it
    * when the member first confirms the configuration. After that only {@link
    * Election#updateMembers} changes the priority; this setting has no effect, even after a restart.
@@ -495,10 +575,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Keeps term and vote in memory only. For tests, and for work that may happen twice. A restarted
-   * member has forgotten its vote and its promises and can vote a second time in the same term. So
-   * after a restart one term can have two leaders, and two leaders can be active at once. If all
-   * members were down at the same time, terms start from the beginning, and so do fencing tokens.
+   * Keeps term and vote in memory only. For tests, and for work that may happen twice; without
+   * disks, use {@link #replicas(String)}. A restarted member has forgotten its vote and its
+   * promises and can vote a second time in the same term. So after a restart one term can have two
+   * leaders, and two leaders can be active at once. If all members were down at the same time,
+   * terms start from the beginning, and so do fencing tokens.
    *
    * @return this builder
    */
@@ -593,15 +674,30 @@ public final class ElectionBuilder {
   Supplier<Election> checked(Providers providers) {
     Faults faults = new Faults();
     Optional<ElectionEngine> chosen = engine.or(() -> providers.engine(faults));
-    Optional<ElectionPlan> plan = plan(providers, faults);
+    Optional<Described> described = describe(providers, faults);
     faults.throwIfAny();
+    ElectionPlan plan = described.orElseThrow().plan();
     StartOptions options =
         StartOptions.DEFAULTS
             .withYieldAfter(yieldAfter)
             .withStretchUpTo(stretchUpTo())
-            .withEligible(eligible);
-    return () -> chosen.orElseThrow().start(plan.orElseThrow(), options);
+            .withEligible(eligible)
+            .withFirstTermFromClock(firstTermFromClock);
+    Optional<ReplicaChoice.Checked> replica = described.orElseThrow().replica();
+    if (replica.isEmpty()) {
+      return () -> chosen.orElseThrow().start(plan, options);
+    }
+    StartOptions ofReplica = options.withReplicas(replica.get().list());
+    return () ->
+        replica.get().start(self -> chosen.orElseThrow().start(planAt(self, plan), ofReplica));
   }
+
+  private static ElectionPlan planAt(Member self, ElectionPlan plan) {
+    return new ElectionPlan(self, plan.founders(), plan.settings(), plan.seams(), plan.users());
+  }
+
+  /** The plan of a replica names the first address that it will try. */
+  private record Described(ElectionPlan plan, Optional<ReplicaChoice.Checked> replica) {}
 
   /** Returns the engine that will start the member, or empty if none is found. */
   Optional<ElectionEngine> chosenEngine(Providers providers) {
@@ -610,6 +706,10 @@ public final class ElectionBuilder {
 
   /** Returns the plan, or empty if there are errors. */
   Optional<ElectionPlan> plan(Providers providers, Faults faults) {
+    return describe(providers, faults).map(Described::plan);
+  }
+
+  private Optional<Described> describe(Providers providers, Faults faults) {
     ElectionSettings wanted = settings();
     Optional<GivenProperties> given = properties.map(GivenProperties::copy);
     Optional<TransportProvider> chosen =
@@ -617,11 +717,46 @@ public final class ElectionBuilder {
             .or(() -> providers.transport(transportName, faults))
             .map(found -> given.isPresent() ? given.get().applyTo(found, group) : found);
     List<Member> listed = members.stream().map(this::withOwnPriority).toList();
+    FounderRules rules = new FounderRules(faults, chosen, providers);
+    Optional<ReplicaChoice.Checked> replica =
+        replicas.isGiven() ? checkReplica(rules, faults) : Optional.empty();
+    Optional<Member> self =
+        replicas.isGiven()
+            ? replica.map(found -> found.candidates().getFirst())
+            : checkMembers(listed, rules, faults);
+    faults.addAll(wanted.faults());
+    checkYield(wanted.timing().maxElectionTimeout(), faults);
+    times.stretchUpTo.ifPresent(
+        ceiling -> checkCeiling(ceiling, wanted.timing().minElectionTimeout(), faults));
+    if (!replicas.isGiven()) {
+      checkStorage(faults);
+    }
+    given.ifPresent(
+        read ->
+            faults.replaceAll(
+                read.faultsWith(faults.all(), !storages.isEmpty() || replicas.isGiven())));
+    if (!faults.all().isEmpty()) {
+      return Optional.empty();
+    }
+    Seams seams =
+        new Seams(
+            chosen.orElseThrow(),
+            replicas.isGiven() ? new Storage.Volatile() : storages.getFirst());
+    ElectionPlan.UserCode users =
+        new ElectionPlan.UserCode(
+            listeners, userThreads, expected, rehearse, providers.observers());
+    List<Member> founders = expected.isPresent() ? List.of() : listed;
+    return Optional.of(
+        new Described(
+            new ElectionPlan(self.orElseThrow(), founders, wanted, seams, users), replica));
+  }
+
+  /** Checks the members of a cluster with disks, and returns this one. */
+  private Optional<Member> checkMembers(List<Member> listed, FounderRules rules, Faults faults) {
     Optional<Member> self =
         joiningAddress
             .map(address -> withOwnPriority(Member.of(id, address)))
             .or(() -> listed.stream().filter(member -> member.id().equals(id)).findFirst());
-    FounderRules rules = new FounderRules(faults, chosen, providers);
     if (joiningAddress.isPresent()) {
       rules.checkJoining(self.orElseThrow(), !members.isEmpty() || expected.isPresent());
     } else if (expected.isPresent()) {
@@ -629,10 +764,36 @@ public final class ElectionBuilder {
     } else {
       rules.checkFounders(id, listed, minimumQuorum);
     }
-    faults.addAll(wanted.faults());
-    checkYield(wanted.timing().maxElectionTimeout(), faults);
-    times.stretchUpTo.ifPresent(
-        ceiling -> checkCeiling(ceiling, wanted.timing().minElectionTimeout(), faults));
+    replicas.requireUnused(faults);
+    return self;
+  }
+
+  /** Also refuses each setting that a replica would ignore. */
+  private Optional<ReplicaChoice.Checked> checkReplica(FounderRules rules, Faults faults) {
+    String none = "expected none with {replicas}: ";
+    if (!id.isEmpty()) {
+      faults.add("id", id, none + "a replica's id is its address");
+    }
+    if (!members.isEmpty() || joiningAddress.isPresent() || expected.isPresent()) {
+      faults.add(
+          "members",
+          members.stream().map(Member::id).toList(),
+          none + "the leader chooses the members");
+    }
+    if (!storages.isEmpty()) {
+      faults.add("storage", storages, none + "a replica keeps its record in memory");
+    }
+    ownPriority.ifPresent(given -> faults.add("priority", given, none + "all replicas are equal"));
+    if (!yieldAfter.isZero()) {
+      faults.add("yieldAfter", yieldAfter, none + "all replicas are equal");
+    }
+    if (minimumQuorum != 1) {
+      faults.add("minimumQuorum", minimumQuorum, none + "the leader chooses the voters");
+    }
+    return replicas.check(rules::addressFault, faults);
+  }
+
+  private void checkStorage(Faults faults) {
     if (storages.size() != 1) {
       faults.add(
           "storage",
@@ -644,17 +805,6 @@ public final class ElectionBuilder {
         faults.requireNamed("stateDirectory", chosenDirectory.directory());
       }
     }
-    given.ifPresent(read -> faults.replaceAll(read.faultsWith(faults.all(), !storages.isEmpty())));
-    if (!faults.all().isEmpty()) {
-      return Optional.empty();
-    }
-    Seams seams = new Seams(chosen.orElseThrow(), storages.get(0));
-    ElectionPlan.UserCode users =
-        new ElectionPlan.UserCode(
-            listeners, userThreads, expected, rehearse, providers.observers());
-    return Optional.of(
-        new ElectionPlan(
-            self.orElseThrow(), expected.isPresent() ? List.of() : listed, wanted, seams, users));
   }
 
   private static void checkCeiling(Duration ceiling, Duration shortestTimeout, Faults faults) {

@@ -109,7 +109,7 @@ final class FounderRules {
     }
   }
 
-  private Optional<String> addressFault(String address) {
+  Optional<String> addressFault(String address) {
     return transport.flatMap(provider -> providers.addressFault(provider, address));
   }
 }

@@ -60,6 +60,11 @@ public interface ElectionEngine {
       throw new ElectionException(
           "this engine does not support eligible(false); remove the setting");
     }
+    if (options.replicas().isPresent() || options.firstTermFromClock()) {
+      throw new ElectionException(
+          "this engine supports neither replicas nor firstTermFromClock; use the current version of"
+              + " election-core");
+    }
     return start(plan, options.yieldAfter());
   }
 

@@ -7,6 +7,7 @@ package io.github.election4j.spi;
 import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The settings of a member that an {@link ElectionPlan} does not contain. Immutable. Later releases
@@ -17,13 +18,23 @@ import java.time.Duration;
 public final class StartOptions {
 
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */
-  public static final StartOptions DEFAULTS = new StartOptions(Duration.ZERO, Duration.ZERO, true);
+  public static final StartOptions DEFAULTS =
+      new StartOptions(Duration.ZERO, Duration.ZERO, true, Optional.empty(), false);
 
   private final Duration yieldAfter;
   private final Duration stretchUpTo;
   private final boolean eligible;
+  private final Optional<ReplicaList> replicas;
+  private final boolean firstTermFromClock;
 
-  private StartOptions(Duration yieldAfter, Duration stretchUpTo, boolean eligible) {
+  private StartOptions(
+      Duration yieldAfter,
+      Duration stretchUpTo,
+      boolean eligible,
+      Optional<ReplicaList> replicas,
+      boolean firstTermFromClock) {
+    this.replicas = replicas;
+    this.firstTermFromClock = firstTermFromClock;
     this.eligible = eligible;
     this.yieldAfter = requireNonNull(yieldAfter, "yieldAfter");
     this.stretchUpTo = requireNonNull(stretchUpTo, "stretchUpTo");
@@ -64,7 +75,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withEligible(boolean atStart) {
-    return new StartOptions(yieldAfter, stretchUpTo, atStart);
+    return new StartOptions(yieldAfter, stretchUpTo, atStart, replicas, firstTermFromClock);
   }
 
   /**
@@ -74,7 +85,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withYieldAfter(Duration steady) {
-    return new StartOptions(steady, stretchUpTo, eligible);
+    return new StartOptions(steady, stretchUpTo, eligible, replicas, firstTermFromClock);
   }
 
   /**
@@ -84,7 +95,48 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withStretchUpTo(Duration ceiling) {
-    return new StartOptions(yieldAfter, ceiling, eligible);
+    return new StartOptions(yieldAfter, ceiling, eligible, replicas, firstTermFromClock);
+  }
+
+  /**
+   * Returns the list of {@link io.github.election4j.ElectionBuilder#replicas(String)}. The plan of
+   * a replica has no founders, and volatile storage.
+   *
+   * @return empty unless the member is a replica
+   */
+  public Optional<ReplicaList> replicas() {
+    return replicas;
+  }
+
+  /**
+   * Returns a copy of these options for a replica.
+   *
+   * @param list not null
+   * @return changed options
+   */
+  public StartOptions withReplicas(ReplicaList list) {
+    return new StartOptions(
+        yieldAfter, stretchUpTo, eligible, Optional.of(list), firstTermFromClock);
+  }
+
+  /**
+   * Returns the value of {@link io.github.election4j.ElectionBuilder#firstTermFromClock}.
+   *
+   * @return whether a new cluster begins at a term from the wall clock, as that of replicas always
+   *     does
+   */
+  public boolean firstTermFromClock() {
+    return firstTermFromClock;
+  }
+
+  /**
+   * Returns a copy of these options with another {@link #firstTermFromClock}.
+   *
+   * @param enabled whether a new cluster begins at a term from the wall clock
+   * @return changed options
+   */
+  public StartOptions withFirstTermFromClock(boolean enabled) {
+    return new StartOptions(yieldAfter, stretchUpTo, eligible, replicas, enabled);
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.RepetitionRules;
 import io.github.election4j.core.platform.Platform;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -105,6 +107,8 @@ public final class GroupDriver {
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final CompletableFuture<Void> inactive = new CompletableFuture<>();
 
+  private volatile Steering steering = Steering.NONE;
+
   /** Set when a step has thrown: some of its effects may be missing, so the member must fail. */
   private volatile boolean broken;
 
@@ -144,7 +148,9 @@ public final class GroupDriver {
     // A shorter suspension ends within the lease.
     suspensions = new SuspensionDetector(platform, times.leaseNanos() / 2);
     timer = new ElectionTimer(platform, scheduler, executor, intervalNanos, new TimerEvents());
-    peers = new PeerDirectory(machine.self().id(), outputs.transport(), listener, log);
+    peers =
+        new PeerDirectory(
+            machine.self().id(), machine.isReplica(), outputs.transport(), listener, log);
     stretcher =
         new Stretcher(environment.delays(), machine, settings.timing(), view, peers, listener);
     campaigns =
@@ -205,6 +211,38 @@ public final class GroupDriver {
     return CompletableFuture.anyOf(started, ended);
   }
 
+  /** Called once, before {@link #start}. */
+  public void setSteering(Steering replicas) {
+    steering = replicas;
+  }
+
+  /**
+   * Runs a task between two steps, unless the member has ended. The status includes the latest
+   * confirmations of repeated heartbeats. Not for threads of the application.
+   */
+  public void inspect(Consumer<NodeStatus> task) {
+    executor.execute(
+        () -> {
+          heartbeats.drainAcks().ifPresent(this::process);
+          if (!hasEnded()) {
+            task.accept(machine.status());
+          }
+        });
+  }
+
+  /** Runs a task between two steps, on a thread of the library. */
+  public void executeAsync(Runnable task) {
+    executor.executeAsync(task);
+  }
+
+  public boolean isReplica() {
+    return machine.isReplica();
+  }
+
+  public boolean isAnyTaskRunning() {
+    return tasks.isAnyRunning();
+  }
+
   /** Steps the machine, on the calling thread if possible. Not for threads of the application. */
   public void submit(Input input) {
     context.submit(input);
@@ -247,9 +285,12 @@ public final class GroupDriver {
     return changeEligibility(() -> eligibility.set(Eligibility.Reason.APPLICATION, !eligible));
   }
 
-  /** Makes the member ineligible for good. Completes after the step, or at the end. */
+  /**
+   * Makes the member ineligible for good. Completes after the step, and for a replica when it has
+   * left its cluster.
+   */
   CompletableFuture<?> retire() {
-    return changeEligibility(eligibility::close);
+    return CompletableFuture.allOf(steering.leave(), changeEligibility(eligibility::close));
   }
 
   private CompletableFuture<?> changeEligibility(Runnable change) {
@@ -334,7 +375,7 @@ public final class GroupDriver {
         () -> {
           if (hasEnded()) {
             answer.refuse(PendingRequests.ENDED);
-          } else {
+          } else if (!steering.intercept(request, answer, machine::status)) {
             process(requests.add(request, caller, answer, receivedNanos));
           }
         });
@@ -368,6 +409,9 @@ public final class GroupDriver {
       }
       if (!(input instanceof Input.Started)) {
         stretcher.nextInput(platform.nanoTime()).ifPresent(this::stepAfterBeats);
+      }
+      if (machine.needsWallClock() && !(input instanceof Input.Started)) {
+        stepAfterBeats(new Input.WallClockRead(platform.wallTime().toEpochMilli()));
       }
       if (!confirmations) {
         stepAfterBeats(input);
@@ -433,6 +477,7 @@ public final class GroupDriver {
     // After all effects, so that a caller finds the view that belongs to its outcome.
     commands.completeBy(effects);
     context.listener().onStepEnded();
+    steering.afterStep(input);
   }
 
   private static boolean isExpiry(Effect effect) {
@@ -440,7 +485,7 @@ public final class GroupDriver {
   }
 
   private void publish(NodeView next) {
-    peers.update(next.cluster().configuration());
+    peers.update(next);
     // A member that has ended will hear of no later leader, so it names none.
     lifecycle.publish(next.isEnded() ? endedView(next.role(), next.term(), next.cluster()) : next);
     if (view.isMarkedExpired()) {

@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import io.github.election4j.Member;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.WireLimits;
@@ -28,6 +29,7 @@ final class PeerDirectory {
   private static final int MAX_REMOVED = WireLimits.MAX_MEMBERS;
 
   private final String self;
+  private final boolean replica;
   private final Transport transport;
   private final GroupListener listener;
   private final MemberLog log;
@@ -40,14 +42,29 @@ final class PeerDirectory {
   /** The peers of {@link #configuration}, without the removed ones. */
   private List<Peer> current = List.of();
 
+  /** The id of the published leader; empty if there is none. */
+  private String leader = "";
+
   /** The members that the transport was told of; empty before the first time. */
   private Optional<List<Member>> announced = Optional.empty();
 
-  PeerDirectory(String self, Transport transport, GroupListener listener, MemberLog log) {
+  PeerDirectory(
+      String self, boolean replica, Transport transport, GroupListener listener, MemberLog log) {
     this.self = self;
+    this.replica = replica;
     this.transport = transport;
     this.listener = listener;
     this.log = log;
+  }
+
+  /** Takes the members and the leader of a view. */
+  void update(NodeView view) {
+    String before = leader;
+    leader = view.leader().isPresent() ? view.leader().get().id() : "";
+    update(view.cluster().configuration());
+    if (replica && !leader.equals(before)) {
+      announce();
+    }
   }
 
   /** Takes the members of a configuration. Peers that stay keep their state. */
@@ -73,10 +90,24 @@ final class PeerDirectory {
     }
     peers = next;
     current = members.stream().map(member -> requireNonNull(next.get(member.id()))).toList();
-    announce(members);
+    announce();
   }
 
-  private void announce(List<Member> members) {
+  /**
+   * Whether the transport is to stay connected to a peer. Replicas may be many, and connections
+   * between all of them would make each one's idle cost grow with their number.
+   */
+  private boolean needsConnection(Member peer) {
+    boolean votes = configuration.isVoter(self);
+    return !replica
+        || leader.equals(self)
+        || leader.equals(peer.id())
+        || (votes && (peer.voter() || Configurations.isDiscoveryInProgress(configuration)));
+  }
+
+  private void announce() {
+    List<Member> members =
+        current.stream().map(Peer::member).filter(this::needsConnection).toList();
     if (announced.equals(Optional.of(members))) {
       return;
     }

@@ -12,6 +12,7 @@ import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import java.util.Optional;
@@ -182,7 +183,8 @@ final class BootstrapRules {
 
   /** Drops this node's list for good, so that it can only be added to the cluster of a peer. */
   private void waitToJoin(String peer, String evidence, long nowNanos) {
-    warnings.warnOnce(peer, "yielded", BootstrapMessages.waitsToJoin(state.self, peer, evidence));
+    warnings.warnUnlessReplica(
+        peer, "yielded", BootstrapMessages.waitsToJoin(state.self, peer, evidence));
     state.setBootstrap(BootstrapState.YIELDED);
     if (!state.configuration().equals(Configuration.NONE)) {
       installer.replaceFirst(Configuration.NONE, nowNanos);
@@ -272,9 +274,13 @@ final class BootstrapRules {
   }
 
   /** A member has shown our list in a request. */
-  void onRequestWithSameList(String peer) {
+  void onRequestWithSameList(RequestHeader request) {
     if (isInProgress()) {
-      recordAgreement(peer);
+      recordAgreement(request.sender().id());
+      if (state.replica) {
+        // The first term must be above that of every founder (design, section 8 rule 6).
+        state.recordSeenTerm(request.term());
+      }
     }
   }
 

@@ -455,7 +455,15 @@ final class Campaign {
    * to observers, whose replies show their lists.
    */
   private void broadcast(Round round, PeerRequest request, long timeoutNanos) {
-    boolean includesObservers = bootstrap.isInProgress() && request instanceof PreVoteRequest;
+    // Replicas may be many, so only those ask all that have a proposal to spread or need all
+    // answers.
+    boolean asksAll =
+        !state.replica
+            || state.role() instanceof PreCandidate
+            || (bootstrap.isInProgress()
+                && ReplicaRules.isProposer(state.self, state.configuration()));
+    boolean includesObservers =
+        bootstrap.isInProgress() && request instanceof PreVoteRequest && asksAll;
     for (ConfigurationMember member : state.configuration().members()) {
       boolean pending = !round.granted().contains(member.id()) && !member.id().equals(state.self);
       if (pending && (member.voter() || includesObservers)) {

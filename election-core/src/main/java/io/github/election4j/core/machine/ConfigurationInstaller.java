@@ -59,9 +59,20 @@ final class ConfigurationInstaller {
     afterChange(before, nowNanos);
   }
 
+  /** Drops the configuration of a replica together with its identity. The term stays. */
+  void leaveCluster(long newIdentity, long nowNanos) {
+    stepDown.stepDown(nowNanos, Cause.RESET, "it starts again as a new member");
+    Configuration before = state.configuration();
+    state.durable.restart(newIdentity);
+    state.setBootstrap(BootstrapState.NONE);
+    state.forgetLeader();
+    state.forgetRelease();
+    afterChange(before, nowNanos);
+  }
+
   /**
-   * Puts in force a configuration whose write was in flight when this node stepped down as leader.
-   * A restart would find it, so it cannot be dropped.
+   * * Puts in force a configuration whose write was in flight when this node stepped down as
+   * leader. A restart would find it, so it cannot be dropped.
    */
   void onDurable(long nowNanos) {
     Configuration before = state.configuration();
@@ -74,7 +85,8 @@ final class ConfigurationInstaller {
     state.onConfigurationChanged(before);
     Configuration newer = state.configuration();
     boolean campaigning = state.role() instanceof PreCandidate || state.role() instanceof Candidate;
-    if (campaigning || state.isVoterIn(before) != state.isVoter()) {
+    boolean observes = state.role() instanceof RoleState.Observer;
+    if (campaigning || observes == state.isVoter()) {
       stepDown.stepDown(
           nowNanos, Cause.RECONFIGURED, "configuration " + newer.id() + " was installed");
     }
@@ -101,7 +113,7 @@ final class ConfigurationInstaller {
   /** A member with a new state directory may have voted and forgotten it. */
   private void warnOfWipedDisk() {
     warnings.warnOrClear(
-        state.configuration().isVoter(state.self) && !state.isVoter(),
+        state.configuration().isVoter(state.self) && !state.isVoter() && !state.replica,
         state.self,
         "wiped disk",
         () ->

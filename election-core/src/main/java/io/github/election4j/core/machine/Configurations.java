@@ -38,6 +38,24 @@ public final class Configurations {
     return new Configuration(first.id(), first.origin() | Long.MIN_VALUE, first.members());
   }
 
+  /**
+   * The first configuration of replicas, to which the rules for discovered lists apply. Its origin
+   * covers the identities, so later processes at the same addresses are another cluster.
+   */
+  static Configuration ofReplicas(List<ConfigurationMember> founders) {
+    Configuration first = withOrigin(founders);
+    long origin = first.origin();
+    for (ConfigurationMember member : first.members()) {
+      origin = (origin ^ member.identity()) * ORIGIN_PRIME;
+    }
+    return new Configuration(first.id(), origin | Long.MIN_VALUE, first.members());
+  }
+
+  /** Whether a configuration has a member with this id and this identity. */
+  public static boolean records(Configuration configuration, String id, long identity) {
+    return configuration.member(id).filter(member -> member.identity() == identity).isPresent();
+  }
+
   /** Whether discovery may still set or replace this configuration. */
   public static boolean allowsDiscovery(Configuration current) {
     return current.equals(Configuration.NONE)
@@ -65,6 +83,11 @@ public final class Configurations {
   private static boolean hasSameFounder(Configuration list, ConfigurationMember founder) {
     return list.member(founder.id())
         .filter(same -> same.voter() == founder.voter() && same.isAt(founder.address()))
+        .filter(
+            same ->
+                !same.isIdentified()
+                    || !founder.isIdentified()
+                    || same.identity() == founder.identity())
         .isPresent();
   }
 

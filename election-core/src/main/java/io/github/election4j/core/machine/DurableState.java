@@ -184,6 +184,15 @@ final class DurableState {
     }
   }
 
+  /** Becomes another member, without a configuration. */
+  void restart(long identity) {
+    sender = new Sender(sender.id(), sender.incarnation(), identity, sender.priority());
+    configuration = Configuration.NONE;
+    staged = Optional.empty();
+    configurationWrites = nextWrite();
+    ballotWrites = nextWrite();
+  }
+
   void setIncarnation(long incarnation) {
     sender = new Sender(sender.id(), incarnation, sender.identity(), sender.priority());
     ballotWrites = nextWrite();

@@ -37,6 +37,7 @@ public final class ElectionMachine {
   private final RaftState state;
   private final DiscoveredBootstrap discoveredBootstrap;
   private final BootstrapRules bootstrap;
+  private final ReplicaRules replicas;
   private final LeaderDuties duties;
   private final StepDown stepDown;
   private final ConfigurationInstaller installer;
@@ -67,7 +68,8 @@ public final class ElectionMachine {
     bootstrap = new BootstrapRules(state, stepDown, discoveredBootstrap, installer, warnings);
     duties = new LeaderDuties(state, stepDown, bootstrap);
     campaign = new Campaign(state, stepDown, duties, warnings, bootstrap);
-    SenderCheck senders = new SenderCheck(state, installer, warnings, bootstrap);
+    replicas = new ReplicaRules(state, installer);
+    SenderCheck senders = new SenderCheck(state, installer, warnings, bootstrap, replicas);
     voter = new Voter(state, terms, senders, stepDown, campaign, bootstrap);
     handOver = new HandOver(state, stepDown);
     reconfiguration = new Reconfiguration(state, duties, handOver, bootstrap);
@@ -163,7 +165,13 @@ public final class ElectionMachine {
       case Input.TasksEnded ended -> handOver.onTasksEnded(ended.term(), nowNanos);
       case Input.TasksOverran overran -> handOver.onTasksOverran(overran.term(), nowNanos);
       case Input.MembersProposed proposed ->
-          reconfiguration.onProposed(proposed.members(), nowNanos);
+          reconfiguration.onProposed(
+              proposed.members().stream().map(Configurations::newcomer).toList(), nowNanos);
+      case Input.MembersChosen chosen -> reconfiguration.onProposed(chosen.members(), nowNanos);
+      case Input.FoundersChosen chosen -> onFoundersChosen(chosen, nowNanos);
+      case Input.CaretakerWanted caretaker -> state.setCaretaker(caretaker.wanted());
+      case Input.Restarted restarted -> replicas.onRestarted(restarted.identity(), nowNanos);
+      case Input.WallClockRead read -> state.onWallClockRead(read.millis());
       case Input.FoundersDiscovered discovered ->
           discoveredBootstrap.onDiscovered(discovered, nowNanos);
       case Input.ResetRequested ignored -> reset(nowNanos);
@@ -210,6 +218,12 @@ public final class ElectionMachine {
       duties.sendConfiguration(peer, nowNanos);
     } else if (state.role() instanceof Follower || state.role() instanceof Observer) {
       state.emit(new Effect.Call(peer, campaign.newPoll(), 0));
+    }
+  }
+
+  private void onFoundersChosen(Input.FoundersChosen chosen, long nowNanos) {
+    if (replicas.onFoundersChosen(chosen.founders(), nowNanos)) {
+      campaign.pollForLeader(nowNanos);
     }
   }
 
@@ -373,6 +387,19 @@ public final class ElectionMachine {
 
   public NodeView view() {
     return state.view();
+  }
+
+  public NodeStatus status() {
+    return replicas.status();
+  }
+
+  public boolean isReplica() {
+    return state.replica;
+  }
+
+  /** Whether each input must follow an {@link Input.WallClockRead}. */
+  public boolean needsWallClock() {
+    return state.needsWallClock();
   }
 
   /** The promise that the times in force belong to: see {@link MachineSettings#stretched}. */

@@ -21,7 +21,15 @@ public final class Era {
   /** One message may advance the term by at most the era's remaining terms divided by this. */
   private static final long MAX_JUMP_DIVISOR = 1_000_000;
 
+  /** The highest first term from the clock: half of the first era, which is the year 2144. */
+  static final long MAX_CLOCK_TERM = 1L << (BITS - 1);
+
   private Era() {}
+
+  /** The term for a time of the wall clock (design, section 8 rule 6, Terms keep rising). */
+  static long termAt(long wallMillis) {
+    return Math.clamp(wallMillis / 10, 0, MAX_CLOCK_TERM);
+  }
 
   /** The era of a term; the first is 0. */
   static int of(long term) {

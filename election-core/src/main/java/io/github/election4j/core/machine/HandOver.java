@@ -155,9 +155,14 @@ final class HandOver {
     }
   }
 
-  /** Runs after every input, so also when a transfer has been refused meanwhile. */
+  /**
+   * Runs after every input, so also when a transfer has been refused meanwhile. A replica without a
+   * successor may first make an observer one, and {@code core.replicas} then asks it to resign.
+   */
   void resignIfIneligible(long nowNanos) {
-    if (!state.isEligible() && state.role() instanceof Leader) {
+    if (!state.isEligible()
+        && state.role() instanceof Leader leading
+        && (!state.replica || hasSuccessor(leading, nowNanos))) {
       onResignRequested(Optional.empty(), nowNanos);
     }
   }

@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.Member;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import java.util.List;
@@ -138,6 +139,36 @@ public sealed interface Input {
       this(founders, List.of());
     }
   }
+
+  /** The wall clock, for a node that {@linkplain ElectionMachine#needsWallClock needs it}. */
+  record WallClockRead(long millis) implements Input {}
+
+  /**
+   * A replica proposes these founders, or drops a proposal if the list is empty. A replica with a
+   * cluster ignores it.
+   */
+  record FoundersChosen(List<ConfigurationMember> founders) implements Input {
+
+    /** Copies the list. */
+    public FoundersChosen {
+      founders = List.copyOf(founders);
+    }
+  }
+
+  /** As {@link MembersProposed}, for the leader of replicas, whose identities are known. */
+  record MembersChosen(List<ConfigurationMember> members) implements Input {
+
+    /** Copies the list. */
+    public MembersChosen {
+      members = List.copyOf(members);
+    }
+  }
+
+  /** Whether an ineligible replica may campaign, so that it can change the members. */
+  record CaretakerWanted(boolean wanted) implements Input {}
+
+  /** A replica must leave its cluster, and go on as a new member. A leader ignores it. */
+  record Restarted(long identity) implements Input {}
 
   /** The node must forget its leader and wait as after a start. */
   record ResetRequested() implements Input {}

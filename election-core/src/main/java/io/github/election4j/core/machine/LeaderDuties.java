@@ -361,18 +361,24 @@ final class LeaderDuties {
   void activateIfReady(long nowNanos) {
     Leader leading = leading();
     Tenure tenure = leading.tenure();
-    if (tenure.stage() == Tenure.Stage.ELECTED
-        && tenure.mayBecomeActive(nowNanos, untilNextRepliesNanos(leading, nowNanos))
-        && bootstrap.allowsActivation(leading)) {
+    if (isReadyToActivate(leading, nowNanos) && !state.isOnlyCaretaker()) {
       state.updateRoleState(leading.with(tenure.with(Tenure.Stage.GAINED)));
       state.publishChanges();
       state.emit(new Effect.Announce(new ElectionEvent.LeadershipGained(state.term())));
     }
   }
 
+  /** Whether an elected leader has all that a lease needs. */
+  boolean isReadyToActivate(Leader leading, long nowNanos) {
+    Tenure tenure = leading.tenure();
+    return tenure.stage() == Tenure.Stage.ELECTED
+        && tenure.mayBecomeActive(nowNanos, untilNextRepliesNanos(leading, nowNanos))
+        && bootstrap.allowsActivation(leading);
+  }
+
   /**
-   * Estimates the time until the next heartbeat replies: one interval, or as long as the votes took
-   * if that is longer. Voters fsync the first heartbeat's configuration as they did the vote.
+   * * Estimates the time until the next heartbeat replies: one interval, or as long as the votes
+   * took if that is longer. Voters fsync the first heartbeat's configuration as they did the vote.
    */
   private long untilNextRepliesNanos(Leader leading, long nowNanos) {
     long sentNanos =

@@ -118,7 +118,7 @@ public record MachineSettings(
   }
 
   /** The times at the ceiling, which any member with these settings may be using. */
-  Timing ceiling() {
+  public Timing ceiling() {
     return timingFor(maxPromiseNanos);
   }
 

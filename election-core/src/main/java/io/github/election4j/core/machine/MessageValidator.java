@@ -35,7 +35,7 @@ final class MessageValidator {
    * Any incarnation up to this one is accepted, because the first release used a clock in
    * milliseconds. A forged one uses up only one part in two million of the range.
    */
-  private static final long MAX_CLOCK_INCARNATION = 1L << 42;
+  static final long MAX_CLOCK_INCARNATION = 1L << 42;
 
   private final RaftState state;
 
@@ -102,7 +102,8 @@ final class MessageValidator {
           "term %d and this member's term %d are from different eras: 'election recover' was run for only one of the two members"
               .formatted(term, own));
     }
-    long highest = Era.highestPlausible(own);
+    long highest =
+        Era.highestPlausible(state.needsWallClock() ? Math.max(own, Era.MAX_CLOCK_TERM) : own);
     return term <= highest
         ? Optional.empty()
         : Optional.of(

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -182,6 +183,11 @@ record ProgressTracker(
         acks.stream()
             .map(ack -> ack.peer.equals(peer) ? ack.withoutConfiguration() : ack)
             .toList());
+  }
+
+  /** Forgets the replies of former members, which would add up under a long leadership. */
+  ProgressTracker retaining(Predicate<String> members) {
+    return withAcks(acks.stream().filter(ack -> members.test(ack.peer)).toList());
   }
 
   private ProgressTracker withAcks(List<Ack> newAcks) {

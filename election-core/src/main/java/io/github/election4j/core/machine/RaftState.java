@@ -32,6 +32,8 @@ final class RaftState {
 
   final String self;
   final String storage;
+  final boolean replica;
+  private final boolean firstTermFromClock;
   final MachineSettings settings;
   private final RandomGenerator random;
 
@@ -67,11 +69,15 @@ final class RaftState {
   private BootstrapState bootstrap;
   private boolean eligible = true;
 
+  /** Whether this replica campaigns although it is not eligible (design, section 8 rule 2). */
+  private boolean caretaker;
+
   /** The peers whose latest heartbeat reply said that they are not eligible. */
   private Set<String> ineligiblePeers = Set.of();
 
   private long lastRound;
   private long seenTerm;
+  private long clockTerm;
 
   private Optional<String> failure = Optional.empty();
   private Optional<Leader> announcedLeader = Optional.empty();
@@ -85,6 +91,8 @@ final class RaftState {
       RandomGenerator random) {
     this.self = identity.self().id();
     this.storage = identity.storage();
+    this.replica = identity.replica();
+    this.firstTermFromClock = identity.firstTermFromClock();
     this.settings = settings;
     this.random = random;
     this.wantedPromiseNanos = settings.promiseNanos();
@@ -215,11 +223,11 @@ final class RaftState {
   }
 
   /**
-   * Whether this node may campaign: it is an eligible voter and no witness, and there are enough
-   * voters.
+   * Whether this node may campaign: it is an eligible voter or a caretaker, and no witness, and
+   * there are enough voters.
    */
   boolean mayCampaign() {
-    return eligible
+    return (eligible || caretaker)
         && isVoter()
         && mayLead(self)
         && Era.leftAfter(Math.max(term(), seenTerm)) > 0
@@ -232,6 +240,17 @@ final class RaftState {
 
   void setEligible(boolean isEligible) {
     eligible = isEligible;
+  }
+
+  void setCaretaker(boolean wanted) {
+    caretaker = wanted && replica;
+  }
+
+  /**
+   * Whether this node leads, or would lead, only to change the members. It is never active then.
+   */
+  boolean isOnlyCaretaker() {
+    return replica && !eligible;
   }
 
   /** As far as this leader knows. */
@@ -548,9 +567,23 @@ final class RaftState {
     seenTerm = Math.max(seenTerm, term);
   }
 
-  /** The term of the next candidacy: above all known terms. */
+  /**
+   * Whether the next candidacy is for a cluster's first term, and that comes from the wall clock.
+   */
+  boolean needsWallClock() {
+    return firstTermFromClock && BootstrapState.isBeforeFirstElection(configuration());
+  }
+
+  void onWallClockRead(long millis) {
+    clockTerm = Era.termAt(millis);
+  }
+
+  /**
+   * The term of the next candidacy: above all known terms. The clock counts only for a first term,
+   * because the members of an older cluster would refuse such a jump.
+   */
   long nextTerm() {
-    return Math.max(term(), seenTerm) + 1;
+    return Math.max(Math.max(term(), seenTerm), needsWallClock() ? clockTerm : 0) + 1;
   }
 
   long peekNextRound() {

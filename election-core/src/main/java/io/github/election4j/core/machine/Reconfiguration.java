@@ -5,7 +5,6 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.Member;
 import io.github.election4j.core.machine.Effect.MembersOutcome;
 import io.github.election4j.core.machine.ReconfigurationState.RemovedPeers;
 import io.github.election4j.core.machine.RoleState.Leader;
@@ -43,7 +42,7 @@ final class Reconfiguration {
 
   // ---- requests
 
-  void onProposed(List<Member> members, long nowNanos) {
+  void onProposed(List<ConfigurationMember> members, long nowNanos) {
     if (!(state.role() instanceof Leader leading)) {
       report(MembersOutcome.NOT_LEADER, state.notLeaderMessage());
       return;
@@ -53,14 +52,13 @@ final class Reconfiguration {
       return;
     }
     Optional<String> error =
-        ReconfigurationPlanner.validate(members, state.settings.minimumQuorum());
+        ReconfigurationPlanner.validate(
+            members.stream().map(Configurations::member).toList(), state.settings.minimumQuorum());
     if (error.isPresent()) {
       report(MembersOutcome.REFUSED, error.get());
       return;
     }
-    state.updateRoleState(
-        leading.with(
-            leading.change().withWanted(members.stream().map(Configurations::newcomer).toList())));
+    state.updateRoleState(leading.with(leading.change().withWanted(members)));
     advance(nowNanos);
   }
 
@@ -112,7 +110,9 @@ final class Reconfiguration {
    * voter with the new ones (design, section 5 rule 2, Change).
    */
   private boolean mayChange(Leader leading, long nowNanos) {
-    return leading.tenure().isActive(nowNanos)
+    // A caretaker has the promises for a lease, and only does not use it.
+    boolean caretaker = state.isOnlyCaretaker() && duties.isReadyToActivate(leading, nowNanos);
+    return (leading.tenure().isActive(nowNanos) || caretaker)
         && NanoTime.isDue(leading.tenure().start().exclusiveFromNanos(), nowNanos)
         && !leading.handOver().isInProgress()
         && leading.change().previous().isEmpty()
@@ -239,10 +239,13 @@ final class Reconfiguration {
   /** Puts the written configuration in force, and sends it to all members, old and new. */
   void onDurable(long nowNanos) {
     Configuration before = state.configuration();
-    if (!(state.role() instanceof Leader leading) || !state.durable.applyStaged()) {
+    if (!(state.role() instanceof Leader earlier) || !state.durable.applyStaged()) {
       return;
     }
     state.onConfigurationChanged(before);
+    Configuration after = state.configuration();
+    Leader leading =
+        earlier.with(earlier.progress().retaining(id -> before.names(id) || after.names(id)));
     ReconfigurationState change = leading.change().written(removedPeers(leading, before, nowNanos));
     if (before.voters().equals(state.configuration().voters())) {
       state.updateRoleState(leading.with(change));

@@ -199,7 +199,8 @@ final class Replies {
     boolean voter = state.configuration().isVoter(peer);
     switch (reply) {
       case PreVoteReply preVote -> {
-        if (state.role() instanceof PreCandidate pre && voter) {
+        // The refusal of an observer may be the last answer that a founder waits for.
+        if (state.role() instanceof PreCandidate pre && (voter || !preVote.granted())) {
           campaign.onPreVoteReply(pre, peer, preVote, nowNanos);
         }
       }

@@ -29,13 +29,16 @@ final class SenderCheck {
   private final MessageValidator validator;
   private final Warnings warnings;
   private final BootstrapRules bootstrap;
+  private final ReplicaRules replicas;
   private final DuplicatePeerCheck duplicatePeerCheck;
 
   SenderCheck(
       RaftState state,
       ConfigurationInstaller installer,
       Warnings warnings,
-      BootstrapRules bootstrap) {
+      BootstrapRules bootstrap,
+      ReplicaRules replicas) {
+    this.replicas = replicas;
     this.state = state;
     this.installer = installer;
     validator = new MessageValidator(state);
@@ -55,6 +58,7 @@ final class SenderCheck {
       return Verdict.NOT_A_MEMBER;
     }
     Optional<Configuration> shown = BootstrapRules.configurationIn(request);
+    shown.ifPresent(list -> replicas.onListShown(sender.id(), list, nowNanos));
     if (shown.isPresent() && !isOfOurCluster(shown.get())) {
       onOtherFounders(sender.id(), shown.get(), nowNanos);
       if (!isOfOurCluster(shown.get())) {
@@ -85,7 +89,7 @@ final class SenderCheck {
       installer.install(effective, nowNanos);
     }
     if (shown.isPresent() && !BootstrapState.isComplete(shown.get())) {
-      bootstrap.onRequestWithSameList(sender.id());
+      bootstrap.onRequestWithSameList(request.header());
     }
 
     return bootstrap.abstains() && BootstrapState.isInProgress(effective)
@@ -112,7 +116,7 @@ final class SenderCheck {
 
   private void onOtherFounders(String peer, Configuration others, long nowNanos) {
     if (!bootstrap.onRequestWithOtherList(peer, others, nowNanos)) {
-      warnings.warnOnce(
+      warnings.warnUnlessReplica(
           peer, "founders differ", BootstrapMessages.describe(state.configuration(), others, peer));
     }
   }
@@ -320,7 +324,7 @@ final class SenderCheck {
   boolean hasRecordedIdentity(ConfigurationMember member, Sender sender) {
     boolean known = !member.isIdentified() || member.identity() == sender.identity();
     if (!known && sender.identity() != ConfigurationMember.UNKNOWN_IDENTITY) {
-      warnings.warnOnce(
+      warnings.warnUnlessReplica(
           sender.id(),
           "identity",
           "The vote of member '%1$s' does not count: its state directory is not the one on record. Attach its original disk (never a backup), or run 'election members replace %1$s %1$s=HOST:PORT'"
@@ -337,6 +341,7 @@ final class SenderCheck {
    */
   private boolean isNewer(Configuration configuration) {
     return BootstrapState.isOutdated(state.configuration(), configuration)
+        && replicas.mayTake(configuration)
         && !DiscoveredBootstrap.isReplaceable(configuration)
         && !(state.bootstrap().yielded() && BootstrapState.isBeforeFirstElection(configuration));
   }

@@ -38,6 +38,13 @@ final class Warnings {
     emitted.removeIf(key -> key.startsWith(peer + '/' + subject));
   }
 
+  /** As {@link #warnOnce}, for lists and identities that differ. Among replicas that is normal. */
+  void warnUnlessReplica(String peer, String subject, String message) {
+    if (!state.replica) {
+      warnOnce(peer, subject, message);
+    }
+  }
+
   void warnOnce(String peer, String subject, String message) {
     if (emitted.size() < MAX_REMEMBERED && emitted.add(peer + '/' + subject)) {
       state.emit(new Effect.Announce(new ElectionEvent.Warning(state.term(), message)));

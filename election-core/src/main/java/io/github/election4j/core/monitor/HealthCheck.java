@@ -40,6 +40,11 @@ final class HealthCheck {
   private volatile Optional<Supplier<String>> founderSearch = Optional.empty();
   private volatile Set<Eligibility.Reason> ineligible = Set.of();
 
+  /**
+   * A replica changes its identity when it starts again, so {@link #identity} says nothing of it.
+   */
+  private volatile boolean replica;
+
   HealthCheck(
       Member self,
       long identity,
@@ -57,6 +62,10 @@ final class HealthCheck {
 
   void setFounderSearch(Supplier<String> progress) {
     founderSearch = Optional.of(progress);
+  }
+
+  void setReplica() {
+    replica = true;
   }
 
   /** The reasons for which this member is not eligible. */
@@ -88,7 +97,8 @@ final class HealthCheck {
         Configurations.member(member),
         stats.sinceContact(nowNanos),
         stats.roundTrip(nowNanos),
-        PeerTroubles.of(member, stats));
+        PeerTroubles.of(member, stats)
+            .map(trouble -> replica ? PeerTroubles.ofReplica(trouble) : trouble));
   }
 
   /** How many more voters must answer before there can be a leader; 0 while one is known. */
@@ -111,13 +121,13 @@ final class HealthCheck {
   }
 
   private boolean isOtherDisk(ConfigurationMember own) {
-    return own.isIdentified() && own.identity() != identity;
+    return !replica && own.isIdentified() && own.identity() != identity;
   }
 
   ElectionHealth health(NodeView view) {
     long now = clock.nanoTime();
     Condition condition = condition(view, leaderSilence.isLongSilent(now), now);
-    if (condition == Condition.WELL && hasLostVote(view)) {
+    if (condition == Condition.WELL && !replica && hasLostVote(view)) {
       return new ElectionHealth(Condition.JOINING, leads(view) + ". " + OperatorMessages.OWN_DISK);
     }
     if (condition == Condition.WELL && awaitsConfiguration(view)) {
@@ -130,13 +140,17 @@ final class HealthCheck {
           case WELL -> leads(view) + notEligible().map(". "::concat).orElse("");
           case FAILED -> view.cluster().failure().orElse("it has failed");
           case CLOSED -> "it was closed";
-          case LEADER_NOT_ACTIVE ->
-              trouble(view)
-                  .orElse(
-                      "it was elected in term %d, and is not active yet, because the previous leader's lease may still be valid"
-                          .formatted(view.term()));
+          case LEADER_NOT_ACTIVE -> trouble(view).orElseGet(() -> whyNotActive(view));
           case NOT_STARTED, JOINING, NO_LEADER, LEADER_UNHEARD -> describe(view);
         });
+  }
+
+  private String whyNotActive(NodeView view) {
+    return replica && !ineligible.isEmpty()
+        ? "it leads term %d only to change the members. %s"
+            .formatted(view.term(), OperatorMessages.notEligible(ineligible))
+        : "it was elected in term %d, and is not active yet, because the previous leader's lease may still be valid"
+            .formatted(view.term());
   }
 
   /** The machine makes a voter an observer if it runs with another state directory. */

@@ -139,6 +139,12 @@ public final class Monitor implements GroupListener {
     health.setFounderSearch(progress);
   }
 
+  /** As {@link #setFounderSearch}, for a replica. Its messages then give no advice about disks. */
+  public void setReplica(Supplier<String> progress) {
+    health.setFounderSearch(progress);
+    health.setReplica();
+  }
+
   // ---- for readers
 
   public ElectionStatus status() {

@@ -56,6 +56,16 @@ final class PeerTroubles {
         .or(() -> ofVerdictReceived(stats.verdictReceived()));
   }
 
+  /** The same trouble between replicas, where no operator attaches disks or adds members. */
+  static Trouble ofReplica(Trouble trouble) {
+    return switch (trouble.kind()) {
+      case OTHER_DISK, STALE_INCARNATION, FOUNDERS_DIFFER ->
+          new Trouble(Kind.OTHER_MEMBER, "a new member has taken its address");
+      case NOT_A_MEMBER -> new Trouble(Kind.NOT_A_MEMBER, "it does not know this member");
+      default -> trouble;
+    };
+  }
+
   private static Optional<Trouble> ofVerdictGiven(Verdict verdict) {
     return switch (verdict) {
       case WRONG_IDENTITY -> Optional.of(OTHER_DISK);

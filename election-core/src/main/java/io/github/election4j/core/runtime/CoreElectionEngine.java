@@ -13,12 +13,14 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.ElectionPlan.Storage;
 import io.github.election4j.spi.RecoveryPlan;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.StartOptions;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
@@ -102,6 +104,7 @@ public final class CoreElectionEngine implements ElectionEngine {
       election.shutdown().installHook();
     }
     parts.events().startObservers(plan.users().observers(), election);
+    Optional<Runnable> replica = options.replicas().map(list -> steer(plan, options, parts, list));
     parts.blocking().start(options.eligible());
     Optional<String> failure = parts.view().current().cluster().failure();
     if (failure.isPresent()) {
@@ -110,6 +113,7 @@ public final class CoreElectionEngine implements ElectionEngine {
     }
     otherMembers.ifPresent(parts.driver()::warn);
     parts.transport().serve(new RequestRouter(election));
+    replica.ifPresent(Runnable::run);
     plan.users()
         .expected()
         .ifPresent(expected -> FounderSearch.start(parts, plan.self(), expected));
@@ -117,6 +121,30 @@ public final class CoreElectionEngine implements ElectionEngine {
       ElectionEngine separate = new CoreElectionEngine(new HostRegistry(platform));
       new Rehearsal(parts, separate, hosts.rehearsed(), Rehearsal.TIMEOUT).schedule();
     }
+  }
+
+  /** Puts the policy of replicas above the driver, and returns what starts it. */
+  private static Runnable steer(
+      ElectionPlan plan, StartOptions options, Components parts, ReplicaList list) {
+    ReplicaPolicy policy =
+        new ReplicaPolicy(
+            plan.self(),
+            list.toString(),
+            list.staleness().toNanos(),
+            GroupDriver.machineSettings(plan.settings(), options));
+    ReplicaLookups lookups = new ReplicaLookups(parts, list);
+    ReplicaDriver replica =
+        new ReplicaDriver(
+            policy,
+            parts.host().environment(),
+            new ReplicaDriver.Parts(
+                parts.driver(), parts.view(), parts.transport(), parts.log(), lookups));
+    parts.driver().setSteering(replica);
+    parts.monitor().setReplica(replica::progress);
+    return () -> {
+      lookups.start();
+      replica.start();
+    };
   }
 
   private interface Opener<T> {
@@ -148,12 +176,20 @@ public final class CoreElectionEngine implements ElectionEngine {
 
   private ElectionMachine newMachine(
       ElectionPlan plan, StartOptions options, Optional<VoteRecord> loaded) {
-    NodeIdentity identity =
-        loaded.isPresent()
-            ? new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY)
-            : newIdentity(plan);
+    NodeIdentity identity;
+    if (options.replicas().isPresent()) {
+      identity =
+          NodeIdentity.ofReplica(
+              plan.self(), platform.wallTime().toEpochMilli(), platform.nextSecret());
+    } else {
+      NodeIdentity stored = new NodeIdentity(plan.self(), 1, ConfigurationMember.UNKNOWN_IDENTITY);
+      identity =
+          (loaded.isPresent() ? stored : newIdentity(plan))
+              .withStorage(describe(plan.seams().storage()))
+              .withFirstTermFromClock(options.firstTermFromClock());
+    }
     return new ElectionMachine(
-        identity.withStorage(describe(plan.seams().storage())),
+        identity,
         GroupDriver.machineSettings(plan.settings(), options),
         loaded,
         Configurations.bootstrap(plan.founders()),
@@ -184,8 +220,7 @@ public final class CoreElectionEngine implements ElectionEngine {
             plan.self(),
             1 + Math.floorMod(secret, MAX_RANDOM_INCARNATION - 1),
             ConfigurationMember.VOLATILE_IDENTITY)
-        // The sign bit keeps it apart from UNKNOWN_IDENTITY and VOLATILE_IDENTITY.
-        : new NodeIdentity(plan.self(), 1, secret | Long.MIN_VALUE);
+        : new NodeIdentity(plan.self(), 1, NodeIdentity.identityOf(secret));
   }
 
   @Override

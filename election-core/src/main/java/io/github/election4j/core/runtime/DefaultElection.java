@@ -178,6 +178,7 @@ final class DefaultElection implements Election {
               .formatted(TimeUnit.MILLISECONDS.convert(every)));
     }
     blocking.requireRunning();
+    membersCommand.requireNoReplica();
     return Discovery.start(parts, every, new MemberSync(parts, membersCommand, members, every));
   }
 

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 /** {@code Election.updateMembers}: proposes a list of members, and waits until it is in force. */
 final class MembersCommand {
 
+  private final boolean replica;
   private final BlockingDriver blocking;
   private final PublishedView published;
   private final Function<String, Optional<String>> addressFault;
@@ -39,6 +40,7 @@ final class MembersCommand {
 
   /** {@code addressFault} is the transport's check of an address. */
   MembersCommand(Components parts, Function<String, Optional<String>> addressFault) {
+    this.replica = parts.driver().isReplica();
     this.blocking = parts.blocking();
     this.published = parts.view();
     this.addressFault = addressFault;
@@ -51,6 +53,7 @@ final class MembersCommand {
    */
   List<Member> run(List<Member> wanted, ConfigurationId basedOn, Deadline deadline)
       throws InterruptedException, TimeoutException {
+    requireNoReplica();
     long term = blocking.requireLeader().term();
     checkMembers(wanted);
     if (!lock.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
@@ -85,6 +88,14 @@ final class MembersCommand {
       throw unfinished;
     } finally {
       lock.unlock();
+    }
+  }
+
+  void requireNoReplica() {
+    if (replica) {
+      throw new ElectionException(
+          "the members of replicas cannot be set, because their leader takes them from the list."
+              + " Start or stop processes instead");
     }
   }
 

@@ -1,0 +1,181 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j;
+
+import io.github.election4j.spi.ReplicaList;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The settings of a replica in a builder, and the search for its own address. */
+final class ReplicaChoice {
+
+  /**
+   * The addresses that this process has bound. Its other elections try them first, to share them.
+   */
+  private static final Set<String> BOUND = ConcurrentHashMap.newKeySet();
+
+  Optional<String> text = Optional.empty();
+  Optional<Supplier<? extends Collection<String>>> supplier = Optional.empty();
+  Optional<String> address = Optional.empty();
+  Optional<Duration> staleness = Optional.empty();
+
+  /**
+   * A valid list, and the addresses at which this process may be, in the order in which to try
+   * them.
+   */
+  record Checked(ReplicaList list, List<Member> candidates) {
+
+    /** Starts at the first candidate that can be bound. */
+    Election start(Function<Member, Election> starter) {
+      for (int i = 0; ; i++) {
+        Member self = candidates.get(i);
+        try {
+          Election started = starter.apply(self);
+          BOUND.add(self.address());
+          return started;
+        } catch (ElectionException failed) {
+          if (!(failed.getCause() instanceof IOException) || candidates.size() == 1) {
+            throw failed;
+          }
+          if (i == candidates.size() - 1) {
+            throw new ElectionException(
+                "none of the %d listed addresses of this machine is free. List one for each process. The last attempt: %s"
+                    .formatted(candidates.size(), failed.getMessage()),
+                failed.getCause());
+          }
+        }
+      }
+    }
+  }
+
+  boolean isGiven() {
+    return text.isPresent() || supplier.isPresent();
+  }
+
+  /** Reports the settings that only a replica can use. */
+  void requireUnused(Faults faults) {
+    String expected = "expected only together with replicas";
+    address.ifPresent(given -> faults.add("replicaAddress", given, expected));
+    staleness.ifPresent(given -> faults.add("replicaStaleness", given, expected));
+  }
+
+  /** Empty if there are errors. Blocks for a lookup, unless the address is given. */
+  Optional<Checked> check(Function<String, Optional<String>> addressFault, Faults faults) {
+    int before = faults.all().size();
+    Optional<ReplicaList> list = list(faults);
+    text.filter(given -> list.isPresent()).stream()
+        .flatMap(given -> List.of(list.orElseThrow().toString().split(",", -1)).stream())
+        .forEach(
+            entry ->
+                addressFault.apply(entry).ifPresent(fault -> faults.add("replicas", entry, fault)));
+    if (faults.all().size() > before) {
+      return Optional.empty();
+    }
+    List<Member> candidates = candidates(list.orElseThrow(), faults);
+    candidates.forEach(
+        self ->
+            addressFault
+                .apply(self.address())
+                .ifPresent(fault -> faults.add("replicaAddress", self.address(), fault)));
+    return faults.all().size() > before
+        ? Optional.empty()
+        : Optional.of(new Checked(list.orElseThrow(), candidates));
+  }
+
+  private Optional<ReplicaList> list(Faults faults) {
+    try {
+      ReplicaList list =
+          text.map(ReplicaList::parse).orElseGet(() -> ReplicaList.of(supplier.orElseThrow()));
+      if (staleness.isPresent()
+          && faults.requireBounds("replicaStaleness", staleness.get(), Duration.ZERO)) {
+        list = list.withStaleness(staleness.get());
+      }
+      return Optional.of(list.withStaleness(list.staleness()));
+    } catch (IllegalArgumentException | IllegalStateException invalid) {
+      faults.add("replicas", text.orElse("a supplier"), String.valueOf(invalid.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  private List<Member> candidates(ReplicaList list, Faults faults) {
+    try {
+      List<Member> found = address.isPresent() ? given(list, address.get()) : local(list);
+      if (found.isEmpty() && address.isPresent()) {
+        faults.add("replicaAddress", address.get(), "expected one of " + list);
+      } else if (found.isEmpty()) {
+        faults.add(
+            "replicas",
+            list.toString(),
+            "expected an address of this machine among them, or {replicaAddress}");
+      }
+      return found;
+    } catch (UncheckedIOException | UnknownHostException unresolved) {
+      faults.add(
+          "replicaAddress",
+          address.orElse("not set"),
+          "expected the address of this process: " + unresolved.getMessage());
+      return List.of();
+    }
+  }
+
+  /** A list that changes need not name this process yet. */
+  private List<Member> given(ReplicaList list, String own) {
+    Member self = ReplicaList.memberAt(list.spell(own));
+    return text.isPresent() && !list.isDnsName()
+        ? list.members().stream().filter(member -> member.id().equals(self.id())).toList()
+        : List.of(self);
+  }
+
+  /**
+   * A new pod or container is not in its DNS name yet, but its host name resolves to its address.
+   */
+  private static List<Member> local(ReplicaList list) throws UnknownHostException {
+    List<Member> listed =
+        lookUp(list).stream()
+            .filter(member -> isLocal(member.address()))
+            .sorted(Comparator.comparing(member -> !BOUND.contains(member.address())))
+            .toList();
+    if (!listed.isEmpty() || !list.isDnsName()) {
+      return listed;
+    }
+    InetAddress host = InetAddress.getLocalHost();
+    return host.isLoopbackAddress()
+        ? List.of()
+        : List.of(ReplicaList.memberAt(list.spell(host.getHostAddress())));
+  }
+
+  private static List<Member> lookUp(ReplicaList list) {
+    try {
+      return list.members();
+    } catch (UncheckedIOException notPublishedYet) {
+      return List.of();
+    }
+  }
+
+  private static boolean isLocal(String address) {
+    int colon = address.lastIndexOf(':');
+    if (colon <= 0) {
+      return false;
+    }
+    try {
+      InetAddress host = InetAddress.getByName(address.substring(0, colon));
+      return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+    } catch (IOException unresolved) {
+      return false;
+    }
+  }
+}

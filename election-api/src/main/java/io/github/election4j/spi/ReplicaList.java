@@ -1,0 +1,230 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spi;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.Member;
+import io.github.election4j.wire.WireLimits;
+import java.io.UncheckedIOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.Security;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The source of the addresses of all replicas: a DNS name, a fixed list, or a supplier. Immutable.
+ * The engine and tools use it; programs call {@link io.github.election4j.ElectionBuilder#replicas}.
+ *
+ * @since 0.1
+ */
+public final class ReplicaList {
+
+  /** The cache of CoreDNS (30 s), and the time until a new pod is published. */
+  private static final Duration NAME_SERVICE_STALENESS = Duration.ofSeconds(40);
+
+  /** The JDK's default for {@code networkaddress.cache.ttl}. */
+  private static final long JDK_CACHE_SECONDS = 30;
+
+  /** A host name, which is no IPv4 literal, and a port. */
+  private static final Pattern NAME_AND_PORT = Pattern.compile("(?![\\d.]+:)([\\w.-]+):(\\d{1,5})");
+
+  private final String description;
+  private final Supplier<? extends Collection<String>> addresses;
+  private final Optional<String> dnsPort;
+  private final Optional<Duration> staleness;
+
+  private ReplicaList(
+      String description,
+      Supplier<? extends Collection<String>> addresses,
+      Optional<String> dnsPort,
+      Optional<Duration> staleness) {
+    this.description = description;
+    this.addresses = addresses;
+    this.dnsPort = dnsPort;
+    this.staleness = staleness;
+  }
+
+  /**
+   * Reads one {@code NAME:PORT}, which stands for all addresses of that DNS name, or a fixed list
+   * of addresses that are separated by commas. Looks no name up.
+   *
+   * @param text the name or the list; not null
+   * @return the source of addresses
+   * @throws IllegalArgumentException if an entry is empty, has a blank, or occurs twice
+   */
+  public static ReplicaList parse(String text) {
+    List<String> entries = Stream.of(text.split(",", -1)).map(String::strip).toList();
+    Set<String> ids = new HashSet<>();
+    for (String entry : entries) {
+      if (entry.isEmpty()
+          || entry.chars().anyMatch(Character::isWhitespace)
+          || entry.contains("=")) {
+        throw new IllegalArgumentException(
+            "expected one NAME:PORT, or addresses without ids and with a comma between each two");
+      }
+      if (!ids.add(memberAt(entry).id())) {
+        throw new IllegalArgumentException(
+            "expected each address once, but %s occurs twice".formatted(entry));
+      }
+    }
+    String description = String.join(",", entries);
+    Matcher name = NAME_AND_PORT.matcher(description);
+    if (!name.matches()) {
+      return new ReplicaList(
+          description, () -> entries, Optional.empty(), Optional.of(Duration.ZERO));
+    }
+    String host = name.group(1);
+    String port = name.group(2);
+    return new ReplicaList(
+        description, () -> resolve(host, port), Optional.of(port), Optional.empty());
+  }
+
+  /**
+   * Takes the addresses from a supplier.
+   *
+   * @param supplier returns the addresses of all running replicas; may block; not null
+   * @return the source of addresses, with the staleness of a DNS name
+   */
+  public static ReplicaList of(Supplier<? extends Collection<String>> supplier) {
+    return new ReplicaList(
+        "the supplier of replicas",
+        requireNonNull(supplier, "supplier"),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private static List<String> resolve(String host, String port) {
+    try {
+      return Stream.of(InetAddress.getAllByName(host)).map(each -> text(each, port)).toList();
+    } catch (UnknownHostException unknown) {
+      throw new UncheckedIOException(
+          "cannot resolve '%s': %s".formatted(host, unknown.getMessage()), unknown);
+    }
+  }
+
+  private static String text(InetAddress address, String port) {
+    String host = address.getHostAddress().replaceFirst("%.*", "");
+    return (address instanceof Inet6Address ? "[" + host + "]" : host) + ":" + port;
+  }
+
+  /**
+   * Returns the replica at an address. Its id is the address in lower case. If that is no valid id,
+   * the other characters are replaced, and a hash keeps different addresses apart.
+   *
+   * @param address as the list spells it; not null
+   * @return a member with the default priority
+   */
+  public static Member memberAt(String address) {
+    String id = address.toLowerCase(Locale.ROOT);
+    if (!WireLimits.isName(id)) {
+      String plain = id.replaceAll("[^a-z0-9._:-]", "-").replaceFirst("^[._:-]+", "");
+      String hash = "%08x".formatted(id.hashCode());
+      int room = WireLimits.MAX_NAME_BYTES - hash.length() - 1;
+      id = plain.isEmpty() ? hash : plain.substring(0, Math.min(room, plain.length())) + "-" + hash;
+    }
+    return Member.of(id, address);
+  }
+
+  /**
+   * Looks the replicas up. Blocks for as long as the name service or the supplier does.
+   *
+   * @return each listed replica once, ordered by id
+   * @throws UncheckedIOException if the name cannot be resolved
+   */
+  public List<Member> members() {
+    Set<String> ids = new HashSet<>();
+    return requireNonNull(addresses.get(), "the addresses that the supplier returned").stream()
+        .map(ReplicaList::memberAt)
+        .filter(member -> ids.add(member.id()))
+        .sorted(Comparator.comparing(Member::id))
+        .toList();
+  }
+
+  /**
+   * Returns an address as this list would spell it. For a DNS name that is an IP address with a
+   * port, so the host is looked up, and the port may be left out.
+   *
+   * @param address an address, or for a DNS name a host; not null
+   * @return the address; unchanged unless this is a DNS name
+   * @throws UncheckedIOException if the host cannot be resolved
+   */
+  public String spell(String address) {
+    if (dnsPort.isEmpty()) {
+      return address;
+    }
+    int colon = address.lastIndexOf(':');
+    boolean hasPort =
+        colon > 0 && (address.indexOf(':') == colon || address.charAt(colon - 1) == ']');
+    return hasPort
+        ? resolve(address.substring(0, colon), address.substring(colon + 1)).getFirst()
+        : resolve(address, dnsPort.get()).getFirst();
+  }
+
+  /**
+   * Returns whether the addresses come from a DNS name.
+   *
+   * @return false for a fixed list and for a supplier
+   */
+  public boolean isDnsName() {
+    return dnsPort.isPresent();
+  }
+
+  /**
+   * Returns how far an answer may lag behind the running processes.
+   *
+   * @return 0 for a fixed list; by default 40 s more than the JDK's address cache otherwise
+   * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses without an
+   *     end
+   */
+  public Duration staleness() {
+    long cacheSeconds = isDnsName() ? jdkCacheSeconds() : JDK_CACHE_SECONDS;
+    if (cacheSeconds < 0) {
+      throw new IllegalStateException(
+          "the JVM caches addresses without an end, so it would never see a new replica; set the"
+              + " security property networkaddress.cache.ttl to 30 or less");
+    }
+    return staleness.orElse(NAME_SERVICE_STALENESS.plusSeconds(cacheSeconds));
+  }
+
+  /** As the JDK reads it: the security property, then the system property. */
+  private static long jdkCacheSeconds() {
+    return Stream.of(
+            Security.getProperty("networkaddress.cache.ttl"),
+            System.getProperty("sun.net.inetaddr.ttl"))
+        .filter(value -> value != null && value.matches("-?\\d{1,9}"))
+        .mapToLong(Long::parseLong)
+        .findFirst()
+        .orElse(JDK_CACHE_SECONDS);
+  }
+
+  /**
+   * Returns a copy with another {@link #staleness}.
+   *
+   * @param longest not null
+   * @return the changed source
+   */
+  public ReplicaList withStaleness(Duration longest) {
+    return new ReplicaList(description, addresses, dnsPort, Optional.of(longest));
+  }
+
+  /** Returns the name or the list, for messages. */
+  @Override
+  public String toString() {
+    return description;
+  }
+}

@@ -1,0 +1,117 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import io.github.election4j.core.machine.RoleState.Leader;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Which configurations a replica takes, and how it becomes a new member (design, section 8). The
+ * choices themselves come from {@code core.replicas}.
+ */
+final class ReplicaRules {
+
+  private final RaftState state;
+  private final ConfigurationInstaller installer;
+
+  ReplicaRules(RaftState state, ConfigurationInstaller installer) {
+    this.state = state;
+    this.installer = installer;
+  }
+
+  /**
+   * Whether this node may take a newer configuration. Safety: a replica without a cluster takes
+   * only one with its own identity. Otherwise it would have a cluster that is not its own: that of
+   * an earlier process at its address, or the one that it has just left.
+   */
+  boolean mayTake(Configuration newer) {
+    return !state.replica
+        || BootstrapState.hasElectedLeader(state.configuration())
+        || recordsSelf(newer);
+  }
+
+  private boolean recordsSelf(Configuration configuration) {
+    return Configurations.records(configuration, state.self, state.sender().identity());
+  }
+
+  /**
+   * Takes this node's own proposal, or drops any if there are no founders. Returns whether it took
+   * one.
+   */
+  boolean onFoundersChosen(List<ConfigurationMember> founders, long nowNanos) {
+    Configuration list =
+        founders.isEmpty() ? Configuration.NONE : Configurations.ofReplicas(founders);
+    boolean taken = recordsSelf(list);
+    if (taken || founders.isEmpty()) {
+      replaceList(list, nowNanos);
+    }
+    return taken && state.configuration().equals(list);
+  }
+
+  /**
+   * Takes the proposal in a request. Only its first member may send it: the others could bring back
+   * a list that the proposer has replaced.
+   */
+  void onListShown(String sender, Configuration list, long nowNanos) {
+    if (state.replica
+        && DiscoveredBootstrap.isReplaceable(list)
+        && recordsSelf(list)
+        && isProposer(sender, list)) {
+      replaceList(list, nowNanos);
+    }
+  }
+
+  static boolean isProposer(String id, Configuration list) {
+    return list.members().getFirst().id().equals(id);
+  }
+
+  private void replaceList(Configuration list, long nowNanos) {
+    if (Configurations.allowsDiscovery(state.configuration())
+        && list.origin() != state.configuration().origin()) {
+      installer.replaceFirst(list, nowNanos);
+    }
+  }
+
+  /**
+   * Goes on as a new member. Safety: no configuration records the new identity, so for its peers
+   * the old member has crashed, and no vote or promise of the old one is forgotten by a voter.
+   */
+  void onRestarted(long identity, long nowNanos) {
+    if (state.replica && !(state.role() instanceof Leader)) {
+      installer.leaveCluster(identity, nowNanos);
+    }
+  }
+
+  NodeStatus status() {
+    return new NodeStatus(
+        state.sender(),
+        state.term(),
+        state.configuration(),
+        state
+            .leader()
+            .filter(LeaderContact::heard)
+            .flatMap(contact -> contact.toLeader(state.configuration(), Optional.empty())),
+        state.isEligible(),
+        state.timing(),
+        state.role() instanceof Leader leading ? Optional.of(leading(leading)) : Optional.empty());
+  }
+
+  private NodeStatus.Leading leading(Leader leading) {
+    Map<String, NodeStatus.Follower> followers = new HashMap<>();
+    for (ProgressTracker.Ack ack : leading.progress().acks()) {
+      followers.put(
+          ack.peer(), new NodeStatus.Follower(ack.receivedAtNanos(), state.isEligible(ack.peer())));
+    }
+    return new NodeStatus.Leading(
+        Map.copyOf(followers),
+        leading.change().wanted().isPresent(),
+        leading.tenure().stage() != Tenure.Stage.ELECTED);
+  }
+}

@@ -1,0 +1,37 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.wire.PeerRequest;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * The result of one {@link ReplicaPolicy#review}.
+ *
+ * @param delayNanos when to review again if nothing happens; empty for never
+ * @param left whether a closing member is no longer needed
+ * @param progress what a replica without a cluster waits for; otherwise empty text
+ */
+public record Decision(
+    List<Action> actions, OptionalLong delayNanos, boolean left, String progress) {
+
+  /** Something for the caller to do. None blocks. */
+  public sealed interface Action {}
+
+  /** Looks the list up, and reports to {@link ReplicaPolicy#onListed}, also after a failure. */
+  public record LookUp() implements Action {}
+
+  /** Sends an inquiry, and reports to {@link ReplicaPolicy#onResult}, also after a failure. */
+  public record Ask(Member peer, PeerRequest request) implements Action {}
+
+  /** Gives the machine an input. */
+  public record Submit(Input input) implements Action {}
+
+  /** Gives the machine {@link Input.Restarted} with a new identity, and warns of the reason. */
+  public record Restart(String reason) implements Action {}
+}

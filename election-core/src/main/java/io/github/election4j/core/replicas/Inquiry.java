@@ -1,0 +1,63 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.PeerRequest.PreVoteRequest;
+import io.github.election4j.wire.RequestHeader;
+import io.github.election4j.wire.Sender;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks the process at an address for its {@link Report}, and introduces the caller. On the wire it
+ * is a pre-vote request for term 0 with a configuration that no cluster has, so that it needs
+ * nothing new from a transport.
+ *
+ * @param wantsMembership false if the caller leaves, or knows that it is not listed
+ */
+public record Inquiry(Member caller, long identity, boolean eligible, boolean wantsMembership) {
+
+  private static final long ORIGIN = -1;
+
+  PeerRequest encode(Sender sender) {
+    ConfigurationMember self =
+        new ConfigurationMember(
+            caller.id(), caller.address(), eligible ? 1 : 0, wantsMembership, identity);
+    return new PreVoteRequest(
+        new RequestHeader(sender, 0, 0),
+        0,
+        new Configuration(ConfigurationId.NONE, ORIGIN, List.of(self)));
+  }
+
+  /** Empty for any other request. */
+  public static Optional<Inquiry> decode(PeerRequest request) {
+    if (!(request instanceof PreVoteRequest preVote)
+        || preVote.configuration().origin() != ORIGIN
+        || !preVote.configuration().id().equals(ConfigurationId.NONE)) {
+      return Optional.empty();
+    }
+    return preVote
+        .configuration()
+        .member(request.header().sender().id())
+        .map(
+            self ->
+                new Inquiry(
+                    Member.of(self.id(), self.address()),
+                    self.identity(),
+                    self.priority() > 0,
+                    self.voter()));
+  }
+
+  /** Whether the caller wants to join this configuration, or to leave it. */
+  boolean wantsChangeOf(Configuration configuration) {
+    return wantsMembership != Configurations.records(configuration, caller.id(), identity);
+  }
+}

@@ -1,0 +1,254 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.driver.Environment;
+import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.Steering;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.core.replicas.Decision;
+import io.github.election4j.core.replicas.Inquiry;
+import io.github.election4j.core.replicas.ReplicaPolicy;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Runs the {@link ReplicaPolicy} of one election beside its {@link GroupDriver}, in the same
+ * executor. It decides nothing and never blocks, so the simulations run it too.
+ */
+public final class ReplicaDriver implements Steering {
+
+  /** Long enough for a first TLS handshake. A silent address delays only its own next inquiry. */
+  private static final Duration INQUIRY_TIMEOUT = Duration.ofSeconds(2);
+
+  private static final long LOG_AFTER_NANOS = 1_000_000_000;
+
+  /** The parts of the election. {@code lookup} starts a lookup of the list, and must not block. */
+  public record Parts(
+      GroupDriver driver,
+      PublishedView view,
+      NonBlockingTransport transport,
+      MemberLog log,
+      Supplier<CompletableFuture<List<Member>>> lookup) {}
+
+  private final ReplicaPolicy policy;
+  private final Parts parts;
+  private final GroupDriver driver;
+  private final Platform platform;
+  private final Scheduler scheduler;
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+  /** The view that the last review was queued for. */
+  private NodeView reviewed;
+
+  private boolean started;
+  private boolean reviewQueued;
+
+  /** When the earliest scheduled review is due. */
+  private OptionalLong dueNanos = OptionalLong.empty();
+
+  private long progressSinceNanos;
+  private String logged = "";
+
+  private volatile String progress = "This replica looks for the others.";
+
+  /** Create it before the driver starts. */
+  public ReplicaDriver(ReplicaPolicy policy, Environment environment, Parts parts) {
+    this.policy = policy;
+    this.parts = parts;
+    driver = parts.driver();
+    platform = environment.platform();
+    scheduler = environment.scheduler();
+    reviewed = parts.view().current();
+  }
+
+  /** Takes the first review. Call it once the transport serves, because others will call back. */
+  public void start() {
+    scheduler.schedule(0, () -> update(() -> started = true));
+  }
+
+  /** What a replica without a cluster waits for. For any thread. */
+  public String progress() {
+    return progress;
+  }
+
+  @Override
+  public void afterStep(Input input) {
+    NodeView view = parts.view().current();
+    boolean changed =
+        view.role() != reviewed.role()
+            || !view.leader().equals(reviewed.leader())
+            || !view.cluster().configuration().equals(reviewed.cluster().configuration());
+    if (changed || input instanceof Input.EligibilityChanged) {
+      reviewed = view;
+      queueReview();
+    }
+  }
+
+  @Override
+  public boolean intercept(
+      PeerRequest request, RequestHandler.Answer answer, Supplier<NodeStatus> status) {
+    Optional<Inquiry> inquiry = Inquiry.decode(request);
+    if (inquiry.isPresent()) {
+      answer.reply(
+          policy.onInquiry(
+              inquiry.get(), request.header().round(), status.get(), platform.nanoTime()));
+      queueReview();
+    }
+    return inquiry.isPresent();
+  }
+
+  @Override
+  public CompletableFuture<?> leave() {
+    driver.executeAsync(
+        () -> {
+          policy.leave();
+          started = true;
+          queueReview();
+        });
+    return left;
+  }
+
+  /** Changes the policy in the executor, and reviews afterwards. */
+  private void update(Runnable change) {
+    driver.inspect(
+        status -> {
+          change.run();
+          queueReview();
+        });
+  }
+
+  private void queueReview() {
+    if (started && !reviewQueued) {
+      reviewQueued = true;
+      driver.inspect(this::review);
+    }
+  }
+
+  private void review(NodeStatus status) {
+    reviewQueued = false;
+    try {
+      long now = platform.nanoTime();
+      Decision decision = policy.review(status, driver.isAnyTaskRunning(), now);
+      decision.actions().forEach(this::execute);
+      decision.delayNanos().ifPresent(delay -> schedule(delay, now));
+      report(decision.progress(), now);
+      if (decision.left()) {
+        left.complete(null);
+      }
+    } catch (RuntimeException bug) {
+      // A replica that no longer reviews would block the next founding of all others.
+      parts.log().warning("Internal error; please report it", bug);
+      driver.submit(new Input.Failed("internal error in the choice of members: " + bug));
+    }
+  }
+
+  private void execute(Decision.Action action) {
+    switch (action) {
+      case Decision.LookUp ignored -> lookUp();
+      case Decision.Ask ask -> ask(ask.peer(), ask.request());
+      case Decision.Submit submit -> driver.submit(submit.input());
+      case Decision.Restart restart -> {
+        driver.warn("This replica starts again as a new member, because " + restart.reason() + ".");
+        driver.submit(new Input.Restarted(NodeIdentity.identityOf(platform.nextSecret())));
+      }
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
+  private void lookUp() {
+    parts
+        .lookup()
+        .get()
+        .whenComplete(
+            (listed, failure) ->
+                // The lookup's thread has run code of the application, and must take no step.
+                scheduler.schedule(0, () -> update(() -> onLookup(listed, failure))));
+  }
+
+  private void onLookup(List<Member> listed, Throwable failure) {
+    if (failure == null) {
+      policy.onListed(listed, platform.nanoTime());
+    } else {
+      policy.onLookupFailed(String.valueOf(failure.getMessage()));
+    }
+  }
+
+  private void ask(Member peer, PeerRequest request) {
+    parts
+        .transport()
+        .send(
+            peer,
+            request,
+            INQUIRY_TIMEOUT,
+            new ReplyReceiver() {
+              @Override
+              public void replied(Reply reply) {
+                onResult(
+                    peer,
+                    reply instanceof PeerReply fromPeer ? Optional.of(fromPeer) : Optional.empty());
+              }
+
+              @Override
+              public void failed(IOException reason) {
+                parts.log().debug(() -> "No report from %s: %s".formatted(peer.address(), reason));
+                onResult(peer, Optional.empty());
+              }
+            });
+  }
+
+  private void onResult(Member peer, Optional<PeerReply> reply) {
+    update(() -> policy.onResult(peer, reply, platform.nanoTime()));
+  }
+
+  /** A scheduled task cannot be removed, so a later one is scheduled only when that one has run. */
+  private void schedule(long delayNanos, long nowNanos) {
+    long due = nowNanos + delayNanos;
+    if (dueNanos.isEmpty() || due - dueNanos.getAsLong() < 0) {
+      dueNanos = OptionalLong.of(due);
+      scheduler.schedule(delayNanos, () -> update(() -> onDue(due)));
+    }
+  }
+
+  private void onDue(long due) {
+    if (dueNanos.equals(OptionalLong.of(due))) {
+      dueNanos = OptionalLong.empty();
+    }
+  }
+
+  /** Logs what has held for a moment, because each reply changes it during a start. */
+  private void report(String latest, long nowNanos) {
+    if (latest.isEmpty()) {
+      logged = "";
+      progressSinceNanos = nowNanos;
+    } else if (!latest.equals(progress)) {
+      progress = latest;
+      progressSinceNanos = nowNanos;
+    } else if (!latest.equals(logged) && nowNanos - progressSinceNanos >= LOG_AFTER_NANOS) {
+      logged = latest;
+      parts.log().info(latest);
+      parts.log().info(latest);
+    }
+  }
+}
