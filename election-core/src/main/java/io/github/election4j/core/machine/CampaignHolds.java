@@ -38,4 +38,8 @@ record CampaignHolds(
   boolean isQuiet(long nowNanos) {
     return quiet && !NanoTime.isDue(quietUntilNanos, nowNanos);
   }
+
+  boolean isBackingOff(long nowNanos) {
+    return backingOff && !NanoTime.isDue(campaignFromNanos, nowNanos);
+  }
 }

@@ -71,7 +71,7 @@ public final class ElectionMachine {
     replicas = new ReplicaRules(state, installer);
     SenderCheck senders = new SenderCheck(state, installer, warnings, bootstrap, replicas);
     voter = new Voter(state, terms, senders, stepDown, campaign, bootstrap);
-    handOver = new HandOver(state, stepDown);
+    handOver = new HandOver(state, stepDown, duties);
     reconfiguration = new Reconfiguration(state, duties, handOver, bootstrap);
     repetition = new RepetitionRules(state, duties, reconfiguration, handOver, bootstrap);
     replies = new Replies(state, terms, senders, campaign, duties, handOver, bootstrap);

@@ -11,6 +11,7 @@ import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply.TimeoutNowReply;
 import io.github.election4j.wire.PeerRequest.Release;
 import io.github.election4j.wire.PeerRequest.TimeoutNow;
+import io.github.election4j.wire.Verdict;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,8 +28,10 @@ final class HandOver {
 
   private final RaftState state;
   private final StepDown stepDown;
+  private final LeaderDuties duties;
 
-  HandOver(RaftState state, StepDown stepDown) {
+  HandOver(RaftState state, StepDown stepDown, LeaderDuties duties) {
+    this.duties = duties;
     this.state = state;
     this.stepDown = stepDown;
   }
@@ -41,7 +44,7 @@ final class HandOver {
     if (leading.handOver().isInProgress()) {
       return;
     }
-    if (!leading.tenure().isActive(nowNanos)) {
+    if (!duties.isActiveOrCaretaker(leading, nowNanos)) {
       onNoSuccessorReady(leading, wanted, nowNanos);
       return;
     }
@@ -160,9 +163,15 @@ final class HandOver {
    * successor may first make an observer one, and {@code core.replicas} then asks it to resign.
    */
   void resignIfIneligible(long nowNanos) {
-    if (!state.isEligible()
-        && state.role() instanceof Leader leading
-        && (!state.replica || hasSuccessor(leading, nowNanos))) {
+    if (!(state.role() instanceof Leader leading)) {
+      return;
+    }
+    boolean resigns =
+        state.isOnlyCaretaker()
+            ? duties.isActiveOrCaretaker(leading, nowNanos) && hasSuccessor(leading, nowNanos)
+            // A caretaker that has given up its lease cannot use it when it is eligible again.
+            : !state.isEligible() || leading.tenure().stage() == Tenure.Stage.GIVEN_UP;
+    if (resigns) {
       onResignRequested(Optional.empty(), nowNanos);
     }
   }
@@ -221,6 +230,11 @@ final class HandOver {
       return;
     }
     Optional<String> successor = bestSuccessor(leading, leading.handOver(), nowNanos);
+    if (successor.isEmpty() && state.isOnlyCaretaker() && leading.handOver().tried().isEmpty()) {
+      // The other voters may all be closing too. An observer can then take over once it is a voter.
+      state.updateRoleState(leading.with(HandOverProgress.NONE));
+      return;
+    }
     if (successor.isEmpty()) {
       resignWithoutRelease(
           HandOverOutcome.NO_SUCCESSOR,
@@ -249,9 +263,15 @@ final class HandOver {
       // Stepping down also reports the outcome of the hand-over and of a pending reconfiguration.
       backOff(nowNanos);
       stepDown.stepDown(nowNanos, Cause.RESIGNED, "it resigned: '%s' takes over".formatted(peer));
-    } else {
-      tryNextSuccessor(nowNanos);
+      return;
     }
+    if (state.replica
+        && reply.header().verdict() == Verdict.NOT_ELIGIBLE
+        && state.role() instanceof Leader leading) {
+      state.setEligible(peer, false);
+      state.updateRoleState(leading.with(leading.handOver().refusedBy(peer)));
+    }
+    tryNextSuccessor(nowNanos);
   }
 
   void onFailure(String peer, TimeoutNow request, long nowNanos) {

@@ -43,6 +43,13 @@ record HandOverProgress(
     return new HandOverProgress(Phase.RELEASED, wanted, Set.copyOf(all), deadlineNanos);
   }
 
+  /** A successor has not used its release, so it counts as not asked. */
+  HandOverProgress refusedBy(String successor) {
+    Set<String> rest = new TreeSet<>(tried);
+    rest.remove(successor);
+    return new HandOverProgress(phase, wanted, Set.copyOf(rest), deadlineNanos);
+  }
+
   /** The successor that campaigns; empty if several were asked. */
   Optional<String> onlyTried() {
     return tried.size() == 1 ? tried.stream().findFirst() : Optional.empty();

@@ -368,8 +368,18 @@ final class LeaderDuties {
     }
   }
 
+  /**
+   * Whether a leader is active, or would be if it were eligible. Such a caretaker holds the
+   * promises for a lease and only does not use it, so it may change the members and hand over.
+   */
+  boolean isActiveOrCaretaker(Leader leading, long nowNanos) {
+    Tenure tenure = leading.tenure();
+    boolean promised = isReadyToActivate(leading, nowNanos) || tenure.lease().isGivenUp(nowNanos);
+    return tenure.isActive(nowNanos) || (state.isOnlyCaretaker() && promised);
+  }
+
   /** Whether an elected leader has all that a lease needs. */
-  boolean isReadyToActivate(Leader leading, long nowNanos) {
+  private boolean isReadyToActivate(Leader leading, long nowNanos) {
     Tenure tenure = leading.tenure();
     return tenure.stage() == Tenure.Stage.ELECTED
         && tenure.mayBecomeActive(nowNanos, untilNextRepliesNanos(leading, nowNanos))

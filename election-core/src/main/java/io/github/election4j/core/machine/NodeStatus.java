@@ -32,7 +32,7 @@ public record NodeStatus(
    *
    * @param followers the members that have replied in this term, by their ids
    * @param changing whether a change of members is unfinished
-   * @param active whether it has become active in this term, which a caretaker does not
+   * @param active whether it uses its lease, which a caretaker does not
    */
   public record Leading(Map<String, Follower> followers, boolean changing, boolean active) {}
 

@@ -110,9 +110,7 @@ final class Reconfiguration {
    * voter with the new ones (design, section 5 rule 2, Change).
    */
   private boolean mayChange(Leader leading, long nowNanos) {
-    // A caretaker has the promises for a lease, and only does not use it.
-    boolean caretaker = state.isOnlyCaretaker() && duties.isReadyToActivate(leading, nowNanos);
-    return (leading.tenure().isActive(nowNanos) || caretaker)
+    return duties.isActiveOrCaretaker(leading, nowNanos)
         && NanoTime.isDue(leading.tenure().start().exclusiveFromNanos(), nowNanos)
         && !leading.handOver().isInProgress()
         && leading.change().previous().isEmpty()

@@ -112,6 +112,6 @@ final class ReplicaRules {
     return new NodeStatus.Leading(
         Map.copyOf(followers),
         leading.change().wanted().isPresent(),
-        leading.tenure().stage() != Tenure.Stage.ELECTED);
+        leading.tenure().wasAnnounced());
   }
 }

@@ -47,9 +47,27 @@ final class Terms {
     if (reply instanceof PeerReply.PreVoteReply) {
       // The next candidacy uses the term. A node that had adopted it could not vote in it.
       state.recordSeenTerm(term);
+    } else if (mayPrecedeVoteRequest(reply, nowNanos)) {
+      state.recordSeenTerm(term);
+      stepDownFor(term, nowNanos);
     } else {
       follow(term, nowNanos);
     }
+  }
+
+  /**
+   * Whether a reply may come from the successor of this node, ahead of its vote request. This node
+   * could not vote in a term that it had adopted, and one of two voters cannot win without the
+   * other.
+   */
+  private boolean mayPrecedeVoteRequest(PeerReply reply, long nowNanos) {
+    boolean handsOver =
+        state.role() instanceof RoleState.Leader leading
+            ? leading.handOver().phase() == HandOverProgress.Phase.RELEASED
+            : state.role() instanceof Follower && state.holds().isBackingOff(nowNanos);
+    return handsOver
+        && reply.header().term() == state.term() + 1
+        && reply.header().hints().leader().isEmpty();
   }
 
   /** Adopts a higher term, and becomes a follower, also as a leader. */
@@ -57,9 +75,13 @@ final class Terms {
     if (term <= state.term()) {
       return;
     }
+    stepDownFor(term, nowNanos);
+    state.beginTerm(term, Optional.empty());
+  }
+
+  private void stepDownFor(long term, long nowNanos) {
     if (!(state.role() instanceof Follower || state.role() instanceof Observer)) {
       stepDown.stepDown(nowNanos, Cause.OVERTAKEN, "another member is in term %d".formatted(term));
     }
-    state.beginTerm(term, Optional.empty());
   }
 }

@@ -160,6 +160,8 @@ final class Address {
   boolean isUnused(long nowNanos) {
     return !isListed()
         && !callInFlight
+        // A new entry would be due at once, and an address that refuses would be asked in a loop.
+        && nanosSinceAsked(nowNanos) >= FRESH_NANOS
         && freshInquiry(nowNanos).isEmpty()
         && freshReport(nowNanos).isEmpty();
   }

@@ -86,8 +86,8 @@ final class Founding {
         addressesOf(listed.stream().filter(each -> each.isSilent(nowNanos)).toList());
     if (!silent.isEmpty()) {
       return Optional.of(
-          "until %s answers, or has been gone from the list for the staleness"
-              .formatted(String.join(", ", silent)));
+          "for a reply from %s, or until the list has omitted that for %d s"
+              .formatted(String.join(", ", silent), seconds(book.stalenessNanos())));
     }
     for (Address address : listed) {
       Optional<Report.State> state = address.report().map(Report::state);

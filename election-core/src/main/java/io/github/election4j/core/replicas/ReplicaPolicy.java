@@ -425,13 +425,6 @@ public final class ReplicaPolicy {
           .formatted(listName, lookupFailure.get());
     }
     return "This replica has found no leader among the addresses of %s. To found a cluster it waits %s."
-        .formatted(
-            listName,
-            founding
-                .obstacle(nowNanos)
-                .orElse("for the first election")
-                .replace(
-                    "the staleness",
-                    "%d s".formatted(Math.ceilDiv(emptyAfterNanos, 1_000_000_000L))));
+        .formatted(listName, founding.obstacle(nowNanos).orElse("for the first election"));
   }
 }

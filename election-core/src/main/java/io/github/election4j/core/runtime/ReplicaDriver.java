@@ -248,7 +248,6 @@ public final class ReplicaDriver implements Steering {
     } else if (!latest.equals(logged) && nowNanos - progressSinceNanos >= LOG_AFTER_NANOS) {
       logged = latest;
       parts.log().info(latest);
-      parts.log().info(latest);
     }
   }
 }
