@@ -7,12 +7,16 @@ package io.github.election4j.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.core.simulation.Invariant;
+import io.github.election4j.core.simulation.ReplicaPlan;
 import io.github.election4j.core.simulation.Stretches;
+import io.github.election4j.core.simulation.Violation;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +26,7 @@ class ByteSimulationTest {
 
   private static final int QUICK_SEEDS = 10;
   private static final int THOROUGH_SEEDS = 120;
+  private static final int REPLICA_SEEDS = 20;
 
   /**
    * {@code -Dsimulation.seed} replays one seed instead, and {@code -Dsimulation.seconds} runs fresh
@@ -33,7 +38,7 @@ class ByteSimulationTest {
     Long seed = Long.getLong("simulation.seed");
     Long seconds = Long.getLong("simulation.seconds");
     if (seconds != null) {
-      requireNoViolation(runner -> runner.runFresh(Duration.ofSeconds(seconds)));
+      requireNoViolation(runner -> runner.runFresh(Duration.ofSeconds(seconds), false));
     } else {
       requireNoViolation(
           runner ->
@@ -67,6 +72,26 @@ class ByteSimulationTest {
     }
     assertEquals(Set.of(), rare, "no run had enough of these");
     assertTrue(anyFixed, "no run had fixed times only");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("keep them as replicas on a simulated platform")
+  void keepInvariantsAsReplicas() {
+    requireNoViolation(runner -> runner.replay(-REPLICA_SEEDS, REPLICA_SEEDS, outcome -> {}));
+  }
+
+  @Test
+  @DisplayName("have two leaders as replicas if the list hides the other side of a partition")
+  void overlapIfListLies() {
+    assertTrue(
+        LongStream.rangeClosed(1, 10)
+            .mapToObj(seed -> Simulation.runReplicas(seed, ReplicaPlan.lying()).violation())
+            .anyMatch(
+                found ->
+                    found
+                        .map(Violation::invariant)
+                        .equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
   }
 
   private static void requireNoViolation(Function<SeedRunner, Optional<Outcome>> seeds) {

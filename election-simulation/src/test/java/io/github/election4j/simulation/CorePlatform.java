@@ -21,6 +21,7 @@ import java.util.random.RandomGenerator;
  */
 final class CorePlatform implements Platform, Scheduler {
 
+  private static final Instant FIRST_WALL_TIME = Instant.parse("2026-01-01T00:00:00Z");
   private static final int PROCESSORS = 2;
 
   private final RunContext run;
@@ -29,6 +30,7 @@ final class CorePlatform implements Platform, Scheduler {
   private final SimulatedThread timer;
   private final SimulatedThread steps;
   private final long originNanos;
+  private final Instant wallOrigin;
 
   CorePlatform(RunContext run, SimulatedProcess process, SimulatedDisk disk) {
     this.run = run;
@@ -37,6 +39,7 @@ final class CorePlatform implements Platform, Scheduler {
     timer = process.newThread();
     steps = process.newThread();
     originNanos = process.nanoTime();
+    wallOrigin = FIRST_WALL_TIME.plusNanos(run.now());
   }
 
   List<SimulatedThread> threads() {
@@ -53,7 +56,7 @@ final class CorePlatform implements Platform, Scheduler {
 
   @Override
   public Instant wallTime() {
-    return Instant.EPOCH.plusNanos(process.nanoTime() - originNanos);
+    return wallOrigin.plusNanos(process.nanoTime() - originNanos);
   }
 
   @Override

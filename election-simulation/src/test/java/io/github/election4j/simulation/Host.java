@@ -139,7 +139,7 @@ final class Host {
             Configurations.bootstrap(founders),
             parts.core().newRandom());
     try {
-      SimulatedMember member = new SimulatedMember(run, parts, group, machine);
+      SimulatedMember member = new SimulatedMember(run, parts, group, machine, event -> {});
       members.put(group.name(), member);
       member.start();
     } catch (IOException notBound) {

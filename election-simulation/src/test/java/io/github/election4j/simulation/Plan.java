@@ -10,6 +10,7 @@ import static io.github.election4j.core.simulation.Nanos.SECOND;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.DelayTracker;
+import io.github.election4j.core.simulation.ReplicaPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -81,6 +82,23 @@ record Plan(
         dice.oneOf(CEILINGS),
         new DelayTracker.Periods(
             Duration.ofMillis(200), Duration.ofNanos(dice.millis(200, 1_200))));
+  }
+
+  /** The hosts of replicas. Their faults come from the {@code Orchestrator}. */
+  static Plan of(ReplicaPlan replicas) {
+    return new Plan(
+        replicas.hosts(),
+        0,
+        0,
+        false,
+        List.of(replicas.settings()),
+        Duration.ZERO,
+        true,
+        false,
+        List.of(),
+        0,
+        List.of(1),
+        new DelayTracker.Periods(Duration.ofMillis(200), Duration.ofSeconds(1)));
   }
 
   private static ElectionSettings settings(

@@ -19,10 +19,14 @@ record RunContext(
 
   static RunContext of(long seed) {
     Dice dice = new Dice(seed);
+    return of(Plan.draw(dice), dice);
+  }
+
+  static RunContext of(Plan plan, Dice dice) {
     Timeline timeline = new Timeline();
     Findings findings = new Findings(timeline);
     return new RunContext(
-        Plan.draw(dice),
+        plan,
         timeline,
         dice,
         new RunTrace(timeline),

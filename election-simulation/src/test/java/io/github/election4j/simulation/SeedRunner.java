@@ -16,7 +16,8 @@ import java.util.stream.LongStream;
 /** Runs seeds from the command line, and ends with status 1 at the first violation. */
 final class SeedRunner {
 
-  private static final String USAGE = "expected: fresh SECONDS | replay FIRST_SEED [COUNT]";
+  private static final String USAGE =
+      "expected: fresh SECONDS | replicas SECONDS | replay FIRST_SEED [COUNT]";
 
   private final Simulation simulation = new Simulation();
   private long seeds;
@@ -31,7 +32,8 @@ final class SeedRunner {
     SeedRunner runner = new SeedRunner();
     Optional<Outcome> failed =
         switch (arguments[0]) {
-          case "fresh" -> runner.runFresh(Duration.ofSeconds(number));
+          case "fresh" -> runner.runFresh(Duration.ofSeconds(number), false);
+          case "replicas" -> runner.runFresh(Duration.ofSeconds(number), true);
           case "replay" ->
               runner.replay(
                   number,
@@ -50,9 +52,9 @@ final class SeedRunner {
   }
 
   /** Runs seeds from a random start for a time, and returns the first that fails. */
-  Optional<Outcome> runFresh(Duration time) {
+  Optional<Outcome> runFresh(Duration time, boolean replicas) {
     long end = System.nanoTime() + time.toNanos();
-    long first = new SplittableRandom().nextLong(1L << 48);
+    long first = new SplittableRandom().nextLong(1L << 48) - (replicas ? 1L << 49 : 0);
     return run(
         LongStream.iterate(first, seed -> System.nanoTime() - end < 0, seed -> seed + 1),
         outcome -> {});

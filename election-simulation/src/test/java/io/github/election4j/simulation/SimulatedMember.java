@@ -22,13 +22,18 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.LeaseMargin;
 import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.replicas.ReplicaPolicy;
+import io.github.election4j.core.runtime.ReplicaDriver;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.RequestHeader;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * One start of one member: the real machine, driver, monitor, transport and close. It wires and
@@ -45,12 +50,20 @@ final class SimulatedMember {
   private final NonBlockingTransport transport;
   private final MemberLog log;
   private final GroupDriver driver;
+  private final Monitor monitor;
   private final PeerHandler peers;
+
+  private Optional<ReplicaDriver> replica = Optional.empty();
 
   private boolean serving;
   private boolean closing;
 
-  SimulatedMember(RunContext run, ProcessParts parts, GroupRecord group, ElectionMachine machine)
+  SimulatedMember(
+      RunContext run,
+      ProcessParts parts,
+      GroupRecord group,
+      ElectionMachine machine,
+      Consumer<ElectionEvent> events)
       throws IOException {
     this.run = run;
     this.parts = parts;
@@ -75,13 +88,19 @@ final class SimulatedMember {
             transport::counters,
             () -> new ElectionCounters.Events(0, 0),
             observation -> {});
-    Monitor monitor = new Monitor(self, settings, machine.settings(), parts.core(), log, sources);
+    monitor = new Monitor(self, settings, machine.settings(), parts.core(), log, sources);
     Outputs outputs =
         new Outputs(
             transport,
-            record -> parts.storage().save(group.name(), record),
+            record ->
+                machine.isReplica()
+                    ? CompletableFuture.completedFuture(0L)
+                    : parts.storage().save(group.name(), record),
             checker.tasks(),
-            (at, event, beforeListener) -> run.trace().add(name, summaryOf(event)),
+            (at, event, beforeListener) -> {
+              run.trace().add(name, summaryOf(event));
+              events.accept(event);
+            },
             monitor,
             () -> {});
     driver = new GroupDriver(parts.environment(), machine, settings, view, outputs, log);
@@ -122,6 +141,22 @@ final class SimulatedMember {
     return checker.lastHeartbeat();
   }
 
+  /** Makes it a replica. Call it before {@link #start}. */
+  void steer(ReplicaPolicy policy, Supplier<CompletableFuture<List<Member>>> lookup) {
+    ReplicaDriver steering =
+        new ReplicaDriver(
+            policy,
+            parts.environment(),
+            new ReplicaDriver.Parts(driver, view, transport, log, lookup));
+    driver.setSteering(steering);
+    monitor.setReplica(steering::progress);
+    replica = Optional.of(steering);
+  }
+
+  String describe() {
+    return view().role() + ", " + monitor.health().detail();
+  }
+
   void start() {
     boolean eligible =
         !(run.plan().faults().contains(FaultKind.INELIGIBLE)
@@ -134,6 +169,7 @@ final class SimulatedMember {
           transport.serve(new ObservedHandler(peers, checker, run.plan().repetition()));
           Registration unused = driver.addTask(leadership -> {}, false);
           serving = true;
+          replica.ifPresent(ReplicaDriver::start);
           if (!eligible) {
             run.timeline().after(run.dice().millis(0, 1_000), () -> setEligible(true));
           }

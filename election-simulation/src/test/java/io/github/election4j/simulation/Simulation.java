@@ -5,19 +5,38 @@
 package io.github.election4j.simulation;
 
 import io.github.election4j.core.simulation.Invariant;
+import io.github.election4j.core.simulation.ReplicaPlan;
 import io.github.election4j.core.simulation.Violation;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 
-/** Runs one seed. Public, so that the loader of a planted fault can make its own copy. */
+/**
+ * Runs one seed; a negative one runs replicas. Public, so that the loader of a planted fault can
+ * make its own copy.
+ */
 public final class Simulation implements LongFunction<Outcome> {
 
   private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
 
   @Override
   public Outcome apply(long seed) {
+    if (seed < 0) {
+      return runReplicas(seed, ReplicaPlan.draw(new Dice(seed).split()));
+    }
     RunContext run = RunContext.of(seed);
     Cluster cluster = new Cluster(run);
+    return outcomeOf(seed, run, run.plan().toString(), cluster::run, cluster::leaderships);
+  }
+
+  static Outcome runReplicas(long seed, ReplicaPlan plan) {
+    RunContext run = RunContext.of(Plan.of(plan), new Dice(~seed));
+    ReplicaCluster cluster = new ReplicaCluster(run, plan);
+    return outcomeOf(seed, run, plan.toString(), cluster::run, cluster::leaderships);
+  }
+
+  private static Outcome outcomeOf(
+      long seed, RunContext run, String plan, Runnable cluster, IntSupplier leaderships) {
     Optional<Violation> violation = Optional.empty();
     try (LoggedBugs bugs = LoggedBugs.watch()) {
       cluster.run();
@@ -28,14 +47,13 @@ public final class Simulation implements LongFunction<Outcome> {
       violation =
           Optional.of(new Violation(Invariant.NODE_FAILS_FOR_A_REASON, "a task threw " + bug, bug));
     }
-    String report =
-        violation.isEmpty() ? "" : run.plan() + "\n" + run.trace().lastLines(REPORTED_LINES);
+    String report = violation.isEmpty() ? "" : plan + "\n" + run.trace().lastLines(REPORTED_LINES);
     return new Outcome(
         seed,
         run.trace().digest(),
         run.now(),
         run.timeline().happened(),
-        cluster.leaderships(),
+        leaderships.getAsInt(),
         violation,
         report);
   }

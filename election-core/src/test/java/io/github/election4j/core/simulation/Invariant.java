@@ -82,6 +82,10 @@ public enum Invariant {
   COPY_ENDS(
       "Of two processes on copies of a state directory that members can tell apart, one ends"),
   LEADER_IN_TIME("When faults stop, all nodes follow one active leader within a bounded time"),
+  ACTIVE_TERMS_RISE(
+      "Each active leader of replicas has a higher term than all before, also of earlier clusters"),
+  ORDERLY_GAP_IS_SHORT(
+      "While replicas only start and close, no second passes without an active leader"),
   LEADER_UNDISTURBED(
       "A healthy leader keeps its tenure when another node fails, is cut off or returns"),
   QUIET_WHEN_WELL(

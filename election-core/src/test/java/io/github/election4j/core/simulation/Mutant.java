@@ -27,6 +27,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     GATHERING,
     EMPTY_START,
     SURVIVORS,
+    REPLICAS,
     ATTACK,
     EXPLORATION
   }

@@ -17,6 +17,7 @@ public final class SeededRuns implements MutantSearch {
           case GATHERING -> new GatheringRun(GatheringRun.GatheringPlan.random(seed));
           case EMPTY_START -> new EmptyStartRun(seed);
           case SURVIVORS -> new SurvivorsRun(seed);
+          case REPLICAS -> new ReplicaRun(seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER, EXPLORATION -> new SimulatedRun(RunId.of(seed));
         };

@@ -1,0 +1,200 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.core.simulation.ReplicaHosts.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * The pods of a deployment, and its controller. A pod has an address, is listed from before its
+ * first process starts until its last has ended, and starts a process again that has crashed.
+ */
+final class Pods {
+
+  private static final long RECONCILE_NANOS = 100 * MILLISECOND;
+
+  private final ReplicaPlan plan;
+  private final Timeline timeline;
+  private final RandomGenerator random;
+  private final ReplicaHosts hosts;
+  private final StaleList list;
+  private final BiConsumer<Pod, ElectionEvent> events;
+  private final List<Pod> pods = new ArrayList<>();
+
+  private int wanted;
+  private int revision;
+  private int surge = 1;
+
+  final class Pod {
+    final int host;
+    final String id;
+    private final int ofRevision = revision;
+    private Optional<Replica> process = Optional.empty();
+    private boolean terminating;
+    private boolean ready;
+
+    private Pod(int host) {
+      this.host = host;
+      id = hosts.memberAt(host).id();
+    }
+
+    Optional<Replica> process() {
+      return process;
+    }
+
+    private void startAfter(long nanos) {
+      timeline.after(
+          nanos,
+          () -> {
+            if (!terminating && process.isEmpty()) {
+              hosts.trace(id, "starts");
+              process =
+                  Optional.of(
+                      hosts.start(host, list.newClient(host), event -> events.accept(this, event)));
+            }
+          });
+    }
+
+    /** A process is ready from when it has first been a member with a leader. */
+    private boolean isReady() {
+      ready |=
+          process
+              .map(Replica::view)
+              .filter(view -> view.leader().isPresent() && view.cluster().configuration().names(id))
+              .isPresent();
+      return ready;
+    }
+
+    private void kill(boolean powerLoss) {
+      process.ifPresent(running -> running.kill(powerLoss));
+      process = Optional.empty();
+      ready = false;
+    }
+
+    /** Kills the process, and starts another at the same address. */
+    void crash(long downNanos) {
+      hosts.trace(id, "crashes");
+      kill(false);
+      if (terminating) {
+        remove();
+      } else {
+        startAfter(downNanos);
+      }
+    }
+
+    /** Kills the process, and removes the pod from the list later. */
+    void lose(boolean powerLoss, long listedNanos) {
+      hosts.trace(id, "is lost");
+      terminating = true;
+      kill(powerLoss);
+      timeline.after(listedNanos, this::remove);
+    }
+
+    private void terminate() {
+      hosts.trace(id, "closes");
+      terminating = true;
+      process.ifPresentOrElse(
+          running -> running.close(() -> timeline.after(0, this::remove)), this::remove);
+    }
+
+    private void remove() {
+      kill(false);
+      if (pods.remove(this)) {
+        hosts.trace(id, "is removed");
+        publish();
+      }
+    }
+  }
+
+  Pods(
+      ReplicaPlan plan,
+      Timeline timeline,
+      RandomGenerator random,
+      ReplicaHosts hosts,
+      StaleList list,
+      BiConsumer<Pod, ElectionEvent> events) {
+    this.plan = plan;
+    this.timeline = timeline;
+    this.random = random;
+    this.hosts = hosts;
+    this.list = list;
+    this.events = events;
+    timeline.after(0, this::reconcile);
+  }
+
+  List<Pod> all() {
+    return List.copyOf(pods);
+  }
+
+  void scale(int count) {
+    wanted = count;
+  }
+
+  void roll(int maxSurge) {
+    revision++;
+    surge = maxSurge;
+  }
+
+  /** Whether the wanted number of pods run, and no rolling update can go on. */
+  boolean areSettled() {
+    boolean rolls =
+        wanted < plan.hosts() && pods.stream().anyMatch(pod -> pod.ofRevision != revision);
+    return !rolls
+        && pods.size() == wanted
+        && pods.stream().allMatch(pod -> pod.process.isPresent() && !pod.terminating);
+  }
+
+  /** As Kubernetes does, it removes pods that are not ready first, and keeps enough ready ones. */
+  private void reconcile() {
+    timeline.after(RECONCILE_NANOS, this::reconcile);
+    List<Pod> live = pods.stream().filter(pod -> !pod.terminating).toList();
+    List<Pod> current = live.stream().filter(pod -> pod.ofRevision == revision).toList();
+    int room = Math.min(wanted - current.size(), wanted + surge - live.size());
+    for (int i = 0; i < room && pods.size() < plan.hosts(); i++) {
+      create();
+    }
+    List<Pod> ready = new ArrayList<>(live.stream().filter(Pod::isReady).toList());
+    int surplus = current.size() - wanted;
+    for (Pod pod : live) {
+      if (!pod.isReady()
+          && (pod.ofRevision != revision
+              ? ready.size() >= wanted || live.size() > wanted + surge
+              : surplus-- > 0)) {
+        pod.terminate();
+      }
+    }
+    while (ready.size() > wanted) {
+      List<Pod> old = ready.stream().filter(pod -> pod.ofRevision != revision).toList();
+      List<Pod> choice = old.isEmpty() ? ready : old;
+      Pod pod = choice.get(random.nextInt(choice.size()));
+      ready.remove(pod);
+      pod.terminate();
+    }
+  }
+
+  private void create() {
+    List<Integer> free =
+        IntStream.range(0, plan.hosts())
+            .filter(host -> pods.stream().noneMatch(pod -> pod.host == host))
+            .boxed()
+            .toList();
+    Pod pod = new Pod(free.get(random.nextInt(free.size())));
+    pods.add(pod);
+    publish();
+    pod.startAfter(random.nextLong(1, 500) * MILLISECOND);
+  }
+
+  private void publish() {
+    list.publish(pods.stream().map(pod -> pod.host).toList());
+  }
+}

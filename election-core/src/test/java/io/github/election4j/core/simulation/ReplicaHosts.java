@@ -1,0 +1,52 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.NodeView;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The machines under an {@link Orchestrator}: those of the simulation of messages, or of bytes.
+ * They check that no two leases overlap. Each runs one process at a time, at one address.
+ */
+public interface ReplicaHosts {
+
+  /** One process with one replica. */
+  interface Replica {
+
+    NodeView view();
+
+    boolean isActive();
+
+    /** Why it has no leader, in its own words. */
+    String describe();
+
+    void setEligible(boolean eligible);
+
+    void pauseFor(long nanos);
+
+    /** Closes the replica. The caller then kills the process. */
+    void close(Runnable onClosed);
+
+    /** A host without power tells no peer. */
+    void kill(boolean powerLoss);
+  }
+
+  Member memberAt(int host);
+
+  Replica start(
+      int host, Supplier<CompletableFuture<List<Member>>> lookup, Consumer<ElectionEvent> events);
+
+  /** Lets nothing pass between two hosts. */
+  void cut(int one, int other, long nanos);
+
+  /** Adds a line to the trace of the run. */
+  void trace(String subject, Object event);
+}

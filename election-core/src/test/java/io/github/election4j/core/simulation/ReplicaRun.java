@@ -1,0 +1,126 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
+import io.github.election4j.spi.ReplicaList;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Replicas under an {@link Orchestrator}, over a network that delays, reorders and loses messages.
+ */
+final class ReplicaRun implements Run, ReplicaHosts {
+
+  private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
+
+  final ReplicaPlan plan;
+  final SplittableRandom random;
+  final List<NodeClock> clocks;
+  final Exclusivity exclusivity;
+
+  private final Timeline timeline = new Timeline();
+  private final Roster roster;
+  private final Orchestrator orchestrator;
+  private final List<Optional<SimulatedReplica>> processes = new ArrayList<>();
+  private final long[][] cutUntil;
+  private final List<Supplier<String>> lines = new ArrayList<>();
+  private final int lossOdds;
+
+  ReplicaRun(long seed) {
+    this(ReplicaPlan.draw(new SplittableRandom(seed)), seed);
+  }
+
+  ReplicaRun(ReplicaPlan plan, long seed) {
+    this.plan = plan;
+    random = new SplittableRandom(seed).split();
+    clocks = Stream.generate(() -> ReplicaPlan.newClock(random)).limit(plan.hosts()).toList();
+    roster = new Roster(IntStream.range(0, plan.hosts()).mapToObj(this::memberAt).toList());
+    exclusivity = new Exclusivity(roster, timeline, clocks, true);
+    clocks.forEach(clock -> processes.add(Optional.empty()));
+    cutUntil = new long[plan.hosts()][plan.hosts()];
+    lossOdds = plan.isOrderly() || random.nextBoolean() ? Integer.MAX_VALUE : 30;
+    orchestrator = new Orchestrator(plan, timeline, random, this);
+  }
+
+  @Override
+  public void run() {
+    orchestrator.run();
+  }
+
+  @Override
+  public Timeline timeline() {
+    return timeline;
+  }
+
+  int leaderships() {
+    return orchestrator.leaderships();
+  }
+
+  /** The plan and the last events. */
+  String report() {
+    return plan
+        + "\n"
+        + String.join(
+            "\n",
+            lines.stream()
+                .skip(Math.max(0, lines.size() - REPORTED_LINES))
+                .map(Supplier::get)
+                .toList());
+  }
+
+  @Override
+  public Member memberAt(int host) {
+    return ReplicaList.memberAt(Character.toString('a' + host));
+  }
+
+  @Override
+  public Replica start(
+      int host, Supplier<CompletableFuture<List<Member>>> lookup, Consumer<ElectionEvent> events) {
+    SimulatedReplica replica = new SimulatedReplica(this, host, lookup, events);
+    processes.set(host, Optional.of(replica));
+    replica.start();
+    return replica;
+  }
+
+  @Override
+  public void cut(int one, int other, long nanos) {
+    long until = Math.max(cutUntil[one][other], timeline.now() + nanos);
+    cutUntil[one][other] = until;
+    cutUntil[other][one] = until;
+  }
+
+  @Override
+  public void trace(String subject, Object event) {
+    long now = timeline.now();
+    lines.add(() -> "%8d ms  %-8s %s".formatted(now / MILLISECOND, subject, event));
+  }
+
+  int hostOf(Member member) {
+    return roster.index(member.id());
+  }
+
+  Optional<SimulatedReplica> processAt(int host) {
+    return processes.get(host).filter(SimulatedReplica::isListening);
+  }
+
+  /** Runs {@code arrival} when a message has crossed the network, if it does. */
+  void carry(int from, int to, Runnable arrival) {
+    if (timeline.now() >= cutUntil[from][to] && random.nextInt(lossOdds) != 0) {
+      long longest = random.nextInt(lossOdds) == 0 ? 400 * MILLISECOND : 3 * MILLISECOND;
+      timeline.after(random.nextLong(longest), arrival);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * {@code -Dsimulation.first} and {@code -Dsimulation.runs} choose other seeds. {@code
+ * -Dsimulation.seconds} goes on for so long, from a seed that no earlier run has used.
+ */
+@DisplayName("Replicas on a simulated platform")
+@Tag("proof")
+class ReplicaSimulationTest {
+
+  private static final int DEFAULT_RUNS = 60;
+
+  @Test
+  @DisplayName("never overlap, have rising terms, and have a leader after the faults")
+  void keepInvariants() {
+    long seconds = Long.getLong("simulation.seconds", 0);
+    long end = System.nanoTime() + seconds * Nanos.SECOND;
+    long first =
+        seconds > 0 ? System.currentTimeMillis() * 1_000 : Long.getLong("simulation.first", 1);
+    long runs = 0;
+    long leaderships = 0;
+    while (seconds > 0
+        ? System.nanoTime() - end < 0
+        : runs < Long.getLong("simulation.runs", DEFAULT_RUNS)) {
+      long seed = first + runs++;
+      ReplicaRun run = new ReplicaRun(seed);
+      Optional<String> found = run.violation().map(Violation::getMessage);
+      assertEquals(Optional.empty(), found, () -> "seed %d: %s%n".formatted(seed, run.report()));
+      leaderships += run.leaderships();
+    }
+    System.out.printf("%d seeds of replicas, %d leaderships%n", runs, leaderships);
+    assertTrue(leaderships >= runs, "a run had no leader");
+  }
+
+  @Test
+  @DisplayName("have two leaders if the list hides the other side of a partition")
+  void overlapIfListLies() {
+    assertTrue(
+        LongStream.rangeClosed(1, 10)
+            .mapToObj(seed -> new ReplicaRun(ReplicaPlan.lying(), seed).violation())
+            .anyMatch(
+                found ->
+                    found
+                        .map(Violation::invariant)
+                        .equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
+  }
+}

@@ -1,0 +1,301 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+
+import io.github.election4j.ElectionCounters;
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
+import io.github.election4j.Registration;
+import io.github.election4j.Role;
+import io.github.election4j.core.driver.CloseSequence;
+import io.github.election4j.core.driver.Environment;
+import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.driver.Outputs;
+import io.github.election4j.core.driver.PeerHandler;
+import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.TaskLauncher;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.monitor.LeaseMargin;
+import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.runtime.ReplicaDriver;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Speaker;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One process of a {@link ReplicaRun}: the real machine, driver, policy and close. */
+final class SimulatedReplica implements ReplicaHosts.Replica {
+
+  private final ReplicaRun run;
+  private final int host;
+  private final SimulatedPlatform platform;
+  private final MachineSettings settings;
+  private final PublishedView view;
+  private final MemberLog log;
+  private final GroupDriver driver;
+  private final ReplicaDriver replica;
+  private final Monitor monitor;
+  private final PeerHandler handler;
+
+  private boolean listening = true;
+
+  SimulatedReplica(
+      ReplicaRun run,
+      int host,
+      Supplier<CompletableFuture<List<Member>>> lookup,
+      Consumer<ElectionEvent> events) {
+    this.run = run;
+    this.host = host;
+    Member self = run.memberAt(host);
+    platform = new SimulatedPlatform(run.timeline(), run.clocks.get(host), run.random.split());
+    settings = run.plan.machineSettings();
+    NodeIdentity identity =
+        NodeIdentity.ofReplica(self, platform.wallTime().toEpochMilli(), platform.nextSecret());
+    ElectionMachine machine =
+        new ElectionMachine(
+            identity, settings, Optional.empty(), Configuration.NONE, platform.newRandom());
+    view = new PublishedView(machine.view(), platform, (before, after, nowNanos) -> check());
+    log = MemberLog.beforeStart(run.plan.settings().group(), self.id());
+    Monitor.Sources sources =
+        new Monitor.Sources(
+            view,
+            new LeaseMargin(),
+            identity.identityHint(),
+            Map::of,
+            () -> new ElectionCounters.Events(0, 0),
+            observation -> {});
+    monitor = new Monitor(self, run.plan.settings(), settings, platform, log, sources);
+    Wire wire = new Wire();
+    Outputs outputs =
+        new Outputs(
+            wire,
+            record -> CompletableFuture.completedFuture(0L),
+            (task, leadership, onEnd) -> new Task(onEnd),
+            (at, event, beforeListener) -> onEvent(event, events),
+            monitor,
+            () -> {});
+    Environment environment = Environment.start(platform);
+    driver = new GroupDriver(environment, machine, run.plan.settings(), view, outputs, log);
+    handler = new PeerHandler(driver, run.plan.settings(), monitor, log);
+    replica =
+        new ReplicaDriver(
+            run.plan.newPolicy(self),
+            environment,
+            new ReplicaDriver.Parts(driver, view, wire, log, lookup));
+    driver.setSteering(replica);
+    monitor.setReplica(replica::progress);
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
+  void start() {
+    driver.start(true);
+    Registration unused = driver.addTask(leadership -> {}, false);
+    replica.start();
+  }
+
+  private void onEvent(ElectionEvent event, Consumer<ElectionEvent> events) {
+    run.trace(
+        run.memberAt(host).id(),
+        event instanceof ElectionEvent.MembersChanged changed
+            ? "members "
+                + changed.configurationId()
+                + changed.members().stream()
+                    .map(each -> each.voter() ? each.id() : "(" + each.id() + ")")
+                    .toList()
+            : event);
+    if (view().role() == Role.FAILED) {
+      run.timeline()
+          .fail(
+              new Violation(
+                  Invariant.NODE_FAILS_FOR_A_REASON, view().cluster().failure().orElseThrow()));
+    }
+    if (event instanceof ElectionEvent.LeadershipGained && !driver.isEligible()) {
+      run.timeline()
+          .fail(new Violation(Invariant.INELIGIBLE_HANDS_OVER, "a caretaker has become active"));
+    }
+    events.accept(event);
+  }
+
+  private void check() {
+    NodeView now = view.current();
+    try {
+      run.exclusivity.leaseEnds().shows(host, now.term(), now.lease(), settings);
+      run.exclusivity.shows(host, new Exclusivity.Shown(now.term(), true, now.lease()));
+    } catch (Violation overlap) {
+      run.timeline().fail(overlap);
+    }
+  }
+
+  boolean isListening() {
+    return listening;
+  }
+
+  @Override
+  public NodeView view() {
+    return view.current();
+  }
+
+  @Override
+  public boolean isActive() {
+    return view().isActive(platform.nanoTime());
+  }
+
+  @Override
+  public String describe() {
+    return view().role() + ", " + monitor.health().detail();
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
+  public void setEligible(boolean eligible) {
+    platform.run(() -> driver.setEligible(eligible));
+  }
+
+  @Override
+  public void pauseFor(long nanos) {
+    platform.pause();
+    run.timeline().after(nanos, platform::resume);
+  }
+
+  @Override
+  public void close(Runnable onClosed) {
+    platform.run(
+        () ->
+            CloseSequence.begin(driver, view, platform, log)
+                .finish(run.plan.settings().handOver().closeTimeout(), this::await, onClosed));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Neither stage can fail.
+  private void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    done.whenComplete((result, failure) -> over.complete(null));
+    platform.runAfter(deadline.remainingNanos(), () -> over.complete(null));
+    over.thenRun(() -> platform.runAfter(0, next));
+  }
+
+  @Override
+  public void kill(boolean powerLoss) {
+    listening = false;
+    platform.kill();
+    run.exclusivity.crashed(host);
+  }
+
+  /** A task that takes a moment to end. */
+  private final class Task implements TaskLauncher.Run {
+    private final Runnable onEnd;
+    private boolean interrupted;
+
+    Task(Runnable onEnd) {
+      this.onEnd = onEnd;
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void interrupt() {
+      if (!interrupted) {
+        interrupted = true;
+        platform.runAfter(run.random.nextLong(200 * MILLISECOND), onEnd);
+      }
+    }
+
+    @Override
+    public void interruptAsync() {
+      interrupt();
+    }
+
+    @Override
+    public void awaitInterrupt() {}
+
+    @Override
+    public boolean isCurrentThread() {
+      return false;
+    }
+  }
+
+  /** Calls whichever process has the address when the request arrives. */
+  private final class Wire implements NonBlockingTransport {
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The receiver takes the failure.
+    public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
+      if (request instanceof PeerRequest.TimeoutNow handOver) {
+        run.exclusivity.leaseEnds().released(host, handOver.release().term());
+      }
+      CompletableFuture<Runnable> result = new CompletableFuture<>();
+      result.thenAccept(platform::run);
+      run.timeline()
+          .after(
+              timeout.toNanos(),
+              () -> result.complete(() -> receiver.failed(new SocketTimeoutException("no reply"))));
+      int to = run.hostOf(member);
+      Consumer<Runnable> back = outcome -> run.carry(to, host, () -> result.complete(outcome));
+      RequestHandler.Answer answer =
+          new RequestHandler.Answer() {
+            @Override
+            public void reply(Reply reply) {
+              back.accept(() -> receiver.replied(reply));
+            }
+
+            @Override
+            public void refuse(String reason) {
+              back.accept(() -> receiver.failed(new IOException(reason)));
+            }
+          };
+      run.carry(
+          host,
+          to,
+          () ->
+              run.processAt(to)
+                  .ifPresentOrElse(
+                      peer -> peer.receive((PeerRequest) request, answer),
+                      () ->
+                          back.accept(
+                              () -> receiver.failed(new ConnectException("Connection refused")))));
+    }
+
+    @Override
+    public void serve(RequestHandler requests) {
+      throw new IllegalStateException("requests are given to the driver itself");
+    }
+
+    @Override
+    public Reply call(Member member, Request request, Duration timeout) {
+      throw new IllegalStateException("this transport does not block");
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private void receive(PeerRequest request, RequestHandler.Answer answer) {
+    platform.run(
+        () ->
+            handler.receive(
+                request, new RequestHandler.Origin("", false, new Speaker.Untold()), answer));
+  }
+}

@@ -1,0 +1,92 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+
+import io.github.election4j.Member;
+import java.io.IOException;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/** The name service of replicas. Each answer is the list of some moment within the staleness. */
+final class StaleList {
+
+  private final ReplicaPlan plan;
+  private final Timeline timeline;
+  private final RandomGenerator random;
+  private final ReplicaHosts hosts;
+
+  /** The listed hosts, by the true time from which they were the list. */
+  private final NavigableMap<Long, List<Integer>> history = new TreeMap<>();
+
+  private long brokenUntil;
+  private Set<Integer> cutOff = Set.of();
+
+  StaleList(ReplicaPlan plan, Timeline timeline, RandomGenerator random, ReplicaHosts hosts) {
+    this.plan = plan;
+    this.timeline = timeline;
+    this.random = random;
+    this.hosts = hosts;
+    history.put(Long.MIN_VALUE, List.of());
+  }
+
+  void publish(List<Integer> listed) {
+    history.put(timeline.now(), listed);
+  }
+
+  void breakFor(long nanos) {
+    brokenUntil = Math.max(brokenUntil, timeline.now() + nanos);
+  }
+
+  /** Only a list that lies depends on partitions. */
+  void onPartition(Set<Integer> inside) {
+    cutOff = inside;
+  }
+
+  /**
+   * The lookups of one process, whose cache is current, as old as it may be, or anything between.
+   */
+  Supplier<CompletableFuture<List<Member>>> newClient(int host) {
+    int cache = random.nextInt(3);
+    return () -> {
+      long age =
+          cache == 2 ? random.nextLong(plan.stalenessNanos() + 1) : cache * plan.stalenessNanos();
+      List<Member> answer =
+          listedAt(timeline.now() - age, host).stream().map(hosts::memberAt).toList();
+      CompletableFuture<List<Member>> result = new CompletableFuture<>();
+      long delay =
+          random.nextLong(random.nextInt(20) == 0 && !plan.isOrderly() ? 1_500 : 5) * MILLISECOND;
+      timeline.after(delay, () -> complete(result, answer));
+      return result;
+    };
+  }
+
+  private void complete(CompletableFuture<List<Member>> result, List<Member> answer) {
+    if (timeline.now() >= brokenUntil) {
+      result.complete(answer);
+    } else if (random.nextBoolean()) {
+      result.complete(List.of());
+    } else {
+      result.completeExceptionally(new IOException("the name service is down"));
+    }
+  }
+
+  private List<Integer> listedAt(long time, int caller) {
+    List<Integer> listed = history.floorEntry(time).getValue();
+    return switch (plan.source()) {
+      case NAME -> listed;
+      case FIXED -> IntStream.range(0, plan.hosts()).boxed().toList();
+      case LYING ->
+          listed.stream().filter(host -> cutOff.contains(host) == cutOff.contains(caller)).toList();
+    };
+  }
+}
