@@ -165,9 +165,8 @@ public final class ElectionMachine {
       case Input.TasksEnded ended -> handOver.onTasksEnded(ended.term(), nowNanos);
       case Input.TasksOverran overran -> handOver.onTasksOverran(overran.term(), nowNanos);
       case Input.MembersProposed proposed ->
-          reconfiguration.onProposed(
-              proposed.members().stream().map(Configurations::newcomer).toList(), nowNanos);
-      case Input.MembersChosen chosen -> reconfiguration.onProposed(chosen.members(), nowNanos);
+          reconfiguration.onProposed(proposed.members(), nowNanos);
+      case Input.MembersChosen chosen -> reconfiguration.onChosen(chosen.members(), nowNanos);
       case Input.FoundersChosen chosen -> onFoundersChosen(chosen, nowNanos);
       case Input.CaretakerWanted caretaker -> state.setCaretaker(caretaker.wanted());
       case Input.Restarted restarted -> replicas.onRestarted(restarted.identity(), nowNanos);

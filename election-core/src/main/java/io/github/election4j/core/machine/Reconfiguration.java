@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
 import io.github.election4j.core.machine.Effect.MembersOutcome;
 import io.github.election4j.core.machine.ReconfigurationState.RemovedPeers;
 import io.github.election4j.core.machine.RoleState.Leader;
@@ -42,22 +43,37 @@ final class Reconfiguration {
 
   // ---- requests
 
-  void onProposed(List<ConfigurationMember> members, long nowNanos) {
+  void onProposed(List<Member> members, long nowNanos) {
+    if (accepts(members)) {
+      want(members.stream().map(Configurations::newcomer).toList(), nowNanos);
+    }
+  }
+
+  /** As {@link #onProposed}, for members whose identities are known. */
+  void onChosen(List<ConfigurationMember> members, long nowNanos) {
+    if (accepts(members.stream().map(Configurations::member).toList())) {
+      want(members, nowNanos);
+    }
+  }
+
+  /** Reports a refusal. */
+  private boolean accepts(List<Member> members) {
     if (!(state.role() instanceof Leader leading)) {
       report(MembersOutcome.NOT_LEADER, state.notLeaderMessage());
-      return;
+      return false;
     }
     if (leading.handOver().isInProgress()) {
       report(MembersOutcome.NOT_LEADER, "this leader is handing over; retry with the next leader");
-      return;
+      return false;
     }
     Optional<String> error =
-        ReconfigurationPlanner.validate(
-            members.stream().map(Configurations::member).toList(), state.settings.minimumQuorum());
-    if (error.isPresent()) {
-      report(MembersOutcome.REFUSED, error.get());
-      return;
-    }
+        ReconfigurationPlanner.validate(members, state.settings.minimumQuorum());
+    error.ifPresent(reason -> report(MembersOutcome.REFUSED, reason));
+    return error.isEmpty();
+  }
+
+  private void want(List<ConfigurationMember> members, long nowNanos) {
+    Leader leading = (Leader) state.role();
     state.updateRoleState(leading.with(leading.change().withWanted(members)));
     advance(nowNanos);
   }

@@ -58,7 +58,9 @@ final class SenderCheck {
       return Verdict.NOT_A_MEMBER;
     }
     Optional<Configuration> shown = BootstrapRules.configurationIn(request);
-    shown.ifPresent(list -> replicas.onListShown(sender.id(), list, nowNanos));
+    if (shown.isPresent()) {
+      replicas.onListShown(sender.id(), shown.get(), nowNanos);
+    }
     if (shown.isPresent() && !isOfOurCluster(shown.get())) {
       onOtherFounders(sender.id(), shown.get(), nowNanos);
       if (!isOfOurCluster(shown.get())) {
