@@ -88,7 +88,8 @@ final class VirtualMember {
         new SimulatedPlatform(timeline, new NodeClock(0, NodeClock.TRUE_RATE), random.split());
     ElectionMachine machine =
         new ElectionMachine(
-            new NodeIdentity(self, 1, Long.MIN_VALUE + self.id().hashCode()),
+            new NodeIdentity(self, 1, Long.MIN_VALUE + self.id().hashCode())
+                .withFirstTermFromClock(options.firstTermFromClock()),
             GroupDriver.machineSettings(settings, options),
             Optional.empty(),
             Configurations.bootstrap(members),

@@ -50,6 +50,17 @@ class HandOverTest {
   }
 
   @Test
+  @DisplayName("a reply of the successor that overtakes its vote request does not cost it the vote")
+  void replyOvertakesVoteRequest() {
+    MachineDriver a = MachineDriver.released("a", "b");
+
+    a.refuse("b", a.lastCall("b", PeerRequest.Heartbeat.class), Verdict.STALE_TERM, 2);
+
+    assertEquals(Role.FOLLOWER, a.role());
+    assertTrue(a.askVote("b", 2, Optional.of(new Release("a", 1))).granted());
+  }
+
+  @Test
   @DisplayName("Design 4: the end of the tasks of another term releases nothing")
   void endOfOtherTasks() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");

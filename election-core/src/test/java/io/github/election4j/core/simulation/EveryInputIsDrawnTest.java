@@ -35,11 +35,20 @@ class EveryInputIsDrawnTest {
   private static final long SEEDS = 250;
 
   /**
-   * Founders find one another in runs of their own: GatheringTest. {@code LeaseExpired} needs a
-   * reader beside a preempted step, which only the byte-level simulation has.
+   * Founders find one another in runs of their own, GatheringTest, and so do replicas,
+   * ReplicaSimulationTest. {@code LeaseExpired} needs a reader beside a preempted step, which only
+   * the byte-level simulation has.
    */
   private static final Set<String> DRAWN_ELSEWHERE =
-      Set.of("FoundersDiscovered", "CallNonMember", "LeaseExpired");
+      Set.of(
+          "FoundersDiscovered",
+          "CallNonMember",
+          "LeaseExpired",
+          "WallClockRead",
+          "FoundersChosen",
+          "MembersChosen",
+          "CaretakerWanted",
+          "Restarted");
 
   /** All founders are given the same members here, and a successor is rarely found unfit. */
   private static final Set<Verdict> RARE =

@@ -50,7 +50,7 @@ public final class Orchestrator {
 
   private long activeTerm;
   private int leaderships;
-  private long lastActive;
+  private long gapFrom;
 
   public Orchestrator(
       ReplicaPlan plan, Timeline timeline, RandomGenerator random, ReplicaHosts hosts) {
@@ -75,7 +75,7 @@ public final class Orchestrator {
     faultsEnd = timeline.now() + FAULTS_NANOS;
     injectNext();
     if (plan.isOrderly()) {
-      lastActive = timeline.now();
+      gapFrom = timeline.now();
       watchGaps();
     }
     timeline.runUntil(faultsEnd);
@@ -152,6 +152,10 @@ public final class Orchestrator {
   }
 
   private void onEvent(Pod pod, ElectionEvent event) {
+    if (event instanceof ElectionEvent.TaskOverrun) {
+      // Such a leader releases nothing, so the next one is elected as after a crash.
+      gapFrom = timeline.now() + SECOND;
+    }
     if (event instanceof ElectionEvent.LeadershipGained) {
       if (event.term() <= activeTerm) {
         timeline.fail(
@@ -167,8 +171,8 @@ public final class Orchestrator {
 
   private void watchGaps() {
     if (leader().isPresent()) {
-      lastActive = timeline.now();
-    } else if (timeline.now() - lastActive > MAX_ORDERLY_GAP_NANOS) {
+      gapFrom = timeline.now();
+    } else if (timeline.now() - gapFrom > MAX_ORDERLY_GAP_NANOS) {
       throw new Violation(Invariant.ORDERLY_GAP_IS_SHORT, describe());
     }
     timeline.after(POLL_NANOS, this::watchGaps);

@@ -1,0 +1,77 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spi;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.wire.WireLimits;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("A list of replicas")
+class ReplicaListTest {
+
+  private static List<String> addresses(ReplicaList list) {
+    return list.members().stream().map(Member::address).toList();
+  }
+
+  @Test
+  @DisplayName("is fixed, and never stale, if it has several entries or a literal address")
+  void fixed() {
+    ReplicaList list = ReplicaList.parse("b:1, a:1");
+
+    assertEquals(List.of("a:1", "b:1"), addresses(list));
+    assertEquals(Duration.ZERO, list.staleness());
+    assertFalse(ReplicaList.parse("10.0.0.1:7400").isDnsName());
+    assertFalse(ReplicaList.parse("[::1]:7400").isDnsName());
+  }
+
+  @Test
+  @DisplayName("stands for all addresses of one name, and allows for its caches")
+  void name() {
+    ReplicaList list = ReplicaList.parse("localhost:7400");
+
+    assertTrue(addresses(list).contains("127.0.0.1:7400"), addresses(list)::toString);
+    assertEquals(Duration.ofSeconds(70), list.staleness());
+    assertEquals("127.0.0.2:7400", list.spell("127.0.0.2"));
+  }
+
+  @Test
+  @DisplayName("has each address of a supplier once")
+  void supplier() {
+    assertEquals(
+        List.of("a:1", "b:1"), addresses(ReplicaList.of(() -> List.of("b:1", "a:1", "b:1"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "a:1,,b:1", "a:1 b:1", "a=host:1", "a:1,A:1"})
+  @DisplayName("refuses empty and repeated entries, and ids")
+  void refuses(String text) {
+    assertThrows(IllegalArgumentException.class, () -> ReplicaList.parse(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[2001:db8:0:0:0:0:0:1]:7400",
+        "a-very-long-host-name.in-a-very-long-namespace.svc.cluster.example:7400"
+      })
+  @DisplayName("gives any address a valid id of its own")
+  void ids(String address) {
+    String id = ReplicaList.memberAt(address).id();
+
+    assertTrue(WireLimits.isName(id), id);
+    assertNotEquals(id, ReplicaList.memberAt(address.replace("7400", "7401")).id());
+  }
+}
