@@ -42,7 +42,7 @@ class ArchitectureTest {
   /** Values, collections and functions: no thread, clock, lock, I/O or random of its own. */
   private static final Pattern PURE =
       Pattern.compile(
-          "io\\.github\\.election4j\\.(core\\.machine|wire)\\..*"
+          "io\\.github\\.election4j\\.(core\\.machine|core\\.replicas|wire)\\..*"
               + "|io\\.github\\.election4j\\.(Activation|ConfigurationException|Leader|Member"
               + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence"
               + "|Election(Counters|Event|Exception|Settings))(\\$.*)?"
@@ -166,11 +166,14 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("those of the machine, and all that they reach, use values alone")
+  @DisplayName(
+      "those of the machine and of the policy of replicas, and all that they reach, use values"
+          + " alone")
   void machine() {
     Map<String, Set<String>> graph = graph(UnaryOperator.identity());
     Set<String> reached = new TreeSet<>(graph.keySet());
-    reached.removeIf(type -> !packageOf(type).equals(CORE + "machine"));
+    reached.removeIf(
+        type -> !Set.of(CORE + "machine", CORE + "replicas").contains(packageOf(type)));
     assertTrue(reached.size() > 100, "classes: " + reached.size());
     Deque<String> open = new ArrayDeque<>(reached);
     List<String> violations = new ArrayList<>();
