@@ -89,10 +89,12 @@ public interface Election extends AutoCloseable {
    * Election election = Election.builderFrom(key -> System.getProperty("election." + key)).start();
    * }
    *
-   * <p>These keys are required: {@code id}; {@code member} (or {@code members}) as {@code
-   * ID=HOST:PORT} for each member, or {@code expect} with {@code discover}; and {@code state},
-   * unless the builder is given another vote store. A list has commas, or the keys {@code
-   * member[0]}, {@code member[1]} and so on. The page {@code settings.md} has all keys.
+   * <p>A replica needs only the key {@code replicas}, or a call of {@link
+   * ElectionBuilder#replicas(Supplier)}. Any other member needs these keys: {@code id}; {@code
+   * member} (or {@code members}) as {@code ID=HOST:PORT} for each member, or {@code expect} with
+   * {@code discover}; and {@code state}, unless the builder is given another vote store. A list has
+   * commas, or the keys {@code member[0]}, {@code member[1]} and so on. The page {@code
+   * settings.md} has all keys.
    *
    * <p>The methods of the builder can then change or add settings. {@link ElectionBuilder#start()}
    * reads the keys of the transport, such as {@code bind} and {@code tls-cert}, and reports all

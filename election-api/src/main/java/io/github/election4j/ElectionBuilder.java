@@ -40,7 +40,7 @@ import java.util.function.Supplier;
  */
 public final class ElectionBuilder {
 
-  private final String id;
+  private String id;
   private final List<Member> members = new ArrayList<>();
   private Optional<String> joiningAddress = Optional.empty();
   private Optional<ElectionPlan.ExpectedMembers> expected = Optional.empty();
@@ -183,7 +183,9 @@ public final class ElectionBuilder {
    * @return this builder
    */
   public ElectionBuilder replicas(String addresses) {
-    replicas.text = Optional.of(requireNonNull(addresses, "addresses"));
+    requireNonNull(addresses, "addresses");
+    dropSubstitute();
+    replicas.text = Optional.of(addresses);
     replicas.supplier = Optional.empty();
     return this;
   }
@@ -198,9 +200,24 @@ public final class ElectionBuilder {
    * @return this builder
    */
   public ElectionBuilder replicas(Supplier<? extends Collection<String>> addresses) {
-    replicas.supplier = Optional.of(requireNonNull(addresses, "addresses"));
+    requireNonNull(addresses, "addresses");
+    dropSubstitute();
+    replicas.supplier = Optional.of(addresses);
     replicas.text = Optional.empty();
     return this;
+  }
+
+  /** Lets properties give the other settings of a replica whose list comes from a call. */
+  private void dropSubstitute() {
+    if (!replicas.isGiven() && properties.filter(GivenProperties::namesNobody).isPresent()) {
+      id = "";
+      members.removeFirst();
+      properties.orElseThrow().requireNoId();
+    }
+  }
+
+  boolean choosesAddress() {
+    return replicas.isGiven() && replicas.address.isEmpty();
   }
 
   /**
@@ -244,7 +261,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * * Sets the priority of this member. It replaces the priority in the list of members. Initial
+   * Sets the priority of this member. It replaces the priority in the list of members. Initial
    * members need not know each other's priorities: each declares its own, and the leader records it
    * when the member first confirms the configuration. After that only {@link
    * Election#updateMembers} changes the priority; this setting has no effect, even after a restart.

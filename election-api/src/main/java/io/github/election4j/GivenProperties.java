@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The properties of {@link Election#builderFrom(Function)}, and the faults found in them. */
 final class GivenProperties implements PropertySource {
@@ -46,6 +47,16 @@ final class GivenProperties implements PropertySource {
     GivenProperties copy = new GivenProperties(source);
     copy.faults.addAll(faults);
     return copy;
+  }
+
+  /** Whether no key says who this member is. The builder then has a substitute for it. */
+  boolean namesNobody() {
+    return Stream.of("id", "member", "expect", "discover", "replicas").noneMatch(this::has);
+  }
+
+  /** For a builder that has become a replica by a call. */
+  void requireNoId() {
+    faults.removeIf(fault -> fault.setting().equals("id"));
   }
 
   TransportProvider applyTo(TransportProvider transport, String group) {

@@ -14,38 +14,47 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** The settings of a replica in a builder, and the search for its own address. */
 final class ReplicaChoice {
 
   /**
-   * The addresses that this process has bound. Its other elections try them first, to share them.
+   * The addresses that this process has bound, each with the number of its latest start. Its other
+   * elections try the latest first, to share it: a process must not take the address of another.
    */
-  private static final Set<String> BOUND = ConcurrentHashMap.newKeySet();
+  private static final Map<String, Long> BOUND = new ConcurrentHashMap<>();
+
+  private static final AtomicLong STARTS = new AtomicLong();
+
+  private static final Pattern WILDCARD = Pattern.compile("(0\\.0\\.0\\.0|\\[[0:]+]):\\d+");
 
   Optional<String> text = Optional.empty();
   Optional<Supplier<? extends Collection<String>>> supplier = Optional.empty();
   Optional<String> address = Optional.empty();
   Optional<Duration> staleness = Optional.empty();
 
-  /**
-   * A valid list, and the addresses at which this process may be, in the order in which to try
-   * them.
-   */
+  /** A valid list, and the addresses at which this process may be. */
   record Checked(ReplicaList list, List<Member> candidates) {
 
     /** Starts at the first candidate that can be bound. */
     Election start(Function<Member, Election> starter) {
+      Map<String, Long> bound = Map.copyOf(BOUND);
+      List<Member> ordered =
+          candidates.stream()
+              .sorted(Comparator.comparingLong(each -> -bound.getOrDefault(each.address(), 0L)))
+              .toList();
       for (int i = 0; ; i++) {
-        Member self = candidates.get(i);
+        Member self = ordered.get(i);
         try {
           Election started = starter.apply(self);
-          BOUND.add(self.address());
+          BOUND.put(self.address(), STARTS.incrementAndGet());
           return started;
         } catch (ElectionException failed) {
           if (!(failed.getCause() instanceof IOException) || candidates.size() == 1) {
@@ -68,7 +77,7 @@ final class ReplicaChoice {
 
   /** Reports the settings that only a replica can use. */
   void requireUnused(Faults faults) {
-    String expected = "expected only together with replicas";
+    String expected = "expected only together with {replicas}";
     address.ifPresent(given -> faults.add("replicaAddress", given, expected));
     staleness.ifPresent(given -> faults.add("replicaStaleness", given, expected));
   }
@@ -116,6 +125,11 @@ final class ReplicaChoice {
       List<Member> found = address.isPresent() ? given(list, address.get()) : local(list);
       if (found.isEmpty() && address.isPresent()) {
         faults.add("replicaAddress", address.get(), "expected one of " + list);
+      } else if (found.stream().anyMatch(self -> WILDCARD.matcher(self.address()).matches())) {
+        faults.add(
+            "replicaAddress",
+            found.getFirst().address(),
+            "expected an address that other replicas can connect to, not a wildcard address");
       } else if (found.isEmpty()) {
         faults.add(
             "replicas",
@@ -145,10 +159,7 @@ final class ReplicaChoice {
    */
   private static List<Member> local(ReplicaList list) throws UnknownHostException {
     List<Member> listed =
-        lookUp(list).stream()
-            .filter(member -> isLocal(member.address()))
-            .sorted(Comparator.comparing(member -> !BOUND.contains(member.address())))
-            .toList();
+        lookUp(list).stream().filter(member -> isLocal(member.address())).toList();
     if (!listed.isEmpty() || !list.isDnsName()) {
       return listed;
     }

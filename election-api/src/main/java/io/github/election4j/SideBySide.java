@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -37,8 +38,11 @@ final class SideBySide {
     // So many platform threads would keep the processors from members that lead already.
     ExecutorService threads =
         Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("election-start").factory());
+    // Replicas that choose their addresses at the same time could take several from one list.
+    Executor starter =
+        builders.stream().anyMatch(ElectionBuilder::choosesAddress) ? Runnable::run : threads;
     List<CompletableFuture<Election>> starts =
-        checked.stream().map(start -> CompletableFuture.supplyAsync(start, threads)).toList();
+        checked.stream().map(start -> CompletableFuture.supplyAsync(start, starter)).toList();
     threads.shutdown();
     List<Election> started = new ArrayList<>();
     Optional<Throwable> failure = Optional.empty();

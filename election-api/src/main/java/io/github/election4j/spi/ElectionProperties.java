@@ -36,6 +36,7 @@ import java.util.regex.Pattern;
 public final class ElectionProperties {
 
   private static final String MEMBER = "member";
+  private static final String REPLICAS = "replicas";
 
   private static final Pattern IP_ADDRESS =
       Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f:]*:.*");
@@ -57,6 +58,10 @@ public final class ElectionProperties {
       PropertyValues.duration(
               Duration.ZERO, Duration.ofHours(1), "0ms to 60m, such as 30s; 0ms means never")
           .compose(text -> text.equals("never") || text.equals("0") ? "0ms" : text);
+
+  private static final Function<String, Duration> STALENESS =
+      PropertyValues.duration(Duration.ZERO, Duration.ofHours(1), "0ms to 60m, such as 70s")
+          .compose(text -> text.equals("0") ? "0ms" : text);
 
   /** The settings whose key is not their name with hyphens. */
   private static final Map<String, String> KEYS =
@@ -80,6 +85,9 @@ public final class ElectionProperties {
    */
   public static ElectionBuilder builder(
       PropertySource properties, UnaryOperator<List<Member>> rank) {
+    if (properties.has(REPLICAS)) {
+      return replica(properties);
+    }
     if (!properties.has("id")) {
       properties.missing("id", "expected the id of this member");
     }
@@ -102,6 +110,30 @@ public final class ElectionProperties {
     readTimes(properties, builder);
     readRole(properties, builder);
     return known.isPresent() ? builder : builder.minimumQuorum(1);
+  }
+
+  /** The builder refuses the other settings that a replica would ignore, such as a priority. */
+  private static ElectionBuilder replica(PropertySource properties) {
+    refuseWithReplicas(properties, "id", "a replica's id is its address");
+    for (String key : List.of(MEMBER, "expect", "discover")) {
+      refuseWithReplicas(properties, key, "the leader chooses the members");
+    }
+    if (properties.read("joining", FLAG).orElse(false)) {
+      refuseWithReplicas(properties, "joining", "a replica joins by itself");
+    }
+    refuseWithReplicas(properties, "state", "a replica keeps its record in memory");
+    ElectionBuilder builder =
+        Election.builder().replicas(String.join(",", properties.values(REPLICAS)));
+    readTimes(properties, builder);
+    readRole(properties, builder);
+    return builder;
+  }
+
+  private static void refuseWithReplicas(PropertySource properties, String key, String reason) {
+    if (properties.has(key)) {
+      properties.refuse(
+          key, "given with " + properties.name(REPLICAS), "expected one of the two: " + reason);
+    }
   }
 
   /**
@@ -142,6 +174,9 @@ public final class ElectionProperties {
     properties.read("task-grace", PropertyValues::duration).ifPresent(builder::taskGrace);
     properties.read("close-timeout", PropertyValues::duration).ifPresent(builder::closeTimeout);
     properties.read("hand-over-on-shutdown", FLAG).ifPresent(builder::handOverOnShutdown);
+    properties.read("first-term-from-clock", FLAG).ifPresent(builder::firstTermFromClock);
+    properties.value("replica-address").ifPresent(builder::replicaAddress);
+    properties.read("replica-staleness", STALENESS).ifPresent(builder::replicaStaleness);
   }
 
   /**
