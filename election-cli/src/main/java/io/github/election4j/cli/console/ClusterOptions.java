@@ -15,6 +15,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The options that name the cluster for all subcommands. */
 public final class ClusterOptions {
@@ -46,6 +48,24 @@ public final class ClusterOptions {
             groups FILE | a file of group names, one on each line, at most 10000; # begins a \
             comment\
             """);
+  }
+
+  public static Options addReplicasTo(Options options, String help) {
+    return options.add(
+        "replicas NAME:PORT | %s; a DNS name, or a comma-separated list of HOST:PORT; or in ELECTION_REPLICAS | ELECTION_REPLICAS"
+            .formatted(help));
+  }
+
+  /** The command line overrides the environment also if they name the cluster in different ways. */
+  static void dropOverriddenCluster(Arguments arguments) {
+    Predicate<String> typed =
+        name -> arguments.has(name) && arguments.source(name).name().startsWith("--");
+    if (typed.test("replicas") && !typed.test("member")) {
+      arguments.remove("member");
+    } else if (!typed.test("replicas")
+        && Stream.of("member", "discover", "state").anyMatch(typed)) {
+      arguments.remove("replicas");
+    }
   }
 
   /** All given groups without duplicates. Blocks if they are read from a file. */

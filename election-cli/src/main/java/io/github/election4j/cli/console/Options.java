@@ -86,6 +86,7 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
         arguments.put(option.name, option.split(value), Arguments.Source.of(option.variable));
       }
     }
+    ClusterOptions.dropOverriddenCluster(arguments);
     return arguments;
   }
 

@@ -20,7 +20,9 @@ import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.supervision.Message;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -30,9 +32,8 @@ import java.util.function.Supplier;
 /** Writes each event of a member as one line. Any thread may call, and none waits for a reader. */
 final class EventPrinter implements ElectionListener {
 
-  private final String member;
   private final String group;
-  private final Optional<String> name;
+  private final Optional<String> suffix;
   private final LineQueue lines;
   private final ElectionSettings settings;
   private volatile Supplier<Timing> inForce;
@@ -41,22 +42,31 @@ final class EventPrinter implements ElectionListener {
   /** Guards what follows, and the order of the lines. */
   private final ReentrantLock lock = new ReentrantLock();
 
+  /** A replica's id is known only when its start returns. Until then its events are held. */
+  private String member = "";
+
+  private final List<Runnable> held = new ArrayList<>();
   private Role role = Role.FOLLOWER;
   private Optional<String> leader = Optional.empty();
 
-  /** Lines are JSON without a name. */
-  EventPrinter(
-      String member,
-      String group,
-      Optional<String> name,
-      LineQueue lines,
-      ElectionSettings settings) {
-    this.member = member;
+  /** A line of text has the suffix after the member's id. Without a suffix, lines are JSON. */
+  EventPrinter(String group, Optional<String> suffix, LineQueue lines, ElectionSettings settings) {
     this.group = group;
-    this.name = name;
+    this.suffix = suffix;
     this.lines = lines;
     this.settings = settings;
     inForce = settings::timing;
+  }
+
+  void setMember(String id) {
+    lock.lock();
+    try {
+      member = id;
+      held.forEach(Runnable::run);
+      held.clear();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Until this is called, lines have the lease of the configured times. */
@@ -76,12 +86,16 @@ final class EventPrinter implements ElectionListener {
 
   @Override
   public void onEvent(Instant at, ElectionEvent event) {
-    if (name.isPresent() && isLogged(event)) {
+    if (suffix.isPresent() && isLogged(event)) {
       return;
     }
     lock.lock();
     try {
-      take(at, event, event.term());
+      if (member.isEmpty()) {
+        held.add(() -> take(at, event, event.term()));
+      } else {
+        take(at, event, event.term());
+      }
     } finally {
       lock.unlock();
     }
@@ -187,7 +201,9 @@ final class EventPrinter implements ElectionListener {
   }
 
   private String text(EventLine line) {
-    return name.map(who -> Timestamps.timeOfDay(line.at()) + "  " + who + "  " + line.toSentence())
+    return suffix
+        .map(end -> line.member() + end)
+        .map(who -> Timestamps.timeOfDay(line.at()) + "  " + who + "  " + line.toSentence())
         .orElseGet(line::toJson);
   }
 }

@@ -27,6 +27,8 @@ import io.github.election4j.spi.ElectionProperties;
 import io.github.election4j.spi.PropertySource;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.RecoveryPlan;
+import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.spi.StartOptions;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.File;
@@ -127,6 +129,11 @@ public final class RunOptions {
                   + " reachable for this long, or never; default: never",
               builder -> ""),
           new Setting(
+              "first-term-from-clock | begin a new cluster at a term from the wall clock instead of"
+                  + " 1, so that fencing tokens also rise when it is created again; replicas always"
+                  + " do",
+              builder -> ""),
+          new Setting(
               "no-rehearsal | skip the in-memory election that warms up the JVM for the first"
                   + " failover",
               builder -> ""));
@@ -167,7 +174,17 @@ public final class RunOptions {
                 expect N | bootstrap a cluster of N members, found with --discover
                 discover NAME:PORT | a DNS name that resolves to all members, and their port\
                 """);
-    return addTiming(TlsOptions.addTo(identity))
+    Options replica =
+        ClusterOptions.addReplicasTo(identity, "run a replica, without --id, --member and --state")
+            .add(
+                """
+                replica-address HOST:PORT | the address of this replica; default: the first listed \
+                address of this machine that is free, or the address of its host name
+                replica-staleness TIME | how far the list of replicas may lag behind the running \
+                processes; too short a time can make two leaders active; default: 70s for a DNS \
+                name, 0ms for a list\
+                """);
+    return addTiming(TlsOptions.addTo(replica))
         .add(lines(ROLE))
         .add(
             "grace TIME | time between SIGTERM and SIGKILL for the program; no effect on Windows;"
@@ -190,7 +207,7 @@ public final class RunOptions {
       UnaryOperator<List<Member>> rank =
           groups.size() == 1 ? UnaryOperator.identity() : all -> Member.rankedFor(group, all);
       ElectionBuilder builder = ElectionProperties.builder(properties, rank);
-      if (properties.read("state", PropertyValues::directory).isEmpty()) {
+      if (lacksState(arguments)) {
         // The fault of --state is reported already, and the builder would report it again.
         builder.volatileVotes();
       }
@@ -200,11 +217,15 @@ public final class RunOptions {
         break;
       }
     }
-    if (arguments.isRefused("state")
-        || properties.read("state", PropertyValues::directory).isEmpty()) {
+    if (arguments.isRefused("state") || lacksState(arguments)) {
       nameExistingState(arguments);
     }
     return members;
+  }
+
+  private static boolean lacksState(Arguments arguments) {
+    return !arguments.has("replicas")
+        && arguments.properties().read("state", PropertyValues::directory).isEmpty();
   }
 
   /**
@@ -263,6 +284,28 @@ public final class RunOptions {
   /** Starts nothing. The builder checks the member before it calls the engine. */
   private static final class NoEngine implements ElectionEngine {
 
+    private String address = "";
+    private Optional<ReplicaList> replicas = Optional.empty();
+
+    @Override
+    public Election start(ElectionPlan plan, StartOptions options) {
+      address = plan.self().address();
+      replicas = options.replicas();
+      return start(plan);
+    }
+
+    /** The values that the builder has worked out for a replica. */
+    Optional<String> inForce(String name) {
+      return replicas.map(
+          list ->
+              switch (name) {
+                case "replica-address" -> address;
+                case "replica-staleness" -> Values.text(list.staleness());
+                case "priority", "minimum-quorum" -> "";
+                default -> null;
+              });
+    }
+
     @Override
     public Election start(ElectionPlan plan) {
       throw new ElectionException("nothing is started");
@@ -278,8 +321,9 @@ public final class RunOptions {
   static String check(Arguments arguments, Map<String, ElectionBuilder> members)
       throws UsageException {
     ElectionBuilder builder = members.values().iterator().next();
+    NoEngine engine = new NoEngine();
     try {
-      builder.engine(new NoEngine()).start();
+      builder.engine(engine).start();
     } catch (ConfigurationException refused) {
       throw inWordsOfOptions(refused, arguments);
     } catch (ElectionException notStarted) {
@@ -291,7 +335,8 @@ public final class RunOptions {
     for (Option option : all().all()) {
       String name = option.name();
       boolean ranked = name.equals("priority") && members.size() > 1;
-      String inForce = ranked ? "differs by group" : inForce(name, builder);
+      String inForce =
+          engine.inForce(name).orElse(ranked ? "differs by group" : inForce(name, builder));
       if (name.equals("group") && arguments.has("groups")) {
         inForce = "";
       }
@@ -313,8 +358,11 @@ public final class RunOptions {
         members.size() == 1
             ? "group '" + builder.settings().group() + "'"
             : members.size() + " groups";
-    return "Member '%s' of %s can be started with:\n%s"
-        .formatted(arguments.required("id", PropertyValues::name), of, table);
+    String who =
+        arguments.has("replicas")
+            ? "A replica"
+            : "Member '%s'".formatted(arguments.required("id", PropertyValues::name));
+    return "%s of %s can be started with:\n%s".formatted(who, of, table);
   }
 
   private static String inForce(String name, ElectionBuilder builder) {

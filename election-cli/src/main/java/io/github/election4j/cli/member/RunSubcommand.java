@@ -40,8 +40,9 @@ public final class RunSubcommand extends Subcommand {
     super(
         "run",
         "Run one member, and optionally a program while it leads",
-        "--id ID (--member ID=HOST:PORT ... [--joining] | --expect N --discover NAME:PORT)"
-            + " --state DIR [--config FILE] [--check] [options] [-- PROGRAM ARG ...]",
+        "(--replicas NAME:PORT | --id ID (--member ID=HOST:PORT ... [--joining] | --expect N"
+            + " --discover NAME:PORT) --state DIR) [--config FILE] [--check] [options] [-- PROGRAM"
+            + " ARG ...]",
         () ->
             RunOptions.all()
                 .add("config FILE | read further options from this properties file")
@@ -75,17 +76,18 @@ public final class RunSubcommand extends Subcommand {
           .name("await-end-of-input")
           .start(RunSubcommand::exitOnEndOfInput);
     }
-    String id = arguments.required("id", PropertyValues::name);
+    Optional<String> id = arguments.optional("id", PropertyValues::name);
     boolean json = arguments.has("json");
     // Keeps events out of the program's output, unless JSON lines are requested.
     LineQueue lines = plan.isPresent() && !json ? terminal.messageQueue() : terminal.resultQueue();
     Map<String, EventPrinter> printers = new LinkedHashMap<>();
     members.forEach(
         (group, member) -> {
-          String name = members.size() == 1 ? id : id + "  " + group;
+          String suffix = members.size() == 1 ? "" : "  " + group;
           EventPrinter printer =
               new EventPrinter(
-                  id, group, Optional.of(name).filter(text -> !json), lines, member.settings());
+                  group, Optional.of(suffix).filter(text -> !json), lines, member.settings());
+          id.ifPresent(printer::setMember);
           member.listener(printer);
           printers.put(group, printer);
         });
@@ -93,7 +95,7 @@ public final class RunSubcommand extends Subcommand {
         report -> Objects.requireNonNull(printers.get(report.group())).onReport(report);
     Optional<LeaderProgram> program = Optional.empty();
     if (plan.isPresent()) {
-      program = Optional.of(new LeaderProgram(plan.get(), id, json, reports, terminal));
+      program = Optional.of(new LeaderProgram(plan.get(), json, reports, terminal));
     }
     return new MemberRun(members, printers, terminal, program, arguments).run();
   }
@@ -143,7 +145,9 @@ public final class RunSubcommand extends Subcommand {
     private void start(CompletableFuture<List<Election>> started) throws UsageException {
       List<Election> elections = List.of();
       try {
-        warnOfNewGroups();
+        if (!arguments.has("replicas")) {
+          warnOfNewGroups();
+        }
         elections = Election.startAll(members.values());
       } catch (ConfigurationException refused) {
         throw RunOptions.inWordsOfOptions(refused, arguments);
@@ -155,10 +159,14 @@ public final class RunSubcommand extends Subcommand {
       Iterator<String> groups = members.keySet().iterator();
       for (Election election : elections) {
         String group = groups.next();
-        Objects.requireNonNull(printers.get(group)).followTimesOf(election::timing);
+        EventPrinter printer = Objects.requireNonNull(printers.get(group));
+        printer.followTimesOf(election::timing);
+        String id =
+            arguments.properties().value("id").orElseGet(() -> election.status().memberId());
+        printer.setMember(id);
         Duration heartbeatInterval =
             Objects.requireNonNull(members.get(group)).settings().timing().heartbeatInterval();
-        program.ifPresent(toLead -> toLead.lead(group, election, heartbeatInterval));
+        program.ifPresent(toLead -> toLead.lead(group, id, election, heartbeatInterval));
       }
     }
 

@@ -92,15 +92,14 @@ public final class LeaderProgram implements AutoCloseable {
 
   /** Starts the supervisor but no program yet. One thread passes on all reports. */
   @SuppressWarnings("FutureReturnValueIgnored") // Closing the socket has no result.
-  public LeaderProgram(
-      Plan plan, String member, boolean lines, Consumer<Message> reports, Terminal terminal)
+  public LeaderProgram(Plan plan, boolean lines, Consumer<Message> reports, Terminal terminal)
       throws UsageException {
     this.plan = plan;
     this.reports = reports;
     this.terminal = terminal;
     try {
       socket = ReportSocket.open();
-      List<String> words = new ArrayList<>(List.of(socket.path().toString(), member));
+      List<String> words = new ArrayList<>(List.of(socket.path().toString()));
       words.add(Long.toString(plan.grace().toNanos()));
       words.add(Boolean.toString(lines));
       supervisor = start(OwnLauncher.words(Supervision.class, words));
@@ -152,6 +151,7 @@ public final class LeaderProgram implements AutoCloseable {
   /** A run of the program, from the request until its end is certain. */
   private static final class Run {
     private final String group;
+    private final String id;
     private final Election member;
     private final long term;
     private final CompletableFuture<Message> over = new CompletableFuture<>();
@@ -164,7 +164,8 @@ public final class LeaderProgram implements AutoCloseable {
     private volatile Optional<ProgramProcesses> processes = Optional.empty();
     private volatile boolean overdue;
 
-    Run(String group, Election member, Leadership leadership) {
+    Run(String group, String id, Election member, Leadership leadership) {
+      this.id = id;
       this.member = member;
       this.group = group;
       term = leadership.term();
@@ -177,7 +178,7 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /** {@code heartbeatInterval} is the configured one. */
-  public void lead(String group, Election member, Duration heartbeatInterval) {
+  public void lead(String group, String id, Election member, Duration heartbeatInterval) {
     RestartBackOff backOff = new RestartBackOff();
     try {
       member.whileLeader(
@@ -185,7 +186,7 @@ public final class LeaderProgram implements AutoCloseable {
             // A supervisor that is still starting reads the order late, when a renewed lease holds.
             Run run;
             do {
-              run = new Run(group, member, leadership);
+              run = new Run(group, id, member, leadership);
               run(run, leadership, heartbeatInterval, backOff);
             } while (run.over.join().kind() == Kind.TOO_LATE && leadership.isValid());
           });
@@ -276,7 +277,8 @@ public final class LeaderProgram implements AutoCloseable {
             run.renewed.set(false);
           }
           try {
-            run.message(kind, run.leaseUntilNanos, "").write(supervisor.getOutputStream());
+            run.message(kind, run.leaseUntilNanos, kind == Kind.RUN ? run.id : "")
+                .write(supervisor.getOutputStream());
           } catch (IOException supervisorIsGone) {
             // The end of its reports says so as well, and is acted upon.
           }

@@ -23,7 +23,7 @@ public record Message(Kind kind, String group, long term, long number, String te
 
   /** The kinds of messages. Their comments explain the number; the text is for people. */
   public enum Kind {
-    /** Start the program, unless one runs. Number: the end of the lease. */
+    /** Start the program, unless one runs. Number: the end of the lease. Text: the member's id. */
     RUN,
     /** The lease was renewed. Number: the end of the lease. */
     RENEW,

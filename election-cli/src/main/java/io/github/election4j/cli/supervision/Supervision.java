@@ -194,6 +194,7 @@ public final class Supervision {
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     OwnLauncher.restore(builder.environment());
     builder.environment().putAll(plan.environment());
+    builder.environment().put("ELECTION_ID", order.text());
     builder.environment().put("ELECTION_GROUP", order.group());
     builder.environment().put("ELECTION_TERM", Long.toString(order.term()));
     return builder;
@@ -231,8 +232,8 @@ public final class Supervision {
   }
 
   /**
-   * The arguments are the member's socket and id, the grace in nanoseconds, and whether output is
-   * copied in whole lines. Standard input begins with the {@link ProgramArguments}.
+   * The arguments are the member's socket, the grace in nanoseconds, and whether output is copied
+   * in whole lines. Standard input begins with the {@link ProgramArguments}.
    */
   public static void main(String[] words) throws IOException, InterruptedException {
     OutputStream reports = ReportSocket.connect(Path.of(words[0]));
@@ -244,9 +245,9 @@ public final class Supervision {
       Plan plan =
           new Plan(
               ProgramArguments.read(instructions),
-              Map.of("ELECTION_ID", words[1]),
-              Duration.ofNanos(Long.parseLong(words[2])),
-              Boolean.parseBoolean(words[3]));
+              Map.of(),
+              Duration.ofNanos(Long.parseLong(words[1])),
+              Boolean.parseBoolean(words[2]));
       while (true) {
         Message next = Message.read(instructions);
         groups

@@ -256,7 +256,10 @@ class EventPrinterTest {
 
   private static EventPrinter printer(OutputStream output, boolean json) {
     LineQueue lines = new LineQueue("print-events", output);
-    return new EventPrinter(
-        "a", "g", json ? Optional.empty() : Optional.of("a"), lines, ElectionSettings.DEFAULTS);
+    EventPrinter printer =
+        new EventPrinter(
+            "g", json ? Optional.empty() : Optional.of(""), lines, ElectionSettings.DEFAULTS);
+    printer.setMember("a");
+    return printer;
   }
 }

@@ -46,7 +46,7 @@ class SupervisionTest {
   }
 
   private void supervise(Duration grace, List<String> program) {
-    Map<String, String> environment = Map.of("ELECTION_ID", "a", "FOLDER", folder.toString());
+    Map<String, String> environment = Map.of("FOLDER", folder.toString());
     supervision =
         new Supervision(new Supervision.Plan(program, environment, grace, false), reports::add);
   }
@@ -62,7 +62,7 @@ class SupervisionTest {
   void passesOn() throws Exception {
     supervise(
         PATIENT, "echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM > $FOLDER/out; cat; exit 9");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), "a"));
     started();
     assertEquals(new Message(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
     assertEquals("a g 7\n", Files.readString(folder.resolve("out")));
