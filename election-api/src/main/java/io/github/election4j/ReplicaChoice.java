@@ -7,9 +7,6 @@ package io.github.election4j;
 import io.github.election4j.spi.ReplicaList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.NetworkInterface;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -20,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** The settings of a replica in a builder, and the search for its own address. */
 final class ReplicaChoice {
@@ -32,8 +28,6 @@ final class ReplicaChoice {
   private static final Map<String, Long> BOUND = new ConcurrentHashMap<>();
 
   private static final AtomicLong STARTS = new AtomicLong();
-
-  private static final Pattern WILDCARD = Pattern.compile("(0\\.0\\.0\\.0|\\[[0:]+]):\\d+");
 
   Optional<String> text = Optional.empty();
   Optional<Supplier<? extends Collection<String>>> supplier = Optional.empty();
@@ -122,14 +116,10 @@ final class ReplicaChoice {
 
   private List<Member> candidates(ReplicaList list, Faults faults) {
     try {
-      List<Member> found = address.isPresent() ? given(list, address.get()) : local(list);
+      List<Member> found =
+          address.isPresent() ? given(list, address.get()) : list.onThisMachine(lookUp(list));
       if (found.isEmpty() && address.isPresent()) {
         faults.add("replicaAddress", address.get(), "expected one of " + list);
-      } else if (found.stream().anyMatch(self -> WILDCARD.matcher(self.address()).matches())) {
-        faults.add(
-            "replicaAddress",
-            found.getFirst().address(),
-            "expected an address that other replicas can connect to, not a wildcard address");
       } else if (found.isEmpty()) {
         faults.add(
             "replicas",
@@ -137,7 +127,7 @@ final class ReplicaChoice {
             "expected an address of this machine among them, or {replicaAddress}");
       }
       return found;
-    } catch (UncheckedIOException | UnknownHostException unresolved) {
+    } catch (UncheckedIOException unresolved) {
       faults.add(
           "replicaAddress",
           address.orElse("not set"),
@@ -154,39 +144,11 @@ final class ReplicaChoice {
         : List.of(self);
   }
 
-  /**
-   * A new pod or container is not in its DNS name yet, but its host name resolves to its address.
-   */
-  private static List<Member> local(ReplicaList list) throws UnknownHostException {
-    List<Member> listed =
-        lookUp(list).stream().filter(member -> isLocal(member.address())).toList();
-    if (!listed.isEmpty() || !list.isDnsName()) {
-      return listed;
-    }
-    InetAddress host = InetAddress.getLocalHost();
-    return host.isLoopbackAddress()
-        ? List.of()
-        : List.of(ReplicaList.memberAt(list.spell(host.getHostAddress())));
-  }
-
   private static List<Member> lookUp(ReplicaList list) {
     try {
       return list.members();
     } catch (UncheckedIOException notPublishedYet) {
       return List.of();
-    }
-  }
-
-  private static boolean isLocal(String address) {
-    int colon = address.lastIndexOf(':');
-    if (colon <= 0) {
-      return false;
-    }
-    try {
-      InetAddress host = InetAddress.getByName(address.substring(0, colon));
-      return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
-    } catch (IOException unresolved) {
-      return false;
     }
   }
 }

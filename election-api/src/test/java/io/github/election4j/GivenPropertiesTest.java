@@ -11,9 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
+import io.github.election4j.spi.RecoveryPlan;
+import io.github.election4j.spi.StartOptions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +103,92 @@ class GivenPropertiesTest {
         Member.of("web-0", "web-0.web:7400"),
         plan(builder("id=web-0", "state=s", "expect=3", "discover=web:7400", "joining=false"))
             .self());
+  }
+
+  @Test
+  @DisplayName("needs one key for a replica, which may be a list with indexes")
+  void replica() {
+    ElectionPlan plan = plan(builder("replicas=127.0.0.1:1"));
+    assertEquals(Member.of("127.0.0.1:1", "127.0.0.1:1"), plan.self());
+    assertEquals(new ElectionPlan.Storage.Volatile(), plan.seams().storage());
+    assertEquals(
+        "h:2",
+        plan(builder("replicas[0]=h:1", "replicas[1]=h:2", "replica-address=h:2")).self().id());
+  }
+
+  @Test
+  @DisplayName("passes the staleness and the first term on to the engine")
+  void startOptions() {
+    StartOptions replica =
+        options(builder("replicas=h:1,h:2,", "replica-address=h:1", "replica-staleness=5s"));
+    assertEquals(Duration.ofSeconds(5), replica.replicas().orElseThrow().staleness());
+    assertFalse(options(builder("id=a", "state=s", "member=a=h:1")).firstTermFromClock());
+    assertTrue(
+        options(builder("id=a", "state=s", "member=a=h:1", "first-term-from-clock=true"))
+            .firstTermFromClock());
+  }
+
+  private static StartOptions options(ElectionBuilder builder) {
+    List<StartOptions> seen = new ArrayList<>();
+    builder.engine(
+        new ElectionEngine() {
+          @Override
+          public Election start(ElectionPlan plan, StartOptions options) {
+            seen.add(options);
+            return start(plan);
+          }
+
+          @Override
+          public Election start(ElectionPlan plan) {
+            throw new ElectionException("nothing is started");
+          }
+
+          @Override
+          public Recovered recover(RecoveryPlan plan) {
+            throw new ElectionException("nothing is recovered");
+          }
+        });
+    assertThrows(ElectionException.class, builder::start);
+    return seen.getFirst();
+  }
+
+  @Test
+  @DisplayName("gives the other settings to a replica whose list comes from a call")
+  void replicaByCall() {
+    ElectionPlan plan =
+        plan(builder("group=web", "replica-address=h:2").replicas(() -> List.of("h:1", "h:2")));
+    assertEquals("web", plan.settings().group());
+    assertEquals("h:2", plan.self().id());
+    assertEquals(1, faults(builder().member("a", "h:1").replicas("127.0.0.1:1")).size());
+  }
+
+  @Test
+  @DisplayName("refuses each key that a replica would ignore, and the keys of replicas without one")
+  void ignoredKeys() {
+    for (String line :
+        List.of(
+            "id=a",
+            "member=a=h:1",
+            "members=a=h:1",
+            "joining=true",
+            "expect=3",
+            "discover=web:1",
+            "state=s",
+            "priority=2",
+            "minimum-quorum=2",
+            "yield-after=30s")) {
+      List<String> faults = faults(builder("replicas=127.0.0.1:1", line));
+      assertEquals(1, faults.size(), faults::toString);
+      assertTrue(faults.getFirst().startsWith(line.split("=", 2)[0] + " is "), faults::toString);
+      assertTrue(faults.getFirst().contains("with replicas"), faults::toString);
+    }
+    assertEquals(
+        List.of(
+            "replica-address is 'h:1'; expected only together with replicas",
+            "replica-staleness is 1s; expected only together with replicas"),
+        faults(
+            builder(
+                "id=a", "state=s", "member=a=h:1", "replica-address=h:1", "replica-staleness=1s")));
   }
 
   @Test

@@ -122,11 +122,27 @@ public final class ElectionProperties {
       refuseWithReplicas(properties, "joining", "a replica joins by itself");
     }
     refuseWithReplicas(properties, "state", "a replica keeps its record in memory");
-    ElectionBuilder builder =
-        Election.builder().replicas(String.join(",", properties.values(REPLICAS)));
+    String list = String.join(",", properties.values(REPLICAS));
+    if (properties.has("bind") && !properties.has("replica-address") && hasSeveralLocal(list)) {
+      // A replica takes the first address that it can bind, and with bind that is always the first.
+      properties.refuse(
+          "bind",
+          "given without " + properties.name("replica-address"),
+          "expected both, because several listed addresses belong to this machine");
+    }
+    ElectionBuilder builder = Election.builder().replicas(list);
     readTimes(properties, builder);
     readRole(properties, builder);
     return builder;
+  }
+
+  private static boolean hasSeveralLocal(String text) {
+    try {
+      ReplicaList list = ReplicaList.parse(text);
+      return !list.isDnsName() && list.onThisMachine(list.members()).size() > 1;
+    } catch (IllegalArgumentException reportedByBuilder) {
+      return false;
+    }
   }
 
   private static void refuseWithReplicas(PropertySource properties, String key, String reason) {

@@ -8,9 +8,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Member;
 import io.github.election4j.wire.WireLimits;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.security.Security;
 import java.time.Duration;
@@ -173,6 +175,43 @@ public final class ReplicaList {
     return hasPort
         ? resolve(address.substring(0, colon), address.substring(colon + 1)).getFirst()
         : resolve(address, dnsPort.get()).getFirst();
+  }
+
+  /**
+   * Returns the replicas that may run on this machine. A new pod or container is not in its DNS
+   * name yet, so the address of its host name counts if no listed one is local. Blocks for lookups.
+   *
+   * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
+   * @return in the given order; empty if there is none
+   * @throws UncheckedIOException if the host name is needed, and cannot be resolved
+   */
+  public List<Member> onThisMachine(List<Member> listed) {
+    List<Member> local = listed.stream().filter(member -> isLocal(member.address())).toList();
+    if (!local.isEmpty() || !isDnsName()) {
+      return local;
+    }
+    try {
+      InetAddress host = InetAddress.getLocalHost();
+      return host.isLoopbackAddress()
+          ? List.of()
+          : List.of(memberAt(text(host, dnsPort.orElseThrow())));
+    } catch (UnknownHostException unknown) {
+      throw new UncheckedIOException(
+          "cannot resolve the host name: " + unknown.getMessage(), unknown);
+    }
+  }
+
+  private static boolean isLocal(String address) {
+    int colon = address.lastIndexOf(':');
+    if (colon <= 0) {
+      return false;
+    }
+    try {
+      InetAddress host = InetAddress.getByName(address.substring(0, colon));
+      return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+    } catch (IOException unresolved) {
+      return false;
+    }
   }
 
   /**

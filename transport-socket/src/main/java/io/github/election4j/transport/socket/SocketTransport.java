@@ -8,6 +8,7 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.spi.PropertySource;
 import io.github.election4j.spi.PropertyValues;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
@@ -281,6 +282,57 @@ public final class SocketTransport implements TransportProvider {
     Deadline deadline = Deadline.after(Clock.SYSTEM, timeout);
     return new LeaderSearch(group, List.copyOf(members), Optional.of(tls.config()), deadline)
         .await();
+  }
+
+  /**
+   * Finds the active leader of replicas. As {@link #findLeader(String, Collection, Duration)}, and
+   * a DNS name is looked up again each second. The JVM's address cache applies.
+   *
+   * @param group the name of the cluster; not null
+   * @param replicas the same {@code NAME:PORT} or list as the replicas have; not null
+   * @param timeout how long to wait in total, lookups included; positive
+   * @return the leader, with its listed address; never null
+   * @throws TimeoutException if none was found in time; the message has each replica's last answer
+   * @throws InterruptedException if the calling thread is interrupted
+   * @throws IllegalArgumentException if {@code replicas} is neither a name nor a list of addresses
+   * @since 0.1
+   */
+  public static Leader findLeader(String group, String replicas, Duration timeout)
+      throws TimeoutException, InterruptedException {
+    Deadline deadline = Deadline.after(Clock.SYSTEM, timeout);
+    return new LeaderSearch(group, parseReplicas(replicas), Optional.empty(), deadline).await();
+  }
+
+  /**
+   * Finds the active leader of replicas over TLS. As {@link #findLeader(String, String, Duration)},
+   * but each replica must show a certificate of the group.
+   *
+   * @param group the name of the cluster; not null
+   * @param replicas the same {@code NAME:PORT} or list as the replicas have; not null
+   * @param timeout how long to wait in total, lookups and handshakes included; positive
+   * @param tls has a certificate of the group; not null
+   * @return the leader, with its listed address; never null
+   * @throws TimeoutException if none was found in time; the message has each replica's last answer
+   * @throws InterruptedException if the calling thread is interrupted
+   * @throws IllegalArgumentException if {@code replicas} is neither a name nor a list of addresses
+   * @since 0.1
+   */
+  public static Leader findLeader(String group, String replicas, Duration timeout, SocketTls tls)
+      throws TimeoutException, InterruptedException {
+    Deadline deadline = Deadline.after(Clock.SYSTEM, timeout);
+    return new LeaderSearch(group, parseReplicas(replicas), Optional.of(tls.config()), deadline)
+        .await();
+  }
+
+  private static ReplicaList parseReplicas(String replicas) {
+    try {
+      ReplicaList list = ReplicaList.parse(Objects.requireNonNull(replicas, "replicas"));
+      List.of(list.toString().split(",", -1)).forEach(Address::parse);
+      return list;
+    } catch (IllegalArgumentException invalid) {
+      throw new IllegalArgumentException(
+          "replicas is '%s'; %s".formatted(replicas, invalid.getMessage()), invalid);
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ package io.github.election4j.transport.socket.operator;
 
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.io.Blocking;
@@ -15,6 +16,7 @@ import io.github.election4j.transport.socket.tls.TlsConfig;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One search for the active leader. Each member is polled on a thread of its own, so a silent one
@@ -38,8 +41,15 @@ public final class LeaderSearch {
   /** Long enough for the first TLS handshake of a process. */
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
+  private static final Duration LOOKUP_INTERVAL = Duration.ofSeconds(1);
+
   private final Hello own;
-  private final List<Member> members;
+  private final Optional<ReplicaList> replicas;
+
+  /** Replicas are only added, so that a name service with partial answers hides none for long. */
+  private volatile List<Member> members;
+
+  private volatile String lookupOutcome = "the lookup has not returned";
   private final Optional<TlsConfig> tls;
   private final Deadline deadline;
 
@@ -53,7 +63,17 @@ public final class LeaderSearch {
     }
     members.forEach(member -> Address.parse(member.address()));
     this.own = Hello.ofOperator(group);
+    this.replicas = Optional.empty();
     this.members = members;
+    this.tls = tls;
+    this.deadline = deadline;
+  }
+
+  public LeaderSearch(
+      String group, ReplicaList replicas, Optional<TlsConfig> tls, Deadline deadline) {
+    this.own = Hello.ofOperator(group);
+    this.replicas = Optional.of(replicas);
+    this.members = List.of();
     this.tls = tls;
     this.deadline = deadline;
   }
@@ -62,22 +82,55 @@ public final class LeaderSearch {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    List<Callable<Leader>> polls = new ArrayList<>();
-    members.forEach(member -> polls.add(() -> poll(member)));
     try {
-      return Blocking.firstResult("election-socket-find-leader", deadline, polls);
+      Optional<Leader> found = Optional.empty();
+      while (found.isEmpty()) {
+        List<Callable<Optional<Leader>>> polls = new ArrayList<>();
+        members.forEach(member -> polls.add(() -> Optional.of(poll(member))));
+        replicas.ifPresent(list -> polls.add(() -> awaitMore(list)));
+        found = Blocking.firstResult("election-socket-find-leader", deadline, polls);
+      }
+      return found.get();
     } catch (ExecutionException bug) {
       throw new IllegalStateException("the search for the leader failed", bug.getCause());
     } catch (TimeoutException late) {
       TimeoutException explained =
           new TimeoutException(
               "no active leader of group '%s' was found in time: %s"
-                  .formatted(
-                      own.group(),
-                      members.stream().map(this::describe).collect(Collectors.joining("; "))));
+                  .formatted(own.group(), describeAll()));
       explained.initCause(late);
       throw explained;
     }
+  }
+
+  /** Returns, without a leader, when the list has named a further replica. */
+  private Optional<Leader> awaitMore(ReplicaList list) throws InterruptedException {
+    List<Member> known = members;
+    for (boolean first = known.isEmpty(); ; first = false) {
+      if (!first) {
+        Blocking.pause(LOOKUP_INTERVAL);
+      }
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      try {
+        List<Member> all =
+            Stream.concat(known.stream(), list.members().stream()).distinct().toList();
+        lookupOutcome = "the list is empty";
+        if (all.size() > known.size()) {
+          members = all;
+          return Optional.empty();
+        }
+      } catch (UncheckedIOException unresolved) {
+        lookupOutcome = String.valueOf(unresolved.getMessage());
+      }
+    }
+  }
+
+  private String describeAll() {
+    return members.isEmpty()
+        ? "no replica of %s is known: %s".formatted(replicas.orElseThrow(), lookupOutcome)
+        : members.stream().map(this::describe).collect(Collectors.joining("; "));
   }
 
   private String describe(Member member) {
