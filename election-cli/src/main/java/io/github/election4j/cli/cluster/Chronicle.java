@@ -80,6 +80,13 @@ public final class Chronicle {
     return lastEvents.containsKey(member);
   }
 
+  /** The number of running members that vote, by their own last word. */
+  public long voters() {
+    return lastEvents.values().stream()
+        .filter(last -> Set.of("leader", "follower").contains(last.role()))
+        .count();
+  }
+
   private void endTenureOf(String member) {
     current = current.filter(tenure -> !tenure.leader().equals(member));
   }

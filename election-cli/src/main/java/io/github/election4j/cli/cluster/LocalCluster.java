@@ -45,6 +45,7 @@ public final class LocalCluster implements AutoCloseable {
   private static final Duration ORDERLY_END = Duration.ofSeconds(5);
 
   private final String name;
+  private final boolean replicas;
   private final Path folder;
   private final List<Member> members = new ArrayList<>();
   private final BlockingQueue<Output> outputs = new LinkedBlockingQueue<>();
@@ -65,25 +66,31 @@ public final class LocalCluster implements AutoCloseable {
   public LocalCluster(
       int size, int groups, UnaryOperator<List<String>> launcher, Consumer<EventLine> listener)
       throws IOException {
-    this(GROUP, size, groups, launcher, listener);
+    this(GROUP, false, size, groups, launcher, listener);
   }
 
-  /** As the other constructor, with {@code name} in place of {@link #GROUP}. */
+  /**
+   * As the other constructor, with {@code name} in place of {@link #GROUP}, perhaps of replicas.
+   */
   public LocalCluster(
       String name,
+      boolean replicas,
       int size,
       int groups,
       UnaryOperator<List<String>> launcher,
       Consumer<EventLine> listener)
       throws IOException {
     this.name = name;
+    this.replicas = replicas;
     this.launcher = launcher;
     this.listener = listener;
     for (int group = 1; group <= groups; group++) {
       chronicles.put(group == 1 ? name : name + "-" + group, new Chronicle());
     }
     for (int port : LoopbackPorts.find(size)) {
-      members.add(Member.of(Character.toString('a' + members.size()), "127.0.0.1:" + port));
+      String address = "127.0.0.1:" + port;
+      members.add(
+          Member.of(replicas ? address : Character.toString('a' + members.size()), address));
     }
     try {
       folder = Files.createTempDirectory("election-demo-");
@@ -111,12 +118,26 @@ public final class LocalCluster implements AutoCloseable {
     return new TreeSet<>(running.keySet());
   }
 
-  public Process start(String id) throws IOException {
-    String state = folder.resolve(id).toString();
-    List<String> arguments = new ArrayList<>(List.of("run", "--id", id, "--state", state));
-    for (Member member : members) {
-      arguments.addAll(List.of("--member", member.id() + "=" + member.address()));
+  public boolean isOfReplicas() {
+    return replicas;
+  }
+
+  private List<String> optionsOf(String id) {
+    if (replicas) {
+      String list = String.join(",", members.stream().map(Member::address).toList());
+      return List.of("--replicas", list, "--replica-address", id);
     }
+    List<String> options =
+        new ArrayList<>(List.of("--id", id, "--state", folder.resolve(id).toString()));
+    for (Member member : members) {
+      options.addAll(List.of("--member", member.id() + "=" + member.address()));
+    }
+    return options;
+  }
+
+  public Process start(String id) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("run"));
+    arguments.addAll(optionsOf(id));
     chronicles.keySet().forEach(group -> arguments.addAll(List.of("--group", group)));
     arguments.addAll(List.of("--json", "--stop-on-eof"));
     ProcessBuilder builder =
@@ -138,7 +159,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   Path messages(String id) {
-    return folder.resolve(id + ".messages");
+    // Windows allows no colon in the name of a file.
+    return folder.resolve(id.replace(':', '-') + ".messages");
   }
 
   private void read(String id, Process process) {

@@ -90,7 +90,8 @@ final class DemoReport {
         line(Instant.now(), group, "demo-process-started")
             .put("member", member.id(), "node", member.id(), "address", member.address())
             .put("pid", pid));
-    show("  %s  process %d at %s".formatted(member.id(), pid, member.address()));
+    String place = member.id().equals(member.address()) ? "" : " at " + member.address();
+    show("  %s  process %d%s".formatted(member.id(), pid, place));
   }
 
   void begin(Instant at, String title) {
@@ -128,6 +129,14 @@ final class DemoReport {
 
   void restarted(Instant at, String member) {
     moments.add(Map.entry(at, member + "  is restarted"));
+  }
+
+  void admitted(Instant at, String replica, int voters, int all) {
+    end();
+    tell(line(at, group, "demo-admitted").put("member", replica, "node", replica));
+    conclude(
+        "the leader has admitted it as a new member, %s after its start; %d of %d replicas vote"
+            .formatted(milliseconds(Duration.between(zero, at)), voters, all));
   }
 
   /** All members agree on the first leader of each group. */

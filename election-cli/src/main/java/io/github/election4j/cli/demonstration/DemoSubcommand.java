@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,17 +48,22 @@ public final class DemoSubcommand extends Subcommand {
   /** The pause before a kill, in which members that have just started become ready to vote. */
   private static final Duration CALM = Duration.ofMillis(600);
 
+  /** The leader of replicas keeps an odd number of voters, up to this one. */
+  private static final int MOST_REPLICA_VOTERS = 5;
+
   private final Class<?> main;
 
   public DemoSubcommand(Class<?> main) {
     super(
         "demo",
         "Start a local cluster, kill its leaders, and show the failovers",
-        "[--members N] [--groups N] [--kills K] [--events] [--json] [--draw FILE] [timing options]",
+        "[--replicas] [--members N] [--groups N] [--kills K] [--events] [--json] [--draw FILE]"
+            + " [timing options]",
         () ->
             RunOptions.addTiming(
                     Options.COMMON.add(
                         """
+                        replicas | run replicas, without ids or disks, and replace the killed ones
                         members N | number of members, from 3 to 15; default: 3
                         groups N | number of groups (elections), up to 1000; default: 1
                         kills K | number of leaders to kill; default: 3\
@@ -94,7 +100,12 @@ public final class DemoSubcommand extends Subcommand {
         for (Mode mode : kills < 2 ? List.of(Mode.FAST) : List.of(Mode.values())) {
           try (LocalCluster cluster =
               new LocalCluster(
-                  mode.group, members, groups, launcher(mode, timing), report::event)) {
+                  mode.group,
+                  arguments.has("replicas"),
+                  members,
+                  groups,
+                  launcher(mode, timing),
+                  report::event)) {
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "end-demo"));
             Play play = new Play(mode, cluster, report, kills);
             done.addAll(
@@ -136,8 +147,10 @@ public final class DemoSubcommand extends Subcommand {
         cluster.takeUntil(() -> false, CALM);
         List<Failover> failovers = killLeader("Kill %d of %d".formatted(number, kills));
         failovers.forEach(failover -> done.add(new Kill(mode, failover)));
-        if (number < last) {
-          String victim = failovers.getFirst().before().leader();
+        String victim = failovers.getFirst().before().leader();
+        if (cluster.isOfReplicas()) {
+          replace(victim);
+        } else if (number < last) {
           report.restarted(Instant.now(), victim);
           cluster.start(victim);
           awaitLeaders();
@@ -146,12 +159,24 @@ public final class DemoSubcommand extends Subcommand {
       return done;
     }
 
+    /** Waits for all votes, because the next kill must not take the majority. */
+    private void replace(String victim) throws IOException, InterruptedException {
+      report.begin(Instant.now(), "A new replica replaces " + victim);
+      report.started(Member.of(victim, victim), cluster.start(victim).pid());
+      int size = cluster.members().size();
+      int voters = Math.min(MOST_REPLICA_VOTERS, size % 2 == 0 ? size - 1 : size);
+      await(() -> cluster.chronicles().stream().allMatch(group -> group.voters() == voters));
+      report.admitted(Instant.now(), victim, voters, size);
+    }
+
     private void startAll() throws IOException, InterruptedException {
       int groups = cluster.chronicles().size();
       report.beginCluster(
           Instant.now(),
           mode,
-          cluster.members().size() + " members" + (groups == 1 ? "" : ", " + groups + " groups"));
+          cluster.members().size()
+              + (cluster.isOfReplicas() ? " replicas" : " members")
+              + (groups == 1 ? "" : ", " + groups + " groups"));
       for (Member member : cluster.members()) {
         report.started(member, cluster.start(member.id()).pid());
       }
@@ -189,9 +214,14 @@ public final class DemoSubcommand extends Subcommand {
     }
 
     private List<Tenure> awaitLeaders() throws IOException, InterruptedException {
+      return await(() -> true);
+    }
+
+    /** Waits until each group has a leader, and a further condition holds. */
+    private List<Tenure> await(BooleanSupplier also) throws IOException, InterruptedException {
       int groups = cluster.chronicles().size();
       Duration patience = PATIENCE.plus(EACH_GROUP.multipliedBy(groups));
-      if (!cluster.takeUntil(() -> leaders().size() == groups, patience)) {
+      if (!cluster.takeUntil(() -> leaders().size() == groups && also.getAsBoolean(), patience)) {
         report.end();
         throw new IOException(
             "timed out: the running members %s agree on a leader in only %d of %d groups after %d s; the machine may be overloaded"

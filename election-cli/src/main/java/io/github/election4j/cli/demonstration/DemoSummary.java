@@ -79,8 +79,9 @@ record DemoSummary(List<Kill> kills, int lost) {
     return table.toString();
   }
 
+  /** The address of a replica leaves no room for its long term. */
   private static String describe(Tenure tenure) {
-    return tenure.leader() + ", term " + tenure.term();
+    return tenure.leader() + (tenure.leader().contains(":") ? "" : ", term " + tenure.term());
   }
 
   private String tableOfModes() {

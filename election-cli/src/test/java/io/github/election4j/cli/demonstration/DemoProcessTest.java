@@ -74,6 +74,20 @@ class DemoProcessTest {
     }
   }
 
+  @Test
+  @DisplayName("kills the leaders of replicas, and replaces each before the next kill")
+  void replicas() throws Exception {
+    try (ElectionImage demo = start("demo", "--replicas", "--kills", "3")) {
+      ElectionImage.Result result = demo.awaitEnd();
+      assertEquals(0, result.status(), () -> result.output() + " " + result.messages());
+      List<String> lines = result.output();
+      assertEquals(3, lines.stream().filter(line -> line.contains("has admitted it")).count());
+      assertTrue(lines.stream().anyMatch(line -> line.startsWith("3 of 3 kills were followed")));
+      assertTrue(lines.stream().allMatch(line -> line.length() <= 80), lines::toString);
+      assertEquals(List.of(), leftBehind());
+    }
+  }
+
   /** Votes and leases are told by the members, as details of their lines. */
   private static void assertDrawn(String page) {
     assertTrue(page.contains("3 members, "), page);
