@@ -134,6 +134,26 @@ class GoldenTest {
       ELECTION_MEMBERS=a=h:1,b=h:2 ELECTION_GROUP=g election run --id a --state /s --check --activation elected
       run --id 10.0.0.1 --expect 3 --discover web:1 --state /s --check
       run --id a --joining --member a=h:1 --state /s --check --json --stop-on-eof --no-rehearsal
+      run --replicas 127.0.0.1:1,127.0.0.1:2 --check
+      run --replicas 127.0.0.1:1 --replica-staleness 5s --group g --group h --check -- job
+      run --replicas 127.0.0.1:1 --id a --member a=h:1 --state s --joining --priority 2
+      run --replicas 3
+      run --replicas 127.0.0.1:1 --replica-address 127.0.0.1:2 --replica-staleness soon
+      run --replicas 127.0.0.1:1,127.0.0.1:2 --bind 0.0.0.0:2
+      run --replicas localhost:1 --replica-address 0.0.0.0
+      run --id a --member a=h:1 --state s --replica-address h:1
+      ELECTION_REPLICAS=h:1,h:2 ELECTION_REPLICA_ADDRESS=h:2 election run --check
+      ELECTION_MEMBERS=a=h:1 election run --replicas 127.0.0.1:1 --check
+      ELECTION_REPLICAS=3 ELECTION_REPLICA_ADDRESS=h:2 election run --id a --member a=h:1 --state /s --first-term-from-clock --check
+      status --replicas 3
+      status --replicas h:1 --member a=h:1
+      health --replicas 127.0.0.1:1,127.0.0.1:2
+      health --member a=h:1 --replica-address h:1
+      transfer --replicas 127.0.0.1:1,127.0.0.1:2 --to b
+      members add b=h:2 --replicas h:1
+      ELECTION_REPLICAS=h:1 election members remove b
+      recover --replicas h:1
+      retire --replicas h:1
       completion bash
       completion zsh
       completion fish

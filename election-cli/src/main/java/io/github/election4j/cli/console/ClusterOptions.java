@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.MembershipRules;
 import io.github.election4j.spi.ElectionProperties;
 import io.github.election4j.spi.PropertyValues;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.File;
 import java.nio.file.Path;
@@ -65,6 +66,9 @@ public final class ClusterOptions {
     } else if (!typed.test("replicas")
         && Stream.of("member", "discover", "state").anyMatch(typed)) {
       arguments.remove("replicas");
+      if (!typed.test("replica-address")) {
+        arguments.remove("replica-address");
+      }
     }
   }
 
@@ -121,6 +125,31 @@ public final class ClusterOptions {
       }
       arguments.remove("group");
     }
+  }
+
+  /** Looks no name up. */
+  public static Optional<ReplicaList> replicas(Arguments arguments) throws UsageException {
+    if (arguments.has("replicas") && arguments.has("member")) {
+      throw new UsageException(
+          "%s is given with %s; expected one of the two"
+              .formatted(arguments.source("member"), arguments.source("replicas")));
+    }
+    return arguments.optional("replicas", ClusterOptions::replicaList);
+  }
+
+  private static ReplicaList replicaList(String text) {
+    try {
+      ReplicaList list = ReplicaList.parse(String.join(",", PropertyValues.list(text)));
+      SocketTransport transport = new SocketTransport();
+      if (PropertyValues.list(list.toString()).stream()
+          .allMatch(entry -> transport.addressFault(entry).isEmpty())) {
+        return list;
+      }
+    } catch (IllegalArgumentException invalid) {
+      // The exception below names the expected form.
+    }
+    throw new IllegalArgumentException(
+        "one NAME:PORT, or different addresses without ids, as in 10.0.0.1:7400,10.0.0.2:7400");
   }
 
   public static List<Member> read(Arguments arguments) throws UsageException {

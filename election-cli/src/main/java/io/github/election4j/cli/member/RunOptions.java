@@ -178,8 +178,9 @@ public final class RunOptions {
         ClusterOptions.addReplicasTo(identity, "run a replica, without --id, --member and --state")
             .add(
                 """
-                replica-address HOST:PORT | the address of this replica; default: the first listed \
-                address of this machine that is free, or the address of its host name
+                replica-address HOST:PORT | the address of this replica; or in \
+                ELECTION_REPLICA_ADDRESS; default: the first listed address of this machine that is \
+                free, or the address of its host name | ELECTION_REPLICA_ADDRESS
                 replica-staleness TIME | how far the list of replicas may lag behind the running \
                 processes; too short a time can make two leaders active; default: 70s for a DNS \
                 name, 0ms for a list\
@@ -278,7 +279,8 @@ public final class RunOptions {
     Duration closeTimeout = taskGrace.plus(taskGrace).plus(AFTER_FORCE);
     members.forEach(member -> member.taskGrace(taskGrace).closeTimeout(closeTimeout));
     return Optional.of(
-        new LeaderProgram.Plan(arguments.program(), grace, arguments.has("restart")));
+        new LeaderProgram.Plan(
+            arguments.program(), grace, arguments.has("restart"), arguments.has("replicas")));
   }
 
   /** Starts nothing. The builder checks the member before it calls the engine. */

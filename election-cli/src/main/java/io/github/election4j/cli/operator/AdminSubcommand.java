@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import io.github.election4j.Member;
 import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Options;
@@ -11,13 +12,14 @@ import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.spi.PropertyValues;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.wire.ControlRequest.ResetRequest;
 import java.util.Optional;
 
 public final class AdminSubcommand extends Subcommand {
 
   private static final String SYNOPSIS =
-      "--member ID=HOST:PORT ... [--group G] [--timeout 15s] [--json]";
+      "(--member ID=HOST:PORT ... | --replicas NAME:PORT) [--group G] [--timeout 15s] [--json]";
 
   private AdminSubcommand(String name, String summary, String synopsis, Options options) {
     super(name, summary, synopsis, () -> Client.addTo(options));
@@ -33,7 +35,7 @@ public final class AdminSubcommand extends Subcommand {
         "transfer",
         "Make the leader hand over to a given member",
         "--to ID " + SYNOPSIS,
-        Options.COMMON.add("to ID | the member that should lead"));
+        Options.COMMON.add("to ID | the member that should lead; of a replica, its address"));
   }
 
   public static Subcommand reset() {
@@ -41,25 +43,33 @@ public final class AdminSubcommand extends Subcommand {
         "reset",
         "Make a member forget the leader and wait for an election",
         "--id ID " + SYNOPSIS,
-        Options.COMMON.add("id ID | the member to reset"));
+        Options.COMMON.add("id ID | the member to reset; of a replica, its address"));
   }
 
   @Override
   public int run(Arguments arguments, Terminal terminal)
       throws UsageException, InterruptedException {
-    String id =
-        switch (name()) {
-          case "transfer" -> arguments.required("to", PropertyValues::name);
-          case "reset" -> arguments.required("id", PropertyValues::name);
-          default -> "";
-        };
+    String option = name().equals("transfer") ? "to" : "id";
+    Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
+    Optional<Member> replica = Optional.empty();
+    String id = "";
+    if (!name().equals("resign") && replicas.isPresent()) {
+      ReplicaList list = replicas.get();
+      replica = Optional.of(Replicas.named(list, Replicas.lookUp(list), arguments, option));
+      id = replica.get().id();
+    } else if (!name().equals("resign")) {
+      id = arguments.required(option, PropertyValues::name);
+    }
     try (Client client = Client.of(arguments, 15, 15)) {
       Client.Answer answer =
           switch (name()) {
             case "transfer" -> new HandOver(client, Optional.of(id)).run();
             case "reset" ->
                 client.tell(
-                    ClusterOptions.required(client.members(), "--id", id), new ResetRequest());
+                    replica.isPresent()
+                        ? replica.get()
+                        : ClusterOptions.required(client.members(), "--id", id),
+                    new ResetRequest());
             default -> new HandOver(client, Optional.empty()).run();
           };
       return answer.print(name(), arguments.has("json"), terminal);

@@ -17,6 +17,7 @@ import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.spi.PropertyValues;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.wire.ControlReply.OrderReply;
@@ -49,6 +50,7 @@ import java.util.stream.Stream;
  */
 record Client(
     List<Member> members,
+    Optional<ReplicaList> replicas,
     String group,
     boolean groupIsCertain,
     Connections connections,
@@ -71,7 +73,8 @@ record Client(
   private static final int PARALLEL_GROUPS = 6;
 
   static Options addTo(Options options) {
-    return TlsOptions.addTo(ClusterOptions.addTo(options, "a member; repeat for each"))
+    return TlsOptions.addTo(
+            Replicas.addTo(ClusterOptions.addTo(options, "a member; repeat for each")))
         .add(
             """
             timeout TIME | how long to wait for the result; default: 15s
@@ -81,24 +84,45 @@ record Client(
 
   /** The default patience in seconds is longer with TLS, whose first handshake may take long. */
   static Client of(Arguments arguments, int patience, int withTls) throws UsageException {
-    List<Member> members = ClusterOptions.read(arguments);
+    Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
+    List<Member> members =
+        replicas.isPresent() ? Replicas.lookUp(replicas.get()) : ClusterOptions.read(arguments);
+    return of(members, arguments, patience, withTls);
+  }
+
+  static Client of(List<Member> members, Arguments arguments, int patience, int withTls)
+      throws UsageException {
+    Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     // A leader's program inherits the group of its leader, but may ask members of other clusters.
     boolean guessed =
         arguments.source("group").name().equals("ELECTION_GROUP")
-            && arguments.source("member").name().equals("--member");
+            && arguments
+                .source(replicas.isPresent() ? "replicas" : "member")
+                .name()
+                .startsWith("--");
     String group = arguments.get("group", PropertyValues::name, "default");
     Optional<SocketTls> tls = TlsOptions.read(arguments);
     Duration other = Duration.ofSeconds(tls.isPresent() ? withTls : patience);
     Duration timeout = arguments.get("timeout", PropertyValues::duration, other);
-    return new Client(members, group, !guessed, new Connections(tls), timeout);
+    return new Client(members, replicas, group, !guessed, new Connections(tls), timeout);
   }
 
   Client to(String other) {
-    return new Client(members, other, true, connections, timeout);
+    return new Client(members, replicas, other, true, connections, timeout);
   }
 
   Client with(List<Member> others, Duration time) {
-    return new Client(others, group, groupIsCertain, connections, time);
+    return new Client(others, replicas, group, groupIsCertain, connections, time);
+  }
+
+  /** The members to ask now. Blocks to look replicas up again. */
+  List<Member> listed() {
+    return replicas.map(Replicas::lookUp).orElse(members);
+  }
+
+  /** Why a member has not answered, in the words of the option that names it. */
+  NoAnswer explain(IOException failure) {
+    return NoAnswer.of(failure, replicas.isPresent());
   }
 
   /** Work for the client of one group. */
@@ -136,8 +160,10 @@ record Client(
   Reply ask(Member member, ControlRequest request) throws IOException, InterruptedException {
     if (member.address().isEmpty()) {
       throw new IOException(
-          "its address is unknown, because members hide addresses from other machines; add it with"
-              + " --member");
+          replicas.isPresent()
+              ? "its address is unknown, because the list of replicas lacks it"
+              : "its address is unknown, because members hide addresses from other machines; add it"
+                  + " with --member");
     }
     try {
       return ask(member, group, request);
@@ -151,7 +177,10 @@ record Client(
 
   private Reply ask(Member member, String name, ControlRequest request)
       throws IOException, InterruptedException {
-    return connections.to(member).ask(name, request, timeout);
+    Reply reply = connections.to(member).ask(name, request, timeout);
+    return replicas.isPresent() && reply instanceof StatusReply status
+        ? Replicas.withAddresses(status)
+        : reply;
   }
 
   /** The same client for the search for the leader, in which silent members must not take long. */
@@ -182,7 +211,7 @@ record Client(
                   .formatted(member.id()),
               id);
     } catch (IOException noAnswer) {
-      String reason = NoAnswer.of(noAnswer).sentence();
+      String reason = explain(noAnswer).sentence();
       return new Answer(NO_ANSWER, "member '%s': %s".formatted(member.id(), reason), id);
     }
   }
@@ -232,11 +261,11 @@ record Client(
       this(reason, remedy, false);
     }
 
-    static NoAnswer of(IOException failure) {
+    static NoAnswer of(IOException failure, boolean replica) {
       List<Throwable> causes = causes(failure);
       return new NoAnswer(
           UsageException.describe(failure),
-          causes.stream().flatMap(cause -> remedy(cause).stream()).findFirst(),
+          causes.stream().flatMap(cause -> remedy(cause, replica).stream()).findFirst(),
           causes.stream().anyMatch(ForeignPeerException.class::isInstance)
               || causes.stream().anyMatch(RequestRefusedException.class::isInstance));
     }
@@ -260,10 +289,13 @@ record Client(
           .toList();
     }
 
-    private static Optional<String> remedy(Throwable failure) {
+    private static Optional<String> remedy(Throwable failure, boolean replica) {
+      String option = replica ? "--replicas" : "--member";
       return switch (failure) {
         case ForeignPeerException foreign when foreign.isOfOtherGroup() ->
             Optional.of(NAME_THE_GROUP);
+        case ForeignPeerException otherMember when replica ->
+            Optional.of("give --replicas the same name or list as the replicas have");
         case ForeignPeerException otherMember ->
             Optional.of("check that the id and the address in --member belong to the same member");
         case SocketTimeoutException late ->
@@ -271,8 +303,9 @@ record Client(
         case ConnectException refused ->
             Optional.of("check that the member is running and that the port is correct");
         case NoRouteToHostException noRoute ->
-            Optional.of("check the network and the address in --member");
-        case UnknownHostException unknown -> Optional.of("check DNS and the host name in --member");
+            Optional.of("check the network and the address in " + option);
+        case UnknownHostException unknown ->
+            Optional.of("check DNS and the host name in " + option);
         default -> Optional.empty();
       };
     }

@@ -14,6 +14,7 @@ import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.MemberRole;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Combines the answers of all members: the leader, and the number of voters that agree. */
 record ClusterReport(List<MemberAnswer> answers) {
@@ -103,11 +105,11 @@ record ClusterReport(List<MemberAnswer> answers) {
 
   record Claim(StatusReply claim, Set<String> agreeing) {
 
-    private String describe() {
+    private String describe(String name) {
       Set<String> voters = claim.configuration().voters();
       long voices = agreeing.stream().filter(voters::contains).count();
       return "%s leads term %d, confirmed by %d of %d voters"
-          .formatted(claim.sender().id(), claim.term(), voices, voters.size());
+          .formatted(name, claim.term(), voices, voters.size());
     }
   }
 
@@ -200,10 +202,30 @@ record ClusterReport(List<MemberAnswer> answers) {
     return needing;
   }
 
+  boolean isOfReplicas() {
+    return answers.stream().anyMatch(MemberAnswer::replica);
+  }
+
+  private String nameOf(Claim claim) {
+    String id = claim.claim().sender().id();
+    return answers.stream()
+        .filter(answer -> answer.member().id().equals(id))
+        .map(answer -> answer.nameOf(id))
+        .findFirst()
+        .orElse(id);
+  }
+
+  private String describe(Claim claim) {
+    return claim.describe(nameOf(claim));
+  }
+
   String toText() {
     Table table = new Table();
-    table.row("ID", "ADDRESS", "ROLE", "TERM", "LEADER", "CONFIG", "LEASE", "TRIP");
-    answers.forEach(answer -> table.row(answer.cells()));
+    Object[] heading = {"ID", "ADDRESS", "ROLE", "TERM", "LEADER", "CONFIG", "LEASE", "TRIP"};
+    // The id of a replica repeats its address.
+    int first = isOfReplicas() ? 1 : 0;
+    Stream.concat(Stream.<Object[]>of(heading), answers.stream().map(MemberAnswer::cells))
+        .forEach(cells -> table.row(Arrays.copyOfRange(cells, first, cells.length)));
     List<String> remarks = new ArrayList<>();
     remedies().forEach((remedy, ids) -> remarks.add(ids + ": " + remedy));
     // With a leader, its complaints are enough. Without one, each member explains the reason.
@@ -239,12 +261,12 @@ record ClusterReport(List<MemberAnswer> answers) {
   String conclusion() {
     Optional<Claim> leader = leader();
     if (leader.isPresent()) {
-      return leader.get().describe();
+      return describe(leader.get());
     }
     if (replies().isEmpty()) {
       return "Leader unknown: no member is reachable";
     }
-    String claims = String.join("; ", claims().stream().map(Claim::describe).toList());
+    String claims = String.join("; ", claims().stream().map(this::describe).toList());
     return claims.isEmpty()
         ? "No leader: no reachable member is an active leader"
         : "No leader confirmed by a majority: " + claims;
@@ -258,6 +280,7 @@ record ClusterReport(List<MemberAnswer> answers) {
     Optional<Claim> leader = leader();
     Json json = new Json().put("leader", leader.map(claim -> claim.claim().sender().id()));
     leader.ifPresent(claim -> json.put("term", claim.claim().term()));
+    leader.filter(claim -> isOfReplicas()).ifPresent(claim -> json.put("address", nameOf(claim)));
     return json.put("members", answers.stream().map(MemberAnswer::json).toList());
   }
 }

@@ -7,9 +7,12 @@ package io.github.election4j.cli.operator;
 import io.github.election4j.Member;
 import io.github.election4j.transport.socket.OperatorConnection;
 import io.github.election4j.transport.socket.SocketTls;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /** The connections of one command: one for each member, shared by all groups. Thread-safe. */
 final class Connections {
@@ -28,6 +31,16 @@ final class Connections {
         key ->
             tls.map(used -> OperatorConnection.to(key, used))
                 .orElseGet(() -> OperatorConnection.to(key)));
+  }
+
+  /** Replicas come and go, so a long watch would collect connections. Not during a request. */
+  void keepOnly(List<Member> members) {
+    Set<String> ids = members.stream().map(Member::id).collect(Collectors.toSet());
+    for (Member member : List.copyOf(open.keySet())) {
+      if (!ids.contains(member.id())) {
+        Optional.ofNullable(open.remove(member)).ifPresent(OperatorConnection::close);
+      }
+    }
   }
 
   void close() {

@@ -44,11 +44,13 @@ final class GroupsReport {
 
   private final Map<String, Group> groups;
   private final boolean all;
+  private final boolean replicas;
 
   /** By id: the given members, then those that the answers mention. */
   private final Map<String, Member> members = new LinkedHashMap<>();
 
-  private GroupsReport(Map<String, Group> groups, boolean all) {
+  private GroupsReport(Map<String, Group> groups, boolean all, boolean replicas) {
+    this.replicas = replicas;
     this.groups = groups;
     this.all = all;
     groups.values().stream()
@@ -62,7 +64,9 @@ final class GroupsReport {
     Question each = all ? MemberAnswer::askWithPeers : MemberAnswer::ask;
     Question question = each.skippingSilent();
     return new GroupsReport(
-        client.inEach(groups, group -> summarize(ClusterReport.survey(group, question), all)), all);
+        client.inEach(groups, group -> summarize(ClusterReport.survey(group, question), all)),
+        all,
+        client.replicas().isPresent());
   }
 
   private static Group summarize(ClusterReport report, boolean all) {
@@ -116,7 +120,7 @@ final class GroupsReport {
             .filter(member -> member.address().isEmpty())
             .map(Member::id)
             .toList();
-    return unasked.isEmpty()
+    return unasked.isEmpty() || replicas
         ? "%d of %d groups have no leader confirmed by a majority: %s"
             .formatted(without.size(), groups.size(), firstOf(without))
         : "Cannot confirm the leaders of %d of %d groups: the addresses of %s are unknown, because members hide addresses from other machines; add them with --member"

@@ -17,6 +17,7 @@ import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.ClusterReport.Question;
 import io.github.election4j.spi.PropertyValues;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
@@ -33,12 +34,18 @@ public final class HealthSubcommand extends Subcommand {
     super(
         "health",
         "Check whether one member is live or ready, for a probe",
-        "--member ID=HOST:PORT [--id ID] [--ready] [--group G | --groups FILE] [--timeout 1s]",
+        "(--member ID=HOST:PORT [--id ID] | --replicas NAME:PORT [--replica-address HOST:PORT])"
+            + " [--ready] [--group G | --groups FILE] [--timeout 1s]",
         () ->
             TlsOptions.addTo(
-                    ClusterOptions.addGroupsTo(Options.COMMON, "the member to ask")
+                    ClusterOptions.addReplicasTo(
+                            ClusterOptions.addGroupsTo(Options.COMMON, "the member to ask"),
+                            "ask this machine's replica")
                         .add(
                             """
+                            replica-address HOST:PORT | the replica to ask; or in \
+                            ELECTION_REPLICA_ADDRESS; default: as for election run | \
+                            ELECTION_REPLICA_ADDRESS
                             id ID | the member to ask, if several are given; or in ELECTION_ID | \
                             ELECTION_ID\
                             """))
@@ -56,7 +63,7 @@ public final class HealthSubcommand extends Subcommand {
     List<String> groups = ClusterOptions.groups(arguments);
     boolean ready = arguments.has("ready");
     Verdict verdict;
-    try (Client named = Client.of(arguments, 1, 5)) {
+    try (Client named = Client.of(List.of(member), arguments, 1, 5)) {
       Client first = arguments.has("groups") ? named.to(groups.getFirst()) : named;
       verdict =
           groups.size() > 1
@@ -153,6 +160,15 @@ public final class HealthSubcommand extends Subcommand {
 
   /** {@code ELECTION_MEMBERS} may name several members, but a probe asks one. */
   private static Member member(Arguments arguments) throws UsageException {
+    Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
+    if (replicas.isPresent()) {
+      return Replicas.own(replicas.get(), arguments);
+    }
+    if (arguments.has("replica-address")) {
+      throw new UsageException(
+          "%s is given without --replicas; expected both, or --member"
+              .formatted(arguments.source("replica-address")));
+    }
     List<Member> members = ClusterOptions.read(arguments);
     return members.size() == 1
         ? members.getFirst()

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** What one member says of itself and perhaps of the others, or why it says nothing. */
 record MemberAnswer(
@@ -33,7 +34,8 @@ record MemberAnswer(
     Optional<StatusReply> status,
     Duration roundTrip,
     Optional<PeersReply> peers,
-    Optional<Client.NoAnswer> silence) {
+    Optional<Client.NoAnswer> silence,
+    boolean replica) {
 
   static final String LOST_VOTE =
       "has no vote: its state directory is not the one that the cluster has on record; attach the"
@@ -45,6 +47,15 @@ record MemberAnswer(
   private static final int TIMED_TRIPS = 3;
 
   static MemberAnswer ask(Member member, Client client) throws InterruptedException {
+    MemberAnswer answer = askStatus(member, client);
+    return client.replicas().isPresent() ? answer.asReplica() : answer;
+  }
+
+  MemberAnswer asReplica() {
+    return new MemberAnswer(member, status, roundTrip, peers, silence, true);
+  }
+
+  private static MemberAnswer askStatus(Member member, Client client) throws InterruptedException {
     long start = System.nanoTime();
     try {
       Reply reply = client.ask(member, new StatusRequest());
@@ -57,7 +68,7 @@ record MemberAnswer(
       }
       return reached(member, status, Duration.ofNanos(System.nanoTime() - start));
     } catch (IOException failure) {
-      return silent(member, Client.NoAnswer.of(failure));
+      return silent(member, client.explain(failure));
     }
   }
 
@@ -78,17 +89,17 @@ record MemberAnswer(
       }
       shortest = again.roundTrip.compareTo(shortest) < 0 ? again.roundTrip : shortest;
     }
-    return new MemberAnswer(member, status, shortest, peers, silence);
+    return new MemberAnswer(member, status, shortest, peers, silence, replica);
   }
 
   static MemberAnswer reached(Member member, StatusReply status, Duration roundTrip) {
     return new MemberAnswer(
-        member, Optional.of(status), roundTrip, Optional.empty(), Optional.empty());
+        member, Optional.of(status), roundTrip, Optional.empty(), Optional.empty(), false);
   }
 
   static MemberAnswer silent(Member member, Client.NoAnswer why) {
     return new MemberAnswer(
-        member, Optional.empty(), Duration.ZERO, Optional.empty(), Optional.of(why));
+        member, Optional.empty(), Duration.ZERO, Optional.empty(), Optional.of(why), false);
   }
 
   /** Adds the member's view of the others, if it accepts this client's admin commands. Blocks. */
@@ -103,7 +114,7 @@ record MemberAnswer(
   }
 
   MemberAnswer with(PeersReply told) {
-    return new MemberAnswer(member, status, roundTrip, Optional.of(told), silence);
+    return new MemberAnswer(member, status, roundTrip, Optional.of(told), silence, replica);
   }
 
   List<Member> knows() {
@@ -138,7 +149,7 @@ record MemberAnswer(
    */
   boolean hasLostVote() {
     return status
-        .filter(told -> told.role() == MemberRole.OBSERVER)
+        .filter(told -> !replica && told.role() == MemberRole.OBSERVER)
         .filter(told -> told.configuration().isVoter(member.id()))
         .isPresent();
   }
@@ -203,11 +214,14 @@ record MemberAnswer(
   }
 
   /** The same reasons are counted for requests and for replies. */
-  private static String explainRefusal(String counter) {
+  private String explainRefusal(String counter) {
     return switch (counter.replaceFirst(REFUSED + "(replies-)?", "")) {
       case "other-speaker" -> "sent under another member's id";
       case "no-member" -> "from a non-member";
-      case "other-disk" -> "from a member with the wrong state directory";
+      case "other-disk" ->
+          replica
+              ? "from or for another process at a member's address"
+              : "from a member with the wrong state directory";
       case "earlier-start" -> "from an old process of a restarted member";
       case "second-process" -> "from a second process with a member's id";
       case "other-founders" -> "from a member with different initial members";
@@ -249,6 +263,17 @@ record MemberAnswer(
     return ineligible().isEmpty() ? "" : " (not eligible)";
   }
 
+  /** How people know a member: a replica by its address, which differs from its id with IPv6. */
+  String nameOf(String id) {
+    return !replica
+        ? id
+        : Stream.concat(Stream.of(member), knows().stream())
+            .filter(known -> known.id().equals(id) && !known.address().isEmpty())
+            .map(Member::address)
+            .findFirst()
+            .orElse(id);
+  }
+
   Object[] cells() {
     if (status.isEmpty()) {
       return new Object[] {member.id(), member.address(), standing()};
@@ -262,7 +287,7 @@ record MemberAnswer(
       member.address(),
       Values.word(told.role()) + (told.active() ? " (active)" : eligibility()),
       told.term(),
-      told.leader().orElse("-"),
+      told.leader().map(this::nameOf).orElse("-"),
       told.configuration().id(),
       told.active() ? left : "-",
       millis(roundTrip.toNanos())

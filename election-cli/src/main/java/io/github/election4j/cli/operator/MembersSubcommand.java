@@ -39,11 +39,14 @@ public final class MembersSubcommand extends Subcommand {
         "members",
         "List or change the members of a running cluster",
         "list | add ID=HOST:PORT [--observer] [--priority N] | remove ID | replace ID ID=HOST:PORT"
-            + " | move ID=HOST:PORT | set ID=HOST:PORT ... | spread --member ID=HOST:PORT ..."
+            + " | move ID=HOST:PORT | set ID=HOST:PORT ... | spread"
+            + " (--member ID=HOST:PORT ... | --replicas NAME:PORT)"
             + " [--group G ... | --groups FILE] [--timeout 15s] [--json]",
         () ->
             TlsOptions.addTo(
-                    ClusterOptions.addGroupsTo(Options.COMMON, "a member; repeat for each"))
+                    ClusterOptions.addReplicasTo(
+                        ClusterOptions.addGroupsTo(Options.COMMON, "a member; repeat for each"),
+                        "for list: the replicas, in place of --member"))
                 .add(
                     """
                     timeout TIME | how long to wait for the result in each group; default: 15s
@@ -59,6 +62,11 @@ public final class MembersSubcommand extends Subcommand {
   public int run(Arguments arguments, Terminal terminal)
       throws UsageException, InterruptedException {
     Verb verb = verb(arguments.words());
+    if (verb != Verb.LIST && arguments.has("replicas")) {
+      throw new UsageException(
+          "%s does not apply to %s, because the leader of replicas chooses the members; start or stop replicas instead"
+              .formatted(Values.word(verb), arguments.source("replicas")));
+    }
     requireOptionsOfAddOnly(verb, arguments);
     try (Client client = Client.of(arguments, 15, 15)) {
       MembersCommand command = command(verb, arguments);

@@ -37,11 +37,13 @@ public final class StatusSubcommand extends Subcommand {
     super(
         "status",
         "Show each member's role, and whether a majority agrees on a leader",
-        "--member ID=HOST:PORT ... [--group G] [--timeout 1s] [--all | --watch [--every 1s]]"
-            + " [--json]",
+        "(--member ID=HOST:PORT ... | --replicas NAME:PORT) [--group G] [--timeout 1s]"
+            + " [--all | --watch [--every 1s]] [--json]",
         () ->
             TlsOptions.addTo(
-                    ClusterOptions.addGroupsTo(Options.COMMON, "a member to ask; repeat for each"))
+                    Replicas.addTo(
+                        ClusterOptions.addGroupsTo(
+                            Options.COMMON, "a member to ask; repeat for each")))
                 .add(
                     """
                     timeout TIME | how long to wait for each reply; default: 1s, with TLS 5s
@@ -115,6 +117,7 @@ public final class StatusSubcommand extends Subcommand {
       while (terminal.isRead()) {
         ClusterReport report = ClusterReport.survey(client.with(asked, client.timeout()));
         asked = withFound(asked, report);
+        client.connections().keepOnly(asked);
         Instant now = Instant.now();
         Map<String, String> seen = standings(report);
         List<String> changes = changes(known, seen);
@@ -140,9 +143,9 @@ public final class StatusSubcommand extends Subcommand {
       List<Member> told =
           report.answers().stream().flatMap(answer -> answer.knows().stream()).toList();
       Map<String, Member> all = new LinkedHashMap<>();
-      client.members().forEach(member -> all.put(member.id(), member));
+      client.listed().forEach(member -> all.put(member.id(), member));
       told.forEach(member -> all.putIfAbsent(member.id(), member));
-      return told.isEmpty() ? asked : List.copyOf(all.values());
+      return told.isEmpty() && client.replicas().isEmpty() ? asked : List.copyOf(all.values());
     }
 
     /** A sentence about each member, by id, and about the whole cluster. */

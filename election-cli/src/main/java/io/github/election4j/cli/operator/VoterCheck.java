@@ -36,7 +36,11 @@ final class VoterCheck {
       String id = answer.member().id();
       Optional<String> fault;
       if (answer.status().filter(own -> own.configuration().members().isEmpty()).isPresent()) {
-        fault = Optional.of("is still joining; add it with election members add");
+        fault =
+            Optional.of(
+                answer.replica()
+                    ? "is still joining"
+                    : "is still joining; add it with election members add");
       } else if (leader.isEmpty()) {
         fault = ownFault(answer);
       } else if (leader.get().configuration().isVoter(id)) {
@@ -46,10 +50,11 @@ final class VoterCheck {
       }
       fault.ifPresent(text -> missing.add("'%s' %s".formatted(id, text)));
     }
+    String remedy = report.isOfReplicas() ? "repeat the command" : "add it with --member";
     leader.stream()
         .flatMap(status -> status.configuration().voters().stream().sorted())
         .filter(id -> answerOf(id, report).isEmpty())
-        .forEach(id -> missing.add("'%s' was not checked; add it with --member".formatted(id)));
+        .forEach(id -> missing.add("'%s' was not checked; %s".formatted(id, remedy)));
     return missing;
   }
 

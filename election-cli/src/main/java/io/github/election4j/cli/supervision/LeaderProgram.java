@@ -43,8 +43,8 @@ import java.util.function.Consumer;
  */
 public final class LeaderProgram implements AutoCloseable {
 
-  /** The program, and whether the member stays when the program ends by itself. */
-  public record Plan(List<String> program, Duration grace, boolean restart) {}
+  /** The program, whether the member stays when it ends by itself, and whether it is a replica. */
+  public record Plan(List<String> program, Duration grace, boolean restart, boolean replica) {}
 
   /** The least time to a hand-over: a program that ends at once must not pass leadership around. */
   private static final Duration LEAST_TENURE = Duration.ofSeconds(1);
@@ -311,9 +311,10 @@ public final class LeaderProgram implements AutoCloseable {
     }
   }
 
-  private static boolean isAlone(Election member) {
+  /** Among replicas an observer can take over, because the leader makes it a voter. */
+  private boolean isAlone(Election member) {
     return member.status().members().stream()
-            .filter(each -> each.voter() && each.priority() > 0)
+            .filter(each -> plan.replica() || (each.voter() && each.priority() > 0))
             .count()
         <= 1;
   }

@@ -44,8 +44,8 @@ class NoAnswerTest {
   @MethodSource("failures")
   @DisplayName("is told what to do, by the type of what failed or of its cause")
   void remedies(IOException failure, String remedy) {
-    assertTrue(Client.NoAnswer.of(failure).remedy().orElseThrow().contains(remedy));
-    Client.NoAnswer wrapped = Client.NoAnswer.of(new IOException("no call", failure));
+    assertTrue(Client.NoAnswer.of(failure, false).remedy().orElseThrow().contains(remedy));
+    Client.NoAnswer wrapped = Client.NoAnswer.of(new IOException("no call", failure), false);
     assertTrue(wrapped.sentence().contains("no call; "), wrapped.sentence());
     assertTrue(wrapped.sentence().contains(remedy), wrapped.sentence());
   }
@@ -53,14 +53,20 @@ class NoAnswerTest {
   @Test
   @DisplayName("is told the reason alone where nobody knows more")
   void reasons() {
-    assertEquals("broken", Client.NoAnswer.of(new IOException("broken")).sentence());
+    assertEquals("broken", Client.NoAnswer.of(new IOException("broken"), false).sentence());
   }
 
   @Test
   @DisplayName("is asked for the address of a member that others named without it")
   void noAddress() throws InterruptedException {
     Client client =
-        new Client(List.of(), "g", true, new Connections(Optional.empty()), Duration.ofSeconds(1));
+        new Client(
+            List.of(),
+            Optional.empty(),
+            "g",
+            true,
+            new Connections(Optional.empty()),
+            Duration.ofSeconds(1));
     assertEquals(
         "unreachable: its address is unknown, because members hide addresses from other machines;"
             + " add it with --member",
@@ -78,6 +84,7 @@ class NoAnswerTest {
     try (Client client =
         new Client(
             List.of(),
+            Optional.empty(),
             "g",
             true,
             new Connections(Optional.empty()),

@@ -1,0 +1,119 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.operator;
+
+import io.github.election4j.Member;
+import io.github.election4j.cli.console.Arguments;
+import io.github.election4j.cli.console.ClusterOptions;
+import io.github.election4j.cli.console.Options;
+import io.github.election4j.cli.console.UsageException;
+import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.transport.socket.SocketTransport;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.ControlReply.StatusReply;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Finds the replicas that an operator's command names. The methods block for lookups. */
+final class Replicas {
+
+  /** A liveness probe must not fail, and restart all replicas, because the name service hangs. */
+  private static final Duration PROBE_LOOKUP_TIMEOUT = Duration.ofMillis(500);
+
+  private Replicas() {}
+
+  static Options addTo(Options options) {
+    return ClusterOptions.addReplicasTo(options, "the replicas, in place of --member");
+  }
+
+  /** A name without addresses stands for itself, and is reported like any unreachable member. */
+  static List<Member> lookUp(ReplicaList list) {
+    try {
+      return list.members();
+    } catch (UncheckedIOException unresolved) {
+      return List.of(ReplicaList.memberAt(list.toString()));
+    }
+  }
+
+  /** The replica that an option names by its address or its id. It need not be listed yet. */
+  static Member named(ReplicaList list, List<Member> listed, Arguments arguments, String option)
+      throws UsageException {
+    return arguments.required(
+        option, text -> ClusterOptions.find(listed, text).orElseGet(() -> at(list, text)));
+  }
+
+  private static Member at(ReplicaList list, String text) {
+    String expected = "the address of a replica, such as 10.0.0.1:7400";
+    Member member;
+    try {
+      member = ReplicaList.memberAt(list.spell(text));
+    } catch (UncheckedIOException unresolved) {
+      throw new IllegalArgumentException(expected + ": " + unresolved.getMessage(), unresolved);
+    }
+    if (!list.isDnsName()) {
+      return ClusterOptions.find(list.members(), member.id())
+          .orElseThrow(() -> new IllegalArgumentException("one of " + list));
+    }
+    if (!isAddress(member.address())) {
+      throw new IllegalArgumentException(expected);
+    }
+    return member;
+  }
+
+  private static boolean isAddress(String text) {
+    return new SocketTransport().addressFault(text).isEmpty();
+  }
+
+  /** The replica that a probe asks: the one that the options name, or that of this machine. */
+  static Member own(ReplicaList list, Arguments arguments) throws UsageException {
+    if (arguments.has("replica-address")) {
+      return named(list, List.of(), arguments, "replica-address");
+    }
+    List<Member> listed =
+        list.isDnsName()
+            ? CompletableFuture.supplyAsync(list::members, Thread::startVirtualThread)
+                .orTimeout(PROBE_LOOKUP_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+                .exceptionally(unresolved -> List.of())
+                .join()
+            : list.members();
+    if (arguments.has("id")) {
+      return named(list, listed, arguments, "id");
+    }
+    String found;
+    try {
+      List<Member> local = list.onThisMachine(listed);
+      if (local.size() == 1) {
+        return local.getFirst();
+      }
+      found = "%s has %d addresses of this machine".formatted(list, local.size());
+    } catch (UncheckedIOException unresolved) {
+      found = String.valueOf(unresolved.getMessage());
+    }
+    throw new UsageException(
+        "the replica to ask is unknown: %s; name it with --replica-address".formatted(found));
+  }
+
+  /** Members hide addresses from other machines, but the id of a replica is usually its address. */
+  static StatusReply withAddresses(StatusReply status) {
+    return new StatusReply(
+        status.sender(),
+        status.role(),
+        status.term(),
+        status.leader(),
+        status.active(),
+        status.leaseRemainingNanos(),
+        status.configuration().mapMembers(Replicas::withAddress));
+  }
+
+  private static ConfigurationMember withAddress(ConfigurationMember member) {
+    return member.address().isEmpty() && isAddress(member.id())
+        ? new ConfigurationMember(
+            member.id(), member.id(), member.priority(), member.voter(), member.identity())
+        : member;
+  }
+}

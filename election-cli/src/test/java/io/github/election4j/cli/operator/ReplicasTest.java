@@ -1,0 +1,223 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.Leader;
+import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.cli.cluster.LoopbackPorts;
+import io.github.election4j.cli.console.CommandLine;
+import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.socket.SocketTransport;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.ControlReply.StatusReply;
+import io.github.election4j.wire.ControlRequest.StatusRequest;
+import io.github.election4j.wire.MemberRole;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@DisplayName("The clients of real replicas")
+class ReplicasTest {
+
+  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+  private final List<Election> running = new ArrayList<>();
+  private List<String> addresses = List.of();
+  private String list = "";
+
+  @AfterEach
+  void close() {
+    Election.closeAll(running);
+  }
+
+  private void list(int size) throws IOException {
+    addresses = LoopbackPorts.find(size).stream().map(port -> "127.0.0.1:" + port).toList();
+    list = String.join(",", addresses);
+  }
+
+  private ElectionBuilder replica() {
+    return Election.builderFrom(Map.of("replicas", list, "replica-staleness", "0")::get)
+        .transport("socket")
+        .timing(Timing.SHARED)
+        .rehearse(false);
+  }
+
+  private void start(int count) {
+    IntStream.range(0, count).forEach(number -> running.add(replica().start()));
+  }
+
+  /** The list comes from the environment, as in a pod. */
+  private int election(String line) {
+    output.reset();
+    CommandLine commandLine =
+        new CommandLine(
+            List.of(
+                new StatusSubcommand(),
+                new HealthSubcommand(),
+                new MembersSubcommand(),
+                AdminSubcommand.transfer(),
+                AdminSubcommand.reset()),
+            new Terminal(output, output),
+            Map.of("ELECTION_REPLICAS", list));
+    try {
+      return commandLine.run(List.of((line + " --timeout 15s").split(" ")));
+    } catch (InterruptedException nobodyDoesThat) {
+      throw new IllegalStateException(nobodyDoesThat);
+    }
+  }
+
+  private String said() {
+    return output.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+  }
+
+  private void assertSaid(String part) {
+    assertTrue(said().contains(part), this::said);
+  }
+
+  @Test
+  @DisplayName("show the leader by its address, its counters and its members, and move it")
+  void led() throws Exception {
+    list(4);
+    start(4);
+    String leader = SocketTransport.findLeader("default", list, PATIENCE).address();
+    Await.until("all vote", () -> election("status --all") == 0);
+    assertTrue(said().startsWith("ADDRESS ROLE "), this::said);
+    assertSaid(leader + " leads term ");
+    assertSaid("confirmed by 3 of 3 voters");
+    assertEquals(0, election("status --json"));
+    assertSaid("\"address\":\"%s\",\"members\":".formatted(leader));
+    assertSaid("\"elections-won\":");
+    assertEquals(0, election("members list"));
+    assertEquals(1, said().split(" observer ", -1).length - 1, this::said);
+    for (String address : addresses) {
+      Await.until("ready", () -> election("health --ready --replica-address " + address) == 0);
+    }
+
+    Election next =
+        running.stream()
+            .filter(one -> one.status().role() == Role.FOLLOWER)
+            .findFirst()
+            .orElseThrow();
+    assertEquals(0, election("transfer --to " + next.status().memberId()), this::said);
+    assertTrue(next.isLeader());
+    assertEquals(0, election("reset --id " + leader), this::said);
+  }
+
+  @Test
+  @DisplayName("say which address a founding waits for, and give no advice about disks or members")
+  void founding() throws Exception {
+    list(2);
+    start(1);
+    String waits = "until %s answers".formatted(addresses.getLast());
+    Await.until("it says why", () -> election("status --all") == 1 && said().contains(waits));
+    for (String advice : List.of("disk", "directory", "election members", "--member")) {
+      assertFalse(said().contains(advice), this::said);
+    }
+    assertEquals(0, election("health --replica-address " + addresses.getFirst()));
+    assertEquals(1, election("health --ready --id " + addresses.getFirst()));
+    assertEquals(1, election("health --replica-address " + addresses.getLast()));
+    TimeoutException late =
+        assertThrows(
+            TimeoutException.class,
+            () -> SocketTransport.findLeader("default", list, Duration.ofMillis(200)));
+    assertTrue(String.valueOf(late.getMessage()).contains("in time: "));
+  }
+
+  @Test
+  @DisplayName("take a DNS name, and a probe finds the replica of its machine")
+  void byName() throws Exception {
+    list(1);
+    list = list.replace("127.0.0.1", "localhost");
+    // The name may have an IPv6 address too, at which no replica runs.
+    running.add(replica().replicas(addresses.getFirst()).start());
+    Leader leader = SocketTransport.findLeader("default", list, PATIENCE);
+    assertEquals(addresses.getFirst(), leader.address());
+    assertEquals(0, election("status"), this::said);
+    assertEquals(0, election("health --ready --replica-address 127.0.0.1"), this::said);
+    list = addresses.getFirst();
+    assertEquals(0, election("health --ready"), this::said);
+  }
+
+  @Test
+  @DisplayName("find the groups of one process at one address of the list")
+  void groups() throws Exception {
+    list(2);
+    List<ElectionBuilder> groups =
+        IntStream.range(0, 8).mapToObj(number -> replica().group("g" + number)).toList();
+    running.addAll(Election.startAll(groups));
+    assertEquals(1, running.stream().map(one -> one.status().memberId()).distinct().count());
+    running.addAll(Election.startAll(groups));
+    assertEquals(2, running.stream().map(one -> one.status().memberId()).distinct().count());
+    Await.until("both are led", () -> election("status --all --group g0 --group g7") == 0);
+  }
+
+  @Test
+  @DisplayName("take a hidden address from the id, and see no lost disk in an observer's vote")
+  void answers() throws Exception {
+    list(1);
+    start(1);
+    SocketTransport.findLeader("default", list, PATIENCE);
+    Member member = Member.of(list, list);
+    StatusReply told;
+    try (Client client =
+        new Client(
+            List.of(),
+            Optional.empty(),
+            "default",
+            true,
+            new Connections(Optional.empty()),
+            PATIENCE)) {
+      told = (StatusReply) client.ask(member, new StatusRequest());
+    }
+    Configuration hidden =
+        told.configuration()
+            .mapMembers(one -> new ConfigurationMember(one.id(), "", 1, true, one.identity()));
+    StatusReply remote =
+        new StatusReply(told.sender(), MemberRole.OBSERVER, 1, Optional.empty(), false, 0, hidden);
+    MemberAnswer answer =
+        MemberAnswer.reached(member, Replicas.withAddresses(remote), Duration.ZERO);
+    assertEquals(List.of(member), answer.knows());
+    assertTrue(answer.hasLostVote());
+    assertFalse(answer.asReplica().hasLostVote());
+  }
+
+  @Test
+  @DisplayName("refuse a list that is none")
+  void invalidList() {
+    for (String text : List.of("", "3", "a=127.0.0.1:1", "127.0.0.1:1,127.0.0.1:1")) {
+      IllegalArgumentException refused =
+          assertThrows(
+              IllegalArgumentException.class,
+              () -> SocketTransport.findLeader("default", text, PATIENCE));
+      assertTrue(String.valueOf(refused.getMessage()).startsWith("replicas is '" + text + "'; "));
+    }
+  }
+}
