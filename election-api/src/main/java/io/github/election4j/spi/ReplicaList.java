@@ -10,6 +10,7 @@ import io.github.election4j.Member;
 import io.github.election4j.wire.WireLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -112,7 +113,13 @@ public final class ReplicaList {
 
   private static List<String> resolve(String host, String port) {
     try {
-      return Stream.of(InetAddress.getAllByName(host)).map(each -> text(each, port)).toList();
+      List<InetAddress> all = List.of(InetAddress.getAllByName(host));
+      // A process with an address of each family would be listed twice, and answer as one only.
+      boolean hasIpv4 = all.stream().anyMatch(Inet4Address.class::isInstance);
+      return all.stream()
+          .filter(each -> !hasIpv4 || each instanceof Inet4Address)
+          .map(each -> text(each, port))
+          .toList();
     } catch (UnknownHostException unknown) {
       throw new UncheckedIOException(
           "cannot resolve '%s': %s".formatted(host, unknown.getMessage()), unknown);

@@ -103,7 +103,7 @@ final class MessageValidator {
               .formatted(term, own));
     }
     long highest =
-        Era.highestPlausible(state.needsWallClock() ? Math.max(own, Era.MAX_CLOCK_TERM) : own);
+        Era.highestPlausible(state.mayMeetClockTerm() ? Math.max(own, Era.MAX_CLOCK_TERM) : own);
     return term <= highest
         ? Optional.empty()
         : Optional.of(

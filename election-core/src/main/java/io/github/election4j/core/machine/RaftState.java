@@ -574,6 +574,11 @@ final class RaftState {
     return firstTermFromClock && BootstrapState.isBeforeFirstElection(configuration());
   }
 
+  /** Whether a peer that has missed the first election may still take its term from the clock. */
+  boolean mayMeetClockTerm() {
+    return needsWallClock() || (firstTermFromClock && BootstrapState.isInProgress(configuration()));
+  }
+
   void onWallClockRead(long millis) {
     clockTerm = Era.termAt(millis);
   }

@@ -26,12 +26,17 @@ final class AddressBook {
 
   private final Address self;
   private final long stalenessNanos;
+
+  /** How long an omitted address still counts. Safety: a leader there may have shown a lease. */
+  private final long keptNanos;
+
   private final Map<String, Address> addresses = new TreeMap<>();
 
   /** When the latest lookup began that has returned addresses. */
   private OptionalLong lookupNanos = OptionalLong.empty();
 
-  AddressBook(Member self, long stalenessNanos) {
+  AddressBook(Member self, long stalenessNanos, long keptNanos) {
+    this.keptNanos = keptNanos;
     this.stalenessNanos = stalenessNanos;
     this.self = new Address(self);
     addresses.put(self.id(), this.self);
@@ -63,7 +68,7 @@ final class AddressBook {
     }
     addresses.values().stream()
         .filter(address -> !ids.contains(address.id()))
-        .forEach(address -> address.onOmitted(startedNanos - stalenessNanos));
+        .forEach(address -> address.onOmitted(startedNanos - keptNanos));
     lookupNanos = OptionalLong.of(startedNanos);
   }
 

@@ -87,7 +87,7 @@ final class Founding {
     if (!silent.isEmpty()) {
       return Optional.of(
           "for a reply from %s, or until the list has omitted that for %d s"
-              .formatted(String.join(", ", silent), seconds(book.stalenessNanos())));
+              .formatted(String.join(", ", silent), seconds(emptyAfterNanos)));
     }
     for (Address address : listed) {
       Optional<Report.State> state = address.report().map(Report::state);

@@ -42,7 +42,15 @@ final class Inquiries {
                           .isPresent();
                   boolean outside =
                       address.isListed() && !status.configuration().names(address.id());
-                  return (calls || outside) && address.isDue(INTERVAL_NANOS, calls, nowNanos);
+                  // The leaders of two clusters would otherwise call each other back without a
+                  // pause.
+                  boolean foreign =
+                      address
+                          .report()
+                          .filter(report -> report.hasOtherCluster(status.configuration()))
+                          .isPresent();
+                  return (calls || outside)
+                      && address.isDue(INTERVAL_NANOS, calls && !foreign, nowNanos);
                 }),
         MAX_IN_FLIGHT,
         nowNanos);

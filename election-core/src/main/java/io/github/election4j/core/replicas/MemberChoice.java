@@ -12,10 +12,12 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +34,13 @@ final class MemberChoice {
 
   private static final long MIN_SILENCE_NANOS = 3_000_000_000L;
 
+  /** Some name services return this many addresses at most. */
+  private static final int TRUNCATED_ANSWER = 8;
+
   private final AddressBook book;
+
+  /** The identities of the members that this leader has dropped although they answered. */
+  private Set<Long> unlisted = Set.of();
 
   /** When this leader first saw each member, by its identity. */
   private Map<Long, Long> knownSinceNanos = Map.of();
@@ -193,11 +201,22 @@ final class MemberChoice {
             .isPresent();
   }
 
-  /** A partial answer of the name service must not make a minority the cluster. */
+  /**
+   * A partial answer of the name service must not make a minority the cluster, also not by one
+   * member at a time. An answer that may have been cut off drops nobody.
+   */
   private List<Candidate> withoutUnlisted(List<Candidate> staying) {
     List<Candidate> listed =
         staying.stream().filter(each -> each.self || !isUnlisted(each.member)).toList();
-    return 2 * listed.size() > staying.size() ? listed : staying;
+    Set<Long> dropped = new HashSet<>(unlisted);
+    staying.forEach(each -> dropped.add(each.member.identity()));
+    listed.forEach(each -> dropped.remove(each.member.identity()));
+    if (listed.size() <= dropped.size()
+        || book.all().stream().filter(Address::isInLatestList).count() == TRUNCATED_ANSWER) {
+      return staying;
+    }
+    unlisted = dropped;
+    return listed;
   }
 
   private boolean isUnlisted(ConfigurationMember member) {

@@ -83,14 +83,14 @@ public final class ReplicaPolicy {
   public ReplicaPolicy(
       Member self, String listName, long stalenessNanos, MachineSettings settings) {
     this.listName = listName;
-    book = new AddressBook(self, stalenessNanos);
 
-    inquiries = new Inquiries(book);
-    members = new MemberChoice(book);
     // A clock that runs fast would shorten the wait.
     long longest = Math.max(stalenessNanos, settings.maxPromiseNanos());
     emptyAfterNanos = (long) (longest * (1 + settings.maxClockDrift()));
+    book = new AddressBook(self, stalenessNanos, emptyAfterNanos);
     founding = new Founding(book, emptyAfterNanos);
+    inquiries = new Inquiries(book);
+    members = new MemberChoice(book);
   }
 
   // ---- inputs
@@ -360,6 +360,14 @@ public final class ReplicaPolicy {
   private Optional<String> reasonToRestart(NodeStatus status, long nowNanos) {
     if (!status.hasCluster()) {
       return Optional.empty();
+    }
+    // Its voters would keep such a leader for ever, and it cannot drop the founder that it waits
+    // for.
+    if (status.isBootstrapping()
+        && status.leading().filter(leading -> !leading.active()).isPresent()
+        && nowNanos - origin.nanos > MAX_PROPOSAL_NANOS) {
+      return Optional.of(
+          "a founder of its cluster has not stored the members, and has probably ended");
     }
     Configuration ours = status.configuration();
     boolean searching = isLeaderlessForLong(status, nowNanos);

@@ -67,7 +67,8 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
   private void lookUp(CompletableFuture<List<Member>> result) {
     try {
       result.complete(list.members());
-    } catch (RuntimeException | Error failure) {
+    } catch (Throwable failure) {
+      // Other languages throw checked exceptions too, and no lookup would follow an unfinished one.
       result.completeExceptionally(failure);
     }
   }

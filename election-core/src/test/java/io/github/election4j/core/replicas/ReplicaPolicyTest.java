@@ -239,7 +239,8 @@ class ReplicaPolicyTest {
     "abc, b, abc, ''",
     "abcde, bcde, '', ''",
     "abcde, bcde, ab, ''",
-    "abcde, bcde, x, ''"
+    "abcde, bcde, x, ''",
+    "abcdeFGHIJ, bcdefghij, abcdefgh, ''"
   })
   @DisplayName("keeps an odd number of live voters, and does not shrink to a minority by a lookup")
   void keepsMembers(String members, String answering, String list, String wanted) {
@@ -259,6 +260,20 @@ class ReplicaPolicyTest {
     pass(30, time -> without(cluster("abc")));
 
     assertEquals(restarts, count(Decision.Restart.class) > 0);
+  }
+
+  @Test
+  @DisplayName("does not shrink to a minority by one unlisted member at a time")
+  void keepsMajority() {
+    listed = "abc";
+    pass(30, time -> leading("abcDE", "bcde", time));
+    assertEquals("abc", wanted());
+    actions.clear();
+
+    listed = "ab";
+    pass(30, time -> leading("abc", "bc", time));
+
+    assertEquals("", wanted());
   }
 
   @Test

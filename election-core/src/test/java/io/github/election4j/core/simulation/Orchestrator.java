@@ -13,6 +13,7 @@ import io.github.election4j.core.simulation.ReplicaHosts.Replica;
 import io.github.election4j.core.simulation.ReplicaPlan.Fault;
 import io.github.election4j.core.simulation.ReplicaPlan.Source;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -152,6 +153,14 @@ public final class Orchestrator {
   }
 
   private void onEvent(Pod pod, ElectionEvent event) {
+    // A fault at a random time would seldom meet a founding.
+    if (event instanceof ElectionEvent.MembersChanged changed
+        && changed.configurationId().equals(ConfigurationId.FIRST)
+        && timeline.now() < faultsEnd
+        && plan.faults().contains(Fault.KILL)
+        && random.nextInt(4) == 0) {
+      timeline.after(random.nextLong(300 * MILLISECOND), () -> pod.crash(MILLISECOND));
+    }
     if (event instanceof ElectionEvent.TaskOverrun) {
       // Such a leader releases nothing, so the next one is elected as after a crash.
       gapFrom = timeline.now() + SECOND;
