@@ -33,6 +33,9 @@ import javax.net.ssl.SSLContext;
  *   <li>a member by the URI {@code election://GROUP/ID}. Letters, digits, {@code .}, {@code _} and
  *       {@code -} stand for themselves, a colon is written {@code %3A}. The holder can act only as
  *       this member of this group; a certificate may name several members.
+ *   <li>every member of one group by the URI {@code election://GROUP/*}, so that one certificate
+ *       serves all {@linkplain io.github.election4j.ElectionBuilder#replicas(String) replicas}. The
+ *       holder can act as any member of this group, but not as an operator.
  *   <li>an operator by the URI {@code election://GROUP?role=operator}. A member with {@code
  *       allowAdmin(TLS)} accepts admin commands only from such a certificate; a member's
  *       certificate is not enough. Any certificate of the group is enough to ask for the status.

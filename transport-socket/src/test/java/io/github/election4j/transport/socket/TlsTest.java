@@ -107,6 +107,61 @@ class TlsTest {
   }
 
   @Test
+  @DisplayName("a wildcard serves each member in both directions, and proves only its hello's id")
+  void wildcardServesEachMember() throws Exception {
+    SocketTls shared = tls("shared", uri("*"));
+    TlsMember a = keep(TlsMember.with("a", shared));
+    TlsMember b = keep(TlsMember.with("b", shared));
+    TlsMember c = serve("c");
+    assertThrows(IOException.class, () -> b.node.call(Member.of("x", a.member().address()), 1));
+    assertTrue(a.node.origins.isEmpty());
+
+    assertEquals(1, a.node.call(b.member(), 1));
+    assertEquals(new Speaker.Proved(Set.of("a"), false), b.node.origins.element().speaker());
+    assertEquals(2, a.node.call(c.member(), 2));
+    assertEquals(3, c.node.call(a.member(), 3));
+  }
+
+  @Test
+  @DisplayName("a wildcard may ask for the status, but is no operator")
+  void wildcardIsNoOperator() throws Exception {
+    SocketTls shared = tls("shared", uri("*"));
+    TlsMember a = keep(TlsMember.with("a", shared));
+    SocketTransport.ask(a.member(), Node.GROUP, new StatusRequest(), Node.TIMEOUT, shared);
+    assertEquals(new Speaker.Proved(Set.of(), false), a.node.origins.element().speaker());
+  }
+
+  @Test
+  @DisplayName("a wildcard of another authority is refused in both directions")
+  void wildcardOfAnotherAuthorityIsRefused() throws Exception {
+    TlsMember a = keep(TlsMember.with("a", tls("shared", uri("*"))));
+    Path foreign = write("foreign", TestAuthority.named("theirs").issue(uri("*")));
+    TlsMember b = keep(TlsMember.with("b", TlsMember.tls(foreign, trusted)));
+    expectNoCall(b, a);
+    expectNoCall(a, b);
+    a.expectLine("is not signed by a trusted certificate authority");
+  }
+
+  @Test
+  @DisplayName("a wildcard of another group is refused in both directions")
+  void wildcardOfAnotherGroupIsRefused() throws Exception {
+    TlsMember a = keep(TlsMember.with("a", tls("shared", uri("*"))));
+    SocketTls foreign = tls("foreign", "election://other/*");
+    IOException unusable =
+        assertThrows(IOException.class, () -> TlsMember.with("10.0.0.1:7400", foreign));
+    assertTrue(
+        unusable.getMessage().contains("or election://test/* for all replicas"),
+        unusable::getMessage);
+
+    // A user's context is not checked at the start, so only the other side can refuse it.
+    SSLContext unchecked = contextOf(authority.issue("election://other/*"));
+    TlsMember b = keep(TlsMember.with("b", SocketTls.builder().context(unchecked).build()));
+    expectNoCall(b, a);
+    expectNoCall(a, b);
+    a.expectLine("its certificate names election://other/*; expected");
+  }
+
+  @Test
   @DisplayName("an operator proves to be one, and is answered by the member that is meant")
   void operatorProvesItsRole() throws Exception {
     TlsMember a = serve("a");

@@ -99,7 +99,7 @@ public final class Handshake {
           "both sides of the connection have the member id '%s'; give each process its own id"
               .formatted(other.memberId()));
     }
-    if (proof.filter(proved -> !proved.memberIds().contains(other.memberId())).isPresent()) {
+    if (proof.filter(proved -> !proved.provesMember(other.memberId())).isPresent()) {
       throw new ProtocolException(
           Fault.IDENTITY, "the certificate does not name member '%s'".formatted(other.memberId()));
     }

@@ -25,8 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * Maps the subject alternative names of a certificate to members and operators. The URI {@code
- * election://GROUP/ID} names a member, and {@code election://GROUP?role=operator} an operator. DNS
- * names count only if they match one of the patterns.
+ * election://GROUP/ID} names a member, and {@code election://GROUP?role=operator} an operator. The
+ * id {@code *} stands for every member of the group. DNS names count only if they match one of the
+ * patterns.
  */
 public record CertificateNames(Optional<String> memberPattern, Optional<String> operatorPattern) {
 
@@ -34,6 +35,9 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
       new CertificateNames(Optional.empty(), Optional.empty());
 
   private static final String SCHEME = "election://";
+
+  /** No member has this id. It counts only as the whole id and unescaped, never in a group. */
+  private static final String ANY_MEMBER = "*";
 
   /** Group 1 is the election's group. Group 2 is the member id, and is absent for an operator. */
   private static final Pattern NAME =
@@ -52,6 +56,7 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
   /** What a certificate proves in each group. It is parsed once, because it may name a thousand. */
   public Function<String, Proof> proofsOf(X509Certificate certificate) {
     Map<String, Set<String>> members = new HashMap<>();
+    Set<String> withAnyMember = new HashSet<>();
     Set<String> operated = new HashSet<>();
     Set<String> hosts = new HashSet<>();
     for (Name name : names(certificate)) {
@@ -60,6 +65,8 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
         hosts.add(lowerCase(name.text()));
       } else if (uri.matches() && uri.group(2) == null) {
         decode(uri.group(1)).ifPresent(operated::add);
+      } else if (uri.matches() && uri.group(2).equals(ANY_MEMBER)) {
+        decode(uri.group(1)).ifPresent(withAnyMember::add);
       } else if (uri.matches()) {
         decode(uri.group(1))
             .map(group -> members.computeIfAbsent(group, absent -> new HashSet<>()))
@@ -73,7 +80,7 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
       boolean operator =
           operated.contains(group)
               || operatorPattern.filter(each -> hosts.contains(withGroup(each, group))).isPresent();
-      return new Proof(Set.copyOf(ids), operator, described);
+      return new Proof(Set.copyOf(ids), withAnyMember.contains(group), operator, described);
     };
   }
 
@@ -130,6 +137,10 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
   /** The URI that a member's certificate needs, for messages. */
   public static String uri(String group, String memberId) {
     return SCHEME + encode(group) + "/" + encode(memberId);
+  }
+
+  public static String anyMemberUri(String group) {
+    return uri(group, ANY_MEMBER);
   }
 
   public static String operatorUri(String group) {

@@ -83,13 +83,19 @@ public record Keys(SSLContext context, Optional<X509Certificate> own) {
    */
   void requireUsable(Hello speaker, Proof proof) throws IOException {
     if (!proof.isOf(speaker)) {
+      // A replica's id is its address, for which nobody can issue a certificate in advance.
+      String forReplicas =
+          speaker.memberId().contains(":")
+              ? ", or %s for all replicas".formatted(CertificateNames.anyMemberUri(speaker.group()))
+              : "";
       throw new IOException(
-          "the certificate names %s; expected %s among its subject's alternative names"
+          "the certificate names %s; expected %s among its subject's alternative names%s"
               .formatted(
                   proof.names(),
                   speaker.isOperator()
                       ? CertificateNames.operatorUri(speaker.group())
-                      : CertificateNames.uri(speaker.group(), speaker.memberId())));
+                      : CertificateNames.uri(speaker.group(), speaker.memberId()),
+                  forReplicas));
     }
     // An operator may still try: the rejection shows that the member is alive.
     Instant end = own.orElseThrow().getNotAfter().toInstant();

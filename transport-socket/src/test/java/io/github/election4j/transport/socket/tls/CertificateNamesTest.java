@@ -72,6 +72,38 @@ class CertificateNamesTest {
   }
 
   @Test
+  @DisplayName("every member of one group by a wildcard, and no operator")
+  void wildcardNamesEveryMemberOfOneGroup() throws Exception {
+    assertEquals("election://g/*", CertificateNames.anyMemberUri("g"));
+    Proof proof = proof(CertificateNames.URIS, "g", "election://g/*");
+    assertEquals(true, proof.provesMember("a") && proof.provesMember("10.0.0.1:7400"));
+    assertEquals(false, proof.operator() || proof.isEmpty());
+    assertEquals(true, proof(CertificateNames.URIS, "h", "election://g/*").isEmpty());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "election://g/b",
+        "election://g/a*",
+        "election://g/**",
+        "election://g/*/a",
+        "election://g/%2A",
+        "election://g/*?role=operator",
+        "election://g?role=operator",
+        "election://%2A/*",
+        "election://%2A/a",
+        "election://G/*",
+        "*.g.example.org"
+      })
+  @DisplayName("no further member by what only resembles the wildcard")
+  void nothingElseIsAWildcard(String name) throws Exception {
+    CertificateNames names =
+        new CertificateNames(Optional.of("{id}.{group}.example.org"), Optional.empty());
+    assertEquals(false, proof(names, "g", name).provesMember("a"));
+  }
+
+  @Test
   @DisplayName("an operator by a URI of its own")
   void uriNamesAnOperator() throws Exception {
     String uri = CertificateNames.operatorUri("g");
