@@ -96,6 +96,25 @@ class ReconnectTest {
   }
 
   @Test
+  @DisplayName("stays for the latest eight peers only, while a member has not named any")
+  void fewConnectionsStayUntilPeersAreNamed() throws Exception {
+    List<Node> peers = new ArrayList<>();
+    try (Node a = Node.serve("a")) {
+      for (int each = 0; each < 12; each++) {
+        peers.add(Node.serve("peer-" + each));
+        assertEquals(each, a.call(peers.getLast().member, each));
+      }
+      Await.until("the port and eight are left", () -> Resources.sockets(a.transport) == 1 + 8);
+      assertTrue(a.suspicions.isEmpty(), a.suspicions.toString());
+      assertEquals(1, a.call(peers.getFirst().member, 1));
+      a.transport.peersChanged(peers.stream().map(peer -> peer.member).toList());
+      Await.until("all are connected", () -> Resources.sockets(a.transport) == 1 + peers.size());
+    } finally {
+      peers.forEach(Node::close);
+    }
+  }
+
+  @Test
   @DisplayName(
       "to a process without its group is a fault only when it stays so: it may be starting")
   void absentGroupIsCountedOnlyAfterStartup() throws Exception {

@@ -90,6 +90,9 @@ public final class PeerConnector
   /** Whether the peer is among those that the member has named. Then no call is needed to dial. */
   private volatile boolean named;
 
+  /** Whether it has made room for others before the member has named its peers. */
+  private volatile boolean released;
+
   /** The time of the last call that found no open stream. */
   private volatile long lastCallNanos;
 
@@ -134,7 +137,7 @@ public final class PeerConnector
 
   /** Whether it closes when its last call has completed, because the peer is not named. */
   boolean isTemporary() {
-    return !named && listener.peersKnown();
+    return !named && (released || listener.peersKnown());
   }
 
   public boolean isConnected() {
@@ -356,6 +359,12 @@ public final class PeerConnector
       context.probers().withdraw(member.address(), this);
     }
     keepConnected();
+    closeIfUnused();
+  }
+
+  /** Makes it temporary, unless the peer is named later. */
+  void release() {
+    released = true;
     closeIfUnused();
   }
 

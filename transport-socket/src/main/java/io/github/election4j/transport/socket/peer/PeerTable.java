@@ -29,6 +29,13 @@ import java.util.stream.Stream;
  */
 public final class PeerTable implements PeerConnector.Listener {
 
+  /**
+   * How many connectors stay without calls until the member names its peers. A replica that waits
+   * for a cluster calls every listed address, and may do so for ever. Its connections would take
+   * the places that the others have for unknown clients.
+   */
+  private static final int MAX_KEPT_UNNAMED = 8;
+
   private final PeerContext context;
   private final LocalMember local;
   private final EvidenceListener evidence;
@@ -61,6 +68,10 @@ public final class PeerTable implements PeerConnector.Listener {
 
   public void send(Member member, Call call) {
     findOrAdd(member).send(call);
+    if (!peersKnown && connectors.size() > MAX_KEPT_UNNAMED) {
+      List.copyOf(connectors.subList(0, connectors.size() - MAX_KEPT_UNNAMED))
+          .forEach(PeerConnector::release);
+    }
   }
 
   /** Keeps these peers connected. All others are dropped when their calls have completed. */
