@@ -382,6 +382,16 @@ public final class ReplicaPolicy {
             "%s belongs to another cluster of this group, which has a leader. If both had one, %s has omitted running processes for longer than the staleness"
                 .formatted(address.member.address(), listName));
       }
+      // Its configuration still names it, so it would not say why it is out.
+      if (searching
+          && address
+              .reportAfter(leaderless.nanos)
+              .filter(report -> report.state() == Report.State.FULL)
+              .isPresent()) {
+        return Optional.of(
+            "it was dropped from a cluster that has the maximum of %d members"
+                .formatted(MemberChoice.MAX_MEMBERS));
+      }
       reported |= led.isPresent();
     }
     return searching && !reported && LostMajority.isLost(status, book, leaderless.nanos, nowNanos)
