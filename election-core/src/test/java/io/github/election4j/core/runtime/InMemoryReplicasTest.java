@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.Member;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.InMemoryNetwork;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Replicas on the in-memory transport")
+class InMemoryReplicasTest {
+
+  private final List<Election> running = new ArrayList<>();
+
+  private void start(InMemoryNetwork network, String address) {
+    running.add(
+        Election.builder()
+            .replicas("a,b,c")
+            .replicaAddress(address)
+            .transport(network.transport())
+            .timing(Timing.SHARED)
+            .rehearse(false)
+            .start());
+  }
+
+  /** The active leader, once each replica follows it as one of three voters. */
+  private Election awaitLeader() {
+    List<Election> leaders = new ArrayList<>();
+    Await.until(
+        "three voters have an active leader",
+        () ->
+            running.stream().allMatch(InMemoryReplicasTest::isOneOfThreeVoters)
+                && leaders.addAll(running.stream().filter(Election::isLeader).toList()),
+        () -> running.stream().map(Election::health).toList());
+    return leaders.getFirst();
+  }
+
+  private static boolean isOneOfThreeVoters(Election replica) {
+    return replica.leader().isPresent()
+        && replica.status().members().stream().filter(Member::voter).count() == 3;
+  }
+
+  @Test
+  @DisplayName("elect, and admit a new process at the address of their closed leader")
+  void electAndReplaceTheLeader() {
+    try (InMemoryNetwork network = new InMemoryNetwork()) {
+      try {
+        List.of("a", "b", "c").forEach(address -> start(network, address));
+        Election first = awaitLeader();
+        long term = first.status().term();
+        first.close();
+        running.remove(first);
+        start(network, first.status().memberId());
+        assertTrue(awaitLeader().status().term() > term);
+      } finally {
+        Election.closeAll(running);
+      }
+    }
+  }
+}
