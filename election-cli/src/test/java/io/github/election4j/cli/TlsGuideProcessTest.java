@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
+import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.cli.testkit.Shell;
+import io.github.election4j.transport.socket.SocketTls;
+import io.github.election4j.transport.socket.SocketTransport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -27,12 +30,32 @@ class TlsGuideProcessTest {
 
   private static final Pattern BLOCK = Pattern.compile("(?sm)^```(sh|text)\\n(.*?)^```$");
 
+  private static final Path PAGE = Path.of("..", "module-info-docs", "tls.md");
+  private static final Pattern FOR_REPLICAS =
+      Pattern.compile("(?sm)^## One certificate for all replicas$.*?(?=^## )");
+
+  /** Puts the files of a Secret into a folder of its name, as a pod would see them. */
+  private static final String KUBECTL =
+      """
+      kubectl() {
+        test "$1 $2 $3" = 'create secret generic'
+        secret=$4
+        shift 4
+        mkdir -p "$secret/..data"
+        for option; do
+          file=${option#--from-file=}
+          cp "$file" "$secret/..data"
+          ln -s "..data/$file" "$secret/$file"
+        done
+      }
+      """;
+
   @TempDir private Path folder;
 
   @Test
   @DisplayName("gives what it says when its commands run, one block after the other")
   void works() throws Exception {
-    String page = Files.readString(Path.of("..", "module-info-docs", "tls.md"));
+    String page = FOR_REPLICAS.matcher(Files.readString(PAGE)).replaceFirst("");
     String port = Integer.toString(LoopbackPorts.find(1).getFirst());
     Shell shell = new Shell(folder);
     String output = "";
@@ -49,6 +72,39 @@ class TlsGuideProcessTest {
     }
     assertEquals(4, commands);
     assertTrue(output.matches(".*=([0-9A-F]{2}:){31}[0-9A-F]{2}\\n"), output);
+  }
+
+  @Test
+  @DisplayName("makes a Secret with which replicas elect, and replace their leader")
+  void secretServesAllReplicas() throws Exception {
+    String section = find(FOR_REPLICAS, Files.readString(PAGE), 0);
+    new Shell(folder).run(KUBECTL + find(BLOCK, section, 2));
+    SocketTls tls =
+        SocketTls.builder()
+            .certificate(mounted(section, "CERT"), mounted(section, "KEY"))
+            .authority(mounted(section, "CA"))
+            .build();
+    try (Replicas replicas =
+        new Replicas(
+            (address, builder) -> builder.transport(SocketTransport.builder().tls(tls).build()))) {
+      replicas.start(3);
+      replicas.stop(replicas.awaitSettled());
+      replicas.start(1);
+      replicas.awaitSettled();
+    }
+  }
+
+  /** The file of the Secret that a variable of the manifest names. */
+  private Path mounted(String section, String variable) {
+    Path mount = Path.of(find(Pattern.compile("mountPath: ([^,}]+)"), section, 1));
+    Path file =
+        Path.of(find(Pattern.compile("ELECTION_TLS_" + variable + ", value: (.+)}"), section, 1));
+    String secret = find(Pattern.compile("secretName: ([^,}]+)"), section, 1);
+    return folder.resolve(secret).resolve(mount.relativize(file));
+  }
+
+  private static String find(Pattern pattern, String text, int group) {
+    return pattern.matcher(text).results().findFirst().orElseThrow().group(group);
   }
 
   /** People wait until the member runs before they go on, and end it when they like. */
