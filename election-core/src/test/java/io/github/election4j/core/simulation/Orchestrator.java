@@ -8,6 +8,7 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Role;
 import io.github.election4j.core.simulation.Pods.Pod;
 import io.github.election4j.core.simulation.ReplicaHosts.Replica;
 import io.github.election4j.core.simulation.ReplicaPlan.Fault;
@@ -84,6 +85,18 @@ public final class Orchestrator {
     timeline.runUntil(calmFrom);
     awaitLeader();
     await(this::areMembersRight, 3 * RECOVERY_NANOS, Invariant.MEMBERS_IN_TIME);
+    if (plan.faults().contains(Fault.INELIGIBLE)) {
+      leaveOneEligible();
+    }
+  }
+
+  /** The one may be an observer, which only a caretaker can make a voter. */
+  private void leaveOneEligible() {
+    pods.all().forEach(pod -> pod.process().orElseThrow().setEligible(false));
+    timeline.runUntil(timeline.now() + 3 * SECOND);
+    Replica sole = anyPod().process().orElseThrow();
+    sole.setEligible(true);
+    await(sole::isActive, RECOVERY_NANOS, Invariant.ELIGIBLE_LEADS);
   }
 
   /** A fixed list founds a cluster only when all of its processes run. */
@@ -153,13 +166,8 @@ public final class Orchestrator {
   }
 
   private void onEvent(Pod pod, ElectionEvent event) {
-    // A fault at a random time would seldom meet a founding.
-    if (event instanceof ElectionEvent.MembersChanged changed
-        && changed.configurationId().equals(ConfigurationId.FIRST)
-        && timeline.now() < faultsEnd
-        && plan.faults().contains(Fault.KILL)
-        && random.nextInt(4) == 0) {
-      timeline.after(random.nextLong(300 * MILLISECOND), () -> pod.crash(MILLISECOND));
+    if (event instanceof ElectionEvent.RoleChanged changed && changed.to() == Role.CANDIDATE) {
+      disturbFounding(pod);
     }
     if (event instanceof ElectionEvent.TaskOverrun) {
       // Such a leader releases nothing, so the next one is elected as after a crash.
@@ -227,6 +235,24 @@ public final class Orchestrator {
       case PAUSE -> pod.process().ifPresent(process -> process.pauseFor(nanos));
       case INELIGIBLE -> makeIneligible(pod, nanos);
       case BREAK_LOOKUPS -> list.breakFor(nanos);
+    }
+  }
+
+  /** A fault at a random time would seldom come between a founder's agreement and its binding. */
+  private void disturbFounding(Pod candidate) {
+    boolean founds =
+        candidate
+            .process()
+            .filter(
+                process ->
+                    process.view().cluster().configuration().id().equals(ConfigurationId.FIRST))
+            .isPresent();
+    if (founds
+        && timeline.now() < faultsEnd
+        && plan.faults().contains(Fault.KILL)
+        && random.nextBoolean()) {
+      Pod victim = anyPod();
+      timeline.after(0, () -> victim.crash(MILLISECOND));
     }
   }
 
