@@ -9,25 +9,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.cli.testkit.Replicas;
-import io.github.election4j.cli.testkit.Unshown;
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.lang.ref.WeakReference;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 @DisplayName("Replicas that are replaced by others at new addresses")
 @Tag("thorough")
 class ReplacedReplicasTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  private static final PrintStream ERR = System.err;
 
   /** A member remembers up to 255 former ones, so the heap grows for that long. */
   private static final int WARM_UP = 300;
@@ -39,6 +42,17 @@ class ReplacedReplicasTest {
   private static final int SPARE_THREADS = 2;
 
   private final List<WeakReference<Election>> closed = new ArrayList<>();
+
+  /** A log that is kept in memory would look like a leak. */
+  @BeforeAll
+  static void discardTheLog() {
+    System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+  }
+
+  @AfterAll
+  static void showTheLog() {
+    System.setErr(ERR);
+  }
 
   @Test
   @DisplayName("leave no member, thread or election behind")
