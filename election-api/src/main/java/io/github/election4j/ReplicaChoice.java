@@ -28,6 +28,7 @@ final class ReplicaChoice {
   private static final Map<String, Long> BOUND = new ConcurrentHashMap<>();
 
   private static final AtomicLong STARTS = new AtomicLong();
+  private static final int MAX_REMEMBERED = 64;
 
   Optional<String> text = Optional.empty();
   Optional<Supplier<? extends Collection<String>>> supplier = Optional.empty();
@@ -48,7 +49,11 @@ final class ReplicaChoice {
         Member self = ordered.get(i);
         try {
           Election started = starter.apply(self);
-          BOUND.put(self.address(), STARTS.incrementAndGet());
+          long start = STARTS.incrementAndGet();
+          BOUND.put(self.address(), start);
+          if (BOUND.size() > MAX_REMEMBERED) {
+            BOUND.values().removeIf(earlier -> earlier <= start - MAX_REMEMBERED);
+          }
           return started;
         } catch (ElectionException failed) {
           if (!(failed.getCause() instanceof IOException) || candidates.size() == 1) {

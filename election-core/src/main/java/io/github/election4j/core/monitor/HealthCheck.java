@@ -260,7 +260,9 @@ final class HealthCheck {
                 configuration.voterCount(),
                 needed(configuration))
         + notEligible().map(" "::concat).orElse("")
-        + causes(view, others.stream().filter(peer -> !peer.isOfUse()));
+        + causes(
+            view,
+            others.stream().filter(peer -> !peer.isOfUse() && (!replica || peer.member().voter())));
   }
 
   /** One sentence for each cause, each after a blank. */

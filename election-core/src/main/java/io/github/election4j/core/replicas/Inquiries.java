@@ -7,6 +7,7 @@ package io.github.election4j.core.replicas;
 import io.github.election4j.core.machine.NodeStatus;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,8 @@ final class Inquiries {
   private static final int MAX_SEARCHING = 4;
 
   private final AddressBook book;
+
+  private OptionalLong searchedNanos = OptionalLong.empty();
 
   Inquiries(AddressBook book) {
     this.book = book;
@@ -67,14 +70,25 @@ final class Inquiries {
         nowNanos);
   }
 
-  /** The listed addresses, a few at a time. */
+  /**
+   * The listed addresses, a few in each step. Many replicas would else all call each other at once.
+   */
   List<Address> ofSearch(long nowNanos) {
+    if (searchedNanos.isPresent() && nowNanos - searchedNanos.getAsLong() < SEARCH_STEP_NANOS) {
+      return List.of();
+    }
     long intervalNanos = Math.max(INTERVAL_NANOS, book.listed().size() * SEARCH_STEP_NANOS);
-    return mark(
-        book.others()
-            .filter(address -> address.isListed() && address.isDue(intervalNanos, false, nowNanos)),
-        MAX_SEARCHING,
-        nowNanos);
+    List<Address> chosen =
+        mark(
+            book.others()
+                .filter(
+                    address -> address.isListed() && address.isDue(intervalNanos, false, nowNanos)),
+            MAX_SEARCHING,
+            nowNanos);
+    if (!chosen.isEmpty()) {
+      searchedNanos = OptionalLong.of(nowNanos);
+    }
+    return chosen;
   }
 
   /**

@@ -277,6 +277,31 @@ class ReplicaPolicyTest {
   }
 
   @Test
+  @DisplayName("gives up as a first leader that a founder keeps from becoming active")
+  void givesUpFounding() {
+    listed = "ab";
+    Configuration first =
+        cluster("aB").withId(new ConfigurationId(5, ConfigurationId.FIRST.version()));
+    NodeStatus waiting =
+        new NodeStatus(
+            sender('a'),
+            5,
+            first,
+            Optional.of(new Leader("a", "a", 5)),
+            true,
+            SETTINGS.timing(),
+            Optional.of(new NodeStatus.Leading(Map.of(), false, false)));
+    Decision.Action resign = new Decision.Submit(new Input.ResignRequested(Optional.empty()));
+
+    pass(9, time -> waiting);
+    assertFalse(actions.contains(resign));
+    pass(2, time -> waiting);
+    assertTrue(actions.contains(resign));
+    review(without(first));
+    assertEquals(1, count(Decision.Restart.class));
+  }
+
+  @Test
   @DisplayName("does nothing while it follows a leader")
   void isIdle() {
     NodeStatus following =

@@ -31,7 +31,8 @@ class LeaderSearchTest {
   @Test
   @DisplayName("asks a replica that only a later lookup names, and ends at an interrupt")
   void looksUpAgain() throws Exception {
-    try (ServerSocket replica = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket replica =
+        new ServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}))) {
       replica.setSoTimeout(60_000);
       AtomicInteger failures = new AtomicInteger(1);
       ReplicaList list =
