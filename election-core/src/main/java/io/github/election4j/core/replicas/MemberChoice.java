@@ -178,8 +178,12 @@ final class MemberChoice {
   }
 
   private boolean isSilent(ConfigurationMember member, NodeStatus status, long nowNanos) {
-    return nowNanos - heardNanos(member, status)
-        > Math.max(MIN_SILENCE_NANOS, 2 * status.timing().maxElectionNanos());
+    return nowNanos - heardNanos(member, status) > silenceNanos(status);
+  }
+
+  /** After this long without a reply, a leader gives a member up. */
+  static long silenceNanos(NodeStatus status) {
+    return Math.max(MIN_SILENCE_NANOS, 2 * status.timing().maxElectionNanos());
   }
 
   /**

@@ -365,7 +365,7 @@ public final class ReplicaPolicy {
     // for.
     if (status.isBootstrapping()
         && status.leading().filter(leading -> !leading.active()).isPresent()
-        && nowNanos - origin.nanos > MAX_PROPOSAL_NANOS) {
+        && nowNanos - leader.nanos > MemberChoice.silenceNanos(status)) {
       return Optional.of(
           "a founder of its cluster has not stored the members, and has probably ended");
     }
@@ -418,7 +418,10 @@ public final class ReplicaPolicy {
     Configuration current = status.configuration();
     boolean needed = current.isVoter(status.sender().id()) || status.leader().isPresent();
     return status.leading().isEmpty()
-        && (!status.hasCluster() || !status.isMember() || !needed || current.members().size() == 1);
+        && (!(status.hasCluster() || status.isBootstrapping())
+            || !status.isMember()
+            || !needed
+            || current.members().size() == 1);
   }
 
   private String progress(NodeStatus status, long nowNanos) {

@@ -293,7 +293,7 @@ class ReplicaPolicyTest {
             Optional.of(new NodeStatus.Leading(Map.of(), false, false)));
     Decision.Action resign = new Decision.Submit(new Input.ResignRequested(Optional.empty()));
 
-    pass(9, time -> waiting);
+    pass(2, time -> waiting);
     assertFalse(actions.contains(resign));
     pass(2, time -> waiting);
     assertTrue(actions.contains(resign));
