@@ -1,0 +1,55 @@
+# Any number of pods, of which one runs /usr/local/bin/report. The page deployment.md explains the choices.
+apiVersion: v1
+kind: Service
+metadata: {name: report-peers}
+spec:
+  clusterIP: None
+  # Safety: the name must list every running pod, also one that starts or terminates.
+  publishNotReadyAddresses: true
+  selector: {app: report}
+  ports: [{name: election, port: 7400}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: report}
+spec:
+  replicas: 3
+  # An old pod stops only when a new one is a member, so even a single replica passes its cluster on.
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector: {matchLabels: {app: report}}
+  template:
+    metadata: {labels: {app: report}}
+    spec:
+      # Covers --grace and the leaving of the cluster. A pod that is killed cannot give up its vote.
+      terminationGracePeriodSeconds: 30
+      securityContext: {runAsNonRoot: true, runAsUser: 1000}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: report}}
+      containers:
+        - name: report
+          image: registry.example.org/report:1.0.0
+          command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
+          env:
+            - {name: ELECTION_REPLICAS, value: "report-peers:7400"}
+            # With its own address, a probe does not depend on DNS.
+            - name: ELECTION_REPLICA_ADDRESS
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            - {name: ELECTION_JAVA_OPTIONS, value: -Xmx128m}
+          resources:
+            requests: {cpu: 500m}
+            limits: {memory: 1Gi}
+          readinessProbe:
+            exec: {command: [/opt/election/bin/election, health, --ready]}
+            initialDelaySeconds: 2
+            periodSeconds: 5
+            timeoutSeconds: 5
+          # Without --ready: a restart begins the wait for a new cluster again.
+          livenessProbe:
+            exec: {command: [/opt/election/bin/election, health]}
+            initialDelaySeconds: 20
+            periodSeconds: 20
+            timeoutSeconds: 5
