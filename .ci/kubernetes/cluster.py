@@ -1,0 +1,97 @@
+"""The manifest in a running control plane, and what an operator or a fault does to it."""
+
+import json
+import time
+from pathlib import Path
+
+from activity import Activity
+from control_plane import ControlPlane
+from kubelet import PODS, Kubelet
+from names import Names
+from processes import wait_until
+from sandbox import NODE_ADDRESS, Runtime
+
+MANIFEST = Path('module-info-docs/examples/kubernetes/replicas.yaml')
+DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
+
+# A late change of leader still counts for the step that caused it.
+CALM_SECONDS = 3
+
+
+class Cluster:
+
+    def __init__(self, folder, image, cache_seconds):
+        runtime = Runtime(folder, image)
+        self.api = ControlPlane(folder, NODE_ADDRESS)
+        self.kubelet = Kubelet(self.api, runtime)
+        self.names = Names(self.api, folder, NODE_ADDRESS, cache_seconds)
+        self.activity = Activity(runtime.activity)
+
+    def apply(self, staleness):
+        """Without a staleness, the manifest is applied as it is."""
+        manifest = MANIFEST.read_text()
+        if staleness:
+            manifest = manifest.replace(', run, ', f', run, --replica-staleness, {staleness}s, ')
+        self.api.kubectl('apply', '--filename=-', text=manifest)
+
+    def scale(self, replicas):
+        self.api.kubectl('scale', 'deployment/report', f'--replicas={replicas}')
+
+    def update(self):
+        self.api.kubectl('rollout', 'restart', 'deployment/report')
+
+    def recreate(self):
+        self.api.call('PATCH', f'{DEPLOYMENTS}/report', {'spec': {'strategy': {'type': 'Recreate', 'rollingUpdate': None}}})
+        self.update()
+
+    def kill(self, count):
+        """Kills the leader first, and then others. Returns their pods."""
+        leader = wait_until('a leader to kill', self.activity.current).pod
+        pods = sorted(self.kubelet.running(), key=lambda pod: pod.name != leader)[:count]
+        for pod in pods:
+            pod.kill()
+        return pods
+
+    def lose(self, count):
+        """Kills pods for good, so that their addresses fall silent and the controller makes others."""
+        for pod in self.kill(count):
+            pod.deleted.set()
+            self.api.call('DELETE', f'{PODS}/{pod.name}')
+
+    def apply_with_disks(self):
+        """For comparison: three members with names and state directories, each in a copy of the manifest."""
+        members = ','.join(f'{name}={name}:7400' for name in 'abc')
+        for name in 'abc':
+            service, deployment = self.objects()
+            labels = {'app': name}
+            service['metadata'], deployment['metadata'] = {'name': name}, {'name': name}
+            template = deployment['spec']['template']
+            service['spec']['selector'] = deployment['spec']['selector']['matchLabels'] = template['metadata']['labels'] = labels
+            deployment['spec']['replicas'] = 1
+            [container] = template['spec']['containers']
+            container['command'][2:2] = ['--id', name, '--bind', '0.0.0.0:7400', '--state', '/tmp/election']
+            container['env'] = [each for each in container['env'] if 'REPLICA' not in each['name']]
+            container['env'] += [{'name': 'ELECTION_ID', 'value': name}, {'name': 'ELECTION_MEMBERS', 'value': members}]
+            self.api.kubectl('apply', '--filename=-', text=json.dumps(service) + json.dumps(deployment))
+
+    def objects(self):
+        return [json.loads(self.api.kubectl('create', '--dry-run=client', '--output=json', '--filename=-', text=document))
+                for document in MANIFEST.read_text().split('\n---\n')]
+
+    def settle(self, seconds):
+        wait_until('all pods to be ready, and a leader', self.is_settled, seconds)
+        time.sleep(CALM_SECONDS)
+        wait_until('all pods to stay ready, and a leader', self.is_settled, seconds)
+
+    def is_settled(self):
+        pods = self.kubelet.running()
+        if pods and not (all(pod.ready for pod in pods) and self.activity.current()):
+            return False
+        deployments = self.api.call('GET', DEPLOYMENTS)['items']
+        return all(map(is_rolled_out, deployments)) and len(pods) == sum(each['spec']['replicas'] for each in deployments)
+
+
+def is_rolled_out(deployment):
+    status = deployment['status']
+    return (status.get('observedGeneration') == deployment['metadata']['generation']
+            and all(status.get(key, 0) == deployment['spec']['replicas'] for key in ('replicas', 'updatedReplicas', 'readyReplicas')))

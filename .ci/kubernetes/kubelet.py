@@ -1,0 +1,130 @@
+"""Stands in for the scheduler and the kubelet: runs, probes, restarts and stops the pods of the API server."""
+
+import signal
+import subprocess
+import threading
+import time
+
+from processes import in_background
+from sandbox import Container, Sandbox
+
+PODS = '/api/v1/namespaces/default/pods'
+NODE = 'stand-in'
+
+# About what the kubelet takes to notice an exit. It would also back off from the second restart on.
+RESTART_SECONDS = 1
+
+
+class Kubelet:
+
+    def __init__(self, api, runtime):
+        self.api = api
+        self.runtime = runtime
+        self.pods = {}
+        self.faults = []
+        api.call('POST', '/api/v1/nodes', {'metadata': {'name': NODE}})
+        in_background(self.follow)
+
+    def follow(self):
+        for change, pod in self.api.watch(PODS):
+            name = pod['metadata']['name']
+            if change == 'ADDED':
+                self.api.call('POST', f'{PODS}/{name}/binding', {'metadata': {'name': name}, 'target': {'name': NODE}})
+                self.pods[name] = Pod(self, pod)
+                in_background(self.pods[name].live)
+            elif name in self.pods and (change == 'DELETED' or 'deletionTimestamp' in pod['metadata']):
+                self.pods[name].deleted.set()
+
+    def running(self):
+        return [pod for pod in list(self.pods.values()) if not pod.gone]
+
+
+class Pod:
+    """A pod with one container, whose probes are commands."""
+
+    def __init__(self, kubelet, pod):
+        self.kubelet = kubelet
+        self.name = pod['metadata']['name']
+        self.spec = pod['spec']
+        [self.container_spec] = self.spec['containers']
+        self.deleted = threading.Event()
+        self.sandbox = self.container = self.killed = None
+        self.ready = self.gone = False
+
+    def live(self):
+        self.sandbox = Sandbox(self.kubelet.runtime, self.name)
+        while not self.deleted.is_set():
+            self.start_container()
+            while self.container.is_running() and not self.deleted.wait(0.05):
+                pass
+            if not self.deleted.is_set():
+                if self.killed is not self.container:
+                    self.fault(f'exited with status {self.container.parent.returncode}')
+                self.publish(ready=False)
+                self.deleted.wait(RESTART_SECONDS)
+        if self.container and self.container.is_running() and self.container is not self.killed:
+            self.stop_container()
+        self.sandbox.close()
+        self.kubelet.api.call('DELETE', f'{PODS}/{self.name}', {'gracePeriodSeconds': 0})
+        self.gone = True
+
+    def start_container(self):
+        fields = {'status.podIP': self.sandbox.address}
+        variables = {each['name']: each['value'] if 'value' in each else fields[each['valueFrom']['fieldRef']['fieldPath']]
+                     for each in self.container_spec.get('env', [])}
+        self.note('starts')
+        self.container = Container(self.sandbox, self.container_spec['command'], variables, self.spec['securityContext']['runAsUser'])
+        self.publish(ready=False)
+        in_background(self.probe, self.container, self.container_spec['readinessProbe'], self.on_readiness)
+        in_background(self.probe, self.container, self.container_spec['livenessProbe'], self.on_liveness)
+
+    def stop_container(self):
+        self.note('SIGTERM')
+        self.container.signal(signal.SIGTERM)
+        try:
+            self.container.parent.wait(self.spec['terminationGracePeriodSeconds'])
+        except subprocess.TimeoutExpired:
+            self.fault('outlasted its termination grace')
+            self.kill()
+            self.container.parent.wait()
+        self.note(f'exited with status {self.container.parent.returncode}')
+
+    def kill(self):
+        """As the kernel does when memory runs out. The container starts again at the same address."""
+        self.killed, self.ready = self.container, False
+        self.container.signal()
+        self.note('SIGKILL')
+
+    def probe(self, container, spec, on_result):
+        failures = 0
+        due = time.monotonic() + spec.get('initialDelaySeconds', 0)
+        while not self.deleted.wait(due - time.monotonic()) and container.is_running():
+            due = time.monotonic() + spec['periodSeconds']
+            failures = 0 if container.succeeds(spec['exec']['command'], spec['timeoutSeconds']) else failures + 1
+            if container is not self.killed and not self.deleted.is_set() and not 0 < failures < spec['failureThreshold']:
+                on_result(failures == 0)
+
+    def on_readiness(self, ready):
+        if ready != self.ready:
+            self.note('ready' if ready else 'not ready')
+            self.publish(ready)
+
+    def on_liveness(self, live):
+        if not live:
+            self.fault('failed its liveness probe')
+            self.kill()
+
+    def publish(self, ready):
+        self.ready = ready
+        condition = {'type': 'Ready', 'status': str(ready), 'lastTransitionTime': time.strftime('%FT%TZ', time.gmtime())}
+        status = {'phase': 'Running', 'podIP': self.sandbox.address, 'podIPs': [{'ip': self.sandbox.address}], 'conditions': [condition]}
+        self.kubelet.api.call('PATCH', f'{PODS}/{self.name}/status', {'status': status})
+
+    def fault(self, text):
+        self.note(text)
+        self.kubelet.faults.append(f'{self.name} {text}')
+
+    def note(self, text):
+        now = time.time()
+        with open(self.sandbox.log, 'a') as log:
+            print(f'{time.strftime("%T", time.localtime(now))}.{int(now % 1 * 1000):03} kubelet: {self.sandbox.address} {text}', file=log)

@@ -1,0 +1,37 @@
+"""Stands in for CoreDNS: dnsmasq serves the EndpointSlices of headless services, as late as a cache would."""
+
+import signal
+import time
+
+from processes import in_background, serve
+
+SLICES = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
+DOMAIN = 'default.svc.cluster.local'
+
+
+class Names:
+
+    def __init__(self, api, folder, address, cache_seconds):
+        self.api = api
+        self.hosts = folder / 'hosts'
+        self.log = folder / 'names.log'
+        self.records = set()
+        self.changed_at = 0
+        self.hosts.touch()
+        self.server = serve(self.log, 'dnsmasq', '--no-daemon', '--conf-file=/dev/null', '--no-resolv', '--no-hosts', '--local=/#/',
+                            '--bind-interfaces', f'--listen-address={address}', f'--addn-hosts={self.hosts}')
+        in_background(self.refresh, cache_seconds)
+
+    def refresh(self, cache_seconds):
+        while True:
+            time.sleep(max(cache_seconds, 0.5))
+            records = {(address, each['metadata']['labels']['kubernetes.io/service-name'])
+                       for each in self.api.call('GET', SLICES)['items']
+                       for endpoint in each['endpoints'] or [] if endpoint['conditions']['ready']
+                       for address in endpoint['addresses']}
+            if records != self.records:
+                self.hosts.write_text(''.join(f'{address} {service}.{DOMAIN}\n' for address, service in records))
+                self.server.send_signal(signal.SIGHUP)
+                self.records, self.changed_at = records, time.time()
+                with open(self.log, 'a') as log:
+                    print(time.strftime('%T'), sorted(records), file=log)

@@ -1,0 +1,97 @@
+"""Stands in for the container runtime: namespaces for each pod, on one bridge."""
+
+import itertools
+import os
+import shutil
+import signal
+from pathlib import Path
+
+from names import DOMAIN
+from processes import run, start, wait_until
+
+NODE_ADDRESS = '10.244.0.1'
+PATH = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+
+
+class Runtime:
+    """The node's network, and the files that every container has in place of an image."""
+
+    def __init__(self, folder, image):
+        self.folder = folder
+        self.numbers = itertools.count(2)
+        run('ip', 'link', 'set', 'lo', 'up')
+        run('ip', 'link', 'add', 'name', 'pods', 'address', '02:00:00:00:00:01', 'type', 'bridge')
+        run('ip', 'address', 'add', f'{NODE_ADDRESS}/24', 'dev', 'pods')
+        run('ip', 'link', 'set', 'pods', 'up')
+
+        # The caches of the JVM lie beside the image, and are valid only if it keeps its times.
+        shutil.copytree(image, folder / 'opt/election', symlinks=True)
+        (folder / 'bin').mkdir()
+        shutil.copy(Path(__file__).with_name('report'), folder / 'bin')
+        self.activity = folder / 'opt/activity'
+        self.activity.touch()
+        self.activity.chmod(0o666)
+        (folder / 'resolv.conf').write_text(f'nameserver {NODE_ADDRESS}\nsearch {DOMAIN}\noptions ndots:5\n')
+
+
+class Sandbox:
+    """A pod's address, host name and files, which outlast the restarts of its container."""
+
+    def __init__(self, runtime, name):
+        number = next(runtime.numbers)
+        self.address = f'10.244.0.{number}'
+        self.link = f'pod{number}'
+        self.log = runtime.folder / f'{name}.log'
+        hosts = runtime.folder / f'{name}.hosts'
+        hosts.write_text(f'127.0.0.1 localhost\n{self.address} {name}\n')
+        self.holder = start(self.log, 'unshare', '--net', '--uts', '--mount', 'sleep', 'infinity')
+        wait_until('the namespaces', lambda: Path(f'/proc/{self.holder.pid}/comm').read_text() == 'sleep\n', interval=0.01)
+        run('ip', 'link', 'add', self.link, 'master', 'pods', 'up', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', self.holder.pid)
+        run(*enter(self.holder.pid), 'sh', '-e', text=f'''
+            ip link set lo up
+            ip address add {self.address}/24 dev eth0
+            ip link set eth0 up
+            hostname {name}
+            cd '{runtime.folder}'
+            mount --bind {hosts.name} /etc/hosts
+            mount --bind resolv.conf /etc/resolv.conf
+            mount --bind bin /usr/local/bin
+            mount --bind opt /opt
+            mount -t tmpfs tmp /tmp''')
+
+    def close(self):
+        run('ip', 'link', 'delete', self.link)
+        self.holder.kill()
+        self.holder.wait()
+
+
+class Container:
+    """A command as process 1 of its own PID namespace, so that its children end with it."""
+
+    def __init__(self, sandbox, command, variables, user):
+        self.log = sandbox.log
+        self.variables = {'PATH': PATH, **variables}
+        self.as_user = ['setpriv', f'--reuid={user}', f'--regid={user}', '--clear-groups']
+        # Linux usually shares the processors among sessions, so a session stands in for the container's control group.
+        self.parent = start(self.log, *enter(sandbox.holder.pid), 'unshare', '--pid', '--fork', '--mount-proc', 'setsid',
+                            *self.as_user, *command, env=self.variables)
+        children = Path(f'/proc/{self.parent.pid}/task/{self.parent.pid}/children')
+        self.pid = int(wait_until('the container', children.read_text, interval=0.01))
+
+    def is_running(self):
+        return self.parent.poll() is None
+
+    def succeeds(self, command, seconds):
+        """Runs a command inside, for at most that long."""
+        return start(self.log.with_suffix('.probes'), *enter(self.pid), '--pid', *self.as_user, 'timeout', seconds, *command,
+                     env=self.variables).wait() == 0
+
+    def signal(self, number=signal.SIGKILL):
+        try:
+            os.kill(self.pid, number)
+        except ProcessLookupError:
+            pass  # it has just ended
+
+
+def enter(pid):
+    return ['nsenter', f'--target={pid}', '--net', '--uts', '--mount']
