@@ -83,8 +83,8 @@ class Container:
 
     def succeeds(self, command, seconds):
         """Runs a command inside, for at most that long."""
-        return start(self.log.with_suffix('.probes'), *enter(self.pid), '--pid', *self.as_user, 'timeout', seconds, *command,
-                     env=self.variables).wait() == 0
+        return start(self.log.with_suffix('.probes'), *enter(self.pid), '--pid', 'setsid', *self.as_user,
+                     'timeout', seconds, *command, env=self.variables).wait() == 0
 
     def signal(self, number=signal.SIGKILL):
         try:
