@@ -43,13 +43,13 @@ spec:
             requests: {cpu: 500m}
             limits: {memory: 1Gi}
           readinessProbe:
-            exec: {command: [/opt/election/bin/election, health, --ready]}
+            exec: {command: [/opt/election/bin/election, health, --ready, --timeout, 5s]}
             initialDelaySeconds: 2
             periodSeconds: 5
-            timeoutSeconds: 5
-          # Without --ready: a restart begins the wait for a new cluster again.
+            timeoutSeconds: 10
+          # Patient, and without --ready: restarting most pods ends the cluster, and each restart delays the next one.
           livenessProbe:
-            exec: {command: [/opt/election/bin/election, health]}
-            initialDelaySeconds: 20
-            periodSeconds: 20
-            timeoutSeconds: 5
+            exec: {command: [/opt/election/bin/election, health, --timeout, 10s]}
+            initialDelaySeconds: 30
+            periodSeconds: 30
+            timeoutSeconds: 20
