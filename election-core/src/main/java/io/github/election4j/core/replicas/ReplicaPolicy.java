@@ -205,7 +205,10 @@ public final class ReplicaPolicy {
       delayNanos = OptionalLong.of(SEARCHING_NANOS);
     }
     return new Decision(
-        actions, delayNanos, leaving && hasLeft(status), progress(status, nowNanos));
+        actions,
+        delayNanos,
+        leaving && (hasLeft(status) || isAbandoned(status, nowNanos)),
+        progress(status, nowNanos));
   }
 
   /** Keeps the members, and returns the delay until the next review. */
@@ -422,6 +425,15 @@ public final class ReplicaPolicy {
             || !status.isMember()
             || !needed
             || current.members().size() == 1);
+  }
+
+  /** Whether nobody that could need this member's vote has called, as when all close together. */
+  private boolean isAbandoned(NodeStatus status, long nowNanos) {
+    return leaderless.value.orElse(false)
+        && nowNanos - leaderless.nanos > MemberChoice.silenceNanos(status)
+        && book.others()
+            .flatMap(address -> address.freshInquiry(nowNanos).stream())
+            .noneMatch(Inquiry::wantsMembership);
   }
 
   private String progress(NodeStatus status, long nowNanos) {

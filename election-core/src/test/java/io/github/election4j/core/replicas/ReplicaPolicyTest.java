@@ -302,6 +302,16 @@ class ReplicaPolicyTest {
   }
 
   @Test
+  @DisplayName("closes without a leader once nobody has called for a while")
+  void leavesAlone() {
+    listed = "ab";
+    policy.leave();
+
+    assertFalse(policy.review(without(cluster("aB")), false, now).left());
+    assertTrue(policy.review(without(cluster("aB")), false, now + 4 * SECOND).left());
+  }
+
+  @Test
   @DisplayName("does nothing while it follows a leader")
   void isIdle() {
     NodeStatus following =

@@ -103,8 +103,12 @@ final class Pods {
     private void terminate() {
       hosts.trace(id, "closes");
       terminating = true;
-      process.ifPresentOrElse(
-          running -> running.close(() -> timeline.after(0, this::remove)), this::remove);
+      // The signals of one scale-down reach the processes at different times.
+      timeline.after(
+          random.nextBoolean() ? 0 : random.nextLong(300 * MILLISECOND),
+          () ->
+              process.ifPresentOrElse(
+                  running -> running.close(() -> timeline.after(0, this::remove)), this::remove));
     }
 
     private void remove() {
