@@ -32,9 +32,11 @@ public record NodeStatus(
    *
    * @param followers the members that have replied in this term, by their ids
    * @param changing whether a change of members is unfinished
+   * @param staging whether the next configuration is being written
    * @param active whether it uses its lease, which a caretaker does not
    */
-  public record Leading(Map<String, Follower> followers, boolean changing, boolean active) {}
+  public record Leading(
+      Map<String, Follower> followers, boolean changing, boolean staging, boolean active) {}
 
   /** When a member has last confirmed a heartbeat, and whether it was eligible. */
   public record Follower(long heardNanos, boolean eligible) {}

@@ -112,6 +112,7 @@ final class ReplicaRules {
     return new NodeStatus.Leading(
         Map.copyOf(followers),
         leading.change().wanted().isPresent(),
+        state.durable.isStaging(),
         leading.tenure().wasAnnounced());
   }
 }

@@ -221,7 +221,9 @@ public final class ReplicaPolicy {
     ask(inquiries.ofLeader(status, nowNanos), status, actions, nowNanos);
     List<ConfigurationMember> wanted = members.choose(status, leaving, nowNanos);
     boolean differs = !wanted.equals(status.configuration().members());
-    if (differs || status.leading().orElseThrow().changing()) {
+    NodeStatus.Leading leading = status.leading().orElseThrow();
+    // A choice from the configuration before the staged one would undo that, again and again.
+    if ((differs || leading.changing()) && !leading.staging()) {
       actions.add(new Decision.Submit(new Input.MembersChosen(wanted)));
     }
     if (restartReason.isPresent()
