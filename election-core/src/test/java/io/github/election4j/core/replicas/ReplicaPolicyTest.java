@@ -98,7 +98,7 @@ class ReplicaPolicyTest {
         Optional.of(new Leader("a", "a", 5)),
         true,
         SETTINGS.timing(),
-        Optional.of(new NodeStatus.Leading(followers, false, true)));
+        Optional.of(new NodeStatus.Leading(followers, false, false, true)));
   }
 
   private void pass(long seconds, Function<Long, NodeStatus> status) {
@@ -290,7 +290,7 @@ class ReplicaPolicyTest {
             Optional.of(new Leader("a", "a", 5)),
             true,
             SETTINGS.timing(),
-            Optional.of(new NodeStatus.Leading(Map.of(), false, false)));
+            Optional.of(new NodeStatus.Leading(Map.of(), false, false, false)));
     Decision.Action resign = new Decision.Submit(new Input.ResignRequested(Optional.empty()));
 
     pass(2, time -> waiting);

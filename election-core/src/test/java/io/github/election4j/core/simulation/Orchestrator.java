@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -80,7 +81,7 @@ public final class Orchestrator {
       gapFrom = timeline.now();
       watchGaps();
     }
-    timeline.runUntil(faultsEnd);
+    timeline.runUntil(faultsEnd + SECOND);
     scaleForCalm();
     timeline.runUntil(calmFrom);
     awaitLeader();
@@ -223,6 +224,7 @@ public final class Orchestrator {
     switch (fault) {
       case SCALE -> pods.scale(randomCount());
       case ROLL -> pods.roll(random.nextInt(1, 4));
+      case REUSE_ADDRESSES -> reuseAddresses(nanos);
       case SCALE_TO_ZERO -> {
         pods.scale(0);
         timeline.after(nanos, this::scaleForCalm);
@@ -289,19 +291,36 @@ public final class Orchestrator {
         inside.add(host);
       }
     }
-    boolean lies = plan.source() == Source.LYING;
+    if (plan.source() == Source.LYING) {
+      cutOff(inside, FAULTS_NANOS);
+      faultsEnd = timeline.now();
+    } else {
+      cutOff(inside, nanos);
+    }
+  }
+
+  private void reuseAddresses(long nanos) {
+    Set<Integer> old =
+        pods.all().stream().map(pod -> pod.host).collect(Collectors.toCollection(TreeSet::new));
+    pods.roll(old.size());
+    timeline.after(
+        SECOND,
+        () -> {
+          cutOff(old, nanos);
+          old.forEach(pods::addAt);
+        });
+  }
+
+  private void cutOff(Set<Integer> inside, long nanos) {
     for (int one : inside) {
       for (int other = 0; other < plan.hosts(); other++) {
         if (!inside.contains(other)) {
-          hosts.cut(one, other, lies ? FAULTS_NANOS : nanos);
+          hosts.cut(one, other, nanos);
         }
       }
     }
     list.onPartition(inside);
-    if (lies) {
-      faultsEnd = timeline.now();
-      calmFrom = faultsEnd + FAULTS_NANOS;
-    }
+    calmFrom = Math.max(calmFrom, timeline.now() + nanos);
   }
 
   private void makeIneligible(Pod first, long nanos) {

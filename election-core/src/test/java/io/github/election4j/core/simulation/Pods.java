@@ -192,7 +192,20 @@ final class Pods {
             .filter(host -> pods.stream().noneMatch(pod -> pod.host == host))
             .boxed()
             .toList();
-    Pod pod = new Pod(free.get(random.nextInt(free.size())));
+    createAt(free.get(random.nextInt(free.size())));
+  }
+
+  /** Scales up by one pod at an address, if that is free. */
+  void addAt(int host) {
+    if (wanted < Math.min(plan.hosts(), ReplicaPlan.MAX_REPLICAS)
+        && pods.stream().noneMatch(pod -> pod.host == host)) {
+      wanted++;
+      createAt(host);
+    }
+  }
+
+  private void createAt(int host) {
+    Pod pod = new Pod(host);
     pods.add(pod);
     publish();
     pod.startAfter(random.nextLong(1, 500) * MILLISECOND);

@@ -54,6 +54,11 @@ public record ReplicaPlan(
     SCALE,
     /** Replaces all pods, a few at a time, with surge. */
     ROLL,
+    /**
+     * Rolls, and then starts pods at the old addresses, cut off, while stale lists still name
+     * those.
+     */
+    REUSE_ADDRESSES,
     SCALE_TO_ZERO,
     /** Kills a process, which starts again at its address. */
     KILL,

@@ -26,6 +26,8 @@ final class ReplicaRun implements Run, ReplicaHosts {
 
   private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
 
+  private static final int MAX_LINES_AT_INSTANT = 1_000;
+
   final ReplicaPlan plan;
   final SplittableRandom random;
   final List<NodeClock> clocks;
@@ -38,6 +40,9 @@ final class ReplicaRun implements Run, ReplicaHosts {
   private final long[][] cutUntil;
   private final List<Supplier<String>> lines = new ArrayList<>();
   private final int lossOdds;
+
+  private long lastLineNanos;
+  private int linesAtInstant;
 
   ReplicaRun(long seed) {
     this(ReplicaPlan.draw(new SplittableRandom(seed)), seed);
@@ -105,6 +110,13 @@ final class ReplicaRun implements Run, ReplicaHosts {
   @Override
   public void trace(String subject, Object event) {
     long now = timeline.now();
+    linesAtInstant = now == lastLineNanos ? linesAtInstant + 1 : 0;
+    lastLineNanos = now;
+    if (linesAtInstant > MAX_LINES_AT_INSTANT) {
+      // A loop of steps never returns to the timeline, so its process must end first.
+      timeline.fail(new Violation(Invariant.TIME_GOES_ON, subject + " changes without an end"));
+      processes.forEach(process -> process.ifPresent(SimulatedReplica::abandon));
+    }
     lines.add(() -> "%8d ms  %-8s %s".formatted(now / MILLISECOND, subject, event));
   }
 

@@ -149,6 +149,10 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     }
   }
 
+  void abandon() {
+    driver.abandon();
+  }
+
   boolean isListening() {
     return listening;
   }
