@@ -31,12 +31,6 @@ final class MessageValidator {
    */
   private static final long MAX_RANDOM_INCARNATION = 1L << 40;
 
-  /**
-   * Any incarnation up to this one is accepted, because the first release used a clock in
-   * milliseconds. A forged one uses up only one part in two million of the range.
-   */
-  static final long MAX_CLOCK_INCARNATION = 1L << 42;
-
   private final RaftState state;
 
   MessageValidator(RaftState state) {
@@ -198,7 +192,7 @@ final class MessageValidator {
   private static Optional<String> validateSender(long incarnation, long known, long identity) {
     boolean random = identity == ConfigurationMember.VOLATILE_IDENTITY;
     long highest =
-        Math.max(known, MAX_CLOCK_INCARNATION)
+        Math.max(known, NodeIdentity.MAX_CLOCK_INCARNATION)
             + (random ? MAX_RANDOM_INCARNATION : MAX_MISSED_INCARNATIONS);
     return incarnation <= highest
         ? Optional.empty()

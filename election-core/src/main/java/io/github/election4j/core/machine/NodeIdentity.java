@@ -22,6 +22,12 @@ public record NodeIdentity(
     boolean replica,
     boolean firstTermFromClock) {
 
+  /**
+   * Any incarnation up to this one is accepted, because the first release used a clock in
+   * milliseconds. A forged one uses up only one part in two million of the range.
+   */
+  static final long MAX_CLOCK_INCARNATION = 1L << 42;
+
   public NodeIdentity(Member self, long incarnationHint, long identityHint) {
     this(self, incarnationHint, identityHint, "state directory", false, false);
   }
@@ -41,7 +47,7 @@ public record NodeIdentity(
    * nothing.
    */
   public static NodeIdentity ofReplica(Member self, long wallMillis, long secret) {
-    long incarnation = Math.clamp(wallMillis, 1, MessageValidator.MAX_CLOCK_INCARNATION);
+    long incarnation = Math.clamp(wallMillis, 1, MAX_CLOCK_INCARNATION);
     return new NodeIdentity(self, incarnation, identityOf(secret), "memory", true, true);
   }
 
