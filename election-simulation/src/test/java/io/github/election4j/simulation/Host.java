@@ -82,6 +82,11 @@ final class Host {
     return !founders.isEmpty();
   }
 
+  /** Its next processes start as joining members. */
+  void forgetFounders() {
+    founders = List.of();
+  }
+
   SimulatedDisk disk() {
     return disk;
   }

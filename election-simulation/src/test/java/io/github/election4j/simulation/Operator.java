@@ -155,6 +155,10 @@ final class Operator {
     if (settled && present.isPresent() && host.running().isPresent()) {
       boolean keepsId = isIdentifiedEverywhere(host) && run.dice().oneIn(2);
       host.replace(keepsId, downNanos);
+      // As the manual says: the faults go on, and could hide its cluster from a lone founder.
+      if (run.plan().founders() == 1) {
+        host.forgetFounders();
+      }
       wanted.remove(present.get());
       if (keepsId) {
         returning = List.of(present.get());

@@ -9,6 +9,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.VoteRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,24 @@ final class GatheringRun extends FoundersRun {
           Invariant.ONE_ACTIVE_LEADER,
           "%s is active in a second cluster: %s".formatted(node.id(), this));
     }
+    for (SimulatedNode other : nodes()) {
+      if (foundedOrigin.isEmpty()
+          && node.view().cluster().configuration().names(other.id())
+          && !isBound(other, origin)) {
+        throw new Violation(
+            Invariant.FOUNDERS_ARE_BOUND,
+            "%s is active without %s: %s".formatted(node.id(), other.id(), this));
+      }
+    }
     foundedOrigin = OptionalLong.of(origin);
+  }
+
+  private static boolean isBound(SimulatedNode node, long origin) {
+    return node.store()
+        .load()
+        .map(VoteRecord::configuration)
+        .filter(list -> list.origin() == origin && list.id().term() > 0)
+        .isPresent();
   }
 
   /** One is active, and all founders follow; the others have no list but theirs. */

@@ -65,6 +65,8 @@ public enum Invariant {
   CHANGED_WHEN_CONFIRMED(
       "Members are changed, and said to be, only when a quorum has held exactly the configuration"
           + " before in its term"),
+  FOUNDERS_ARE_BOUND(
+      "The first leader of discovered founders is active only when all have stored its list"),
   CONFIGURATION_IN_ITS_TERM("A leader holds a configuration of its own term"),
   NO_OLDER_CONFIGURATION("Nobody votes for a candidate whose configuration is older than its own"),
   MEMBERS_IN_TIME("When faults stop, the members that are asked for are in force soon"),

@@ -35,7 +35,7 @@ class MutantsTest {
   private static final int MAX_SEEDS =
       Integer.getInteger("simulation.search", UPDATE ? 20_000 : 1_500);
 
-  private static final int FEWEST_FAULTS = 114;
+  private static final int FEWEST_FAULTS = 140;
 
   @Test
   @Tag("thorough")
