@@ -36,9 +36,6 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
 
   private static final String SCHEME = "election://";
 
-  /** No member has this id. It counts only as the whole id and unescaped, never in a group. */
-  private static final String ANY_MEMBER = "*";
-
   /** Group 1 is the election's group. Group 2 is the member id, and is absent for an operator. */
   private static final Pattern NAME =
       Pattern.compile(SCHEME + "([^/?#]*)(?:/([^?#]+)|/?\\?role=operator)");
@@ -65,7 +62,7 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
         hosts.add(lowerCase(name.text()));
       } else if (uri.matches() && uri.group(2) == null) {
         decode(uri.group(1)).ifPresent(operated::add);
-      } else if (uri.matches() && uri.group(2).equals(ANY_MEMBER)) {
+      } else if (uri.matches() && uri.group(2).equals(Proof.ANY_MEMBER)) {
         decode(uri.group(1)).ifPresent(withAnyMember::add);
       } else if (uri.matches()) {
         decode(uri.group(1))
@@ -80,7 +77,12 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
       boolean operator =
           operated.contains(group)
               || operatorPattern.filter(each -> hosts.contains(withGroup(each, group))).isPresent();
-      return new Proof(Set.copyOf(ids), withAnyMember.contains(group), operator, described);
+      // An escaped asterisk, %2A, is no wildcard.
+      ids.remove(Proof.ANY_MEMBER);
+      if (withAnyMember.contains(group)) {
+        ids.add(Proof.ANY_MEMBER);
+      }
+      return new Proof(Set.copyOf(ids), operator, described);
     };
   }
 
@@ -140,7 +142,7 @@ public record CertificateNames(Optional<String> memberPattern, Optional<String> 
   }
 
   public static String anyMemberUri(String group) {
-    return uri(group, ANY_MEMBER);
+    return uri(group, Proof.ANY_MEMBER);
   }
 
   public static String operatorUri(String group) {

@@ -10,13 +10,16 @@ import java.util.Set;
 /**
  * What a certificate proves in one group.
  *
- * @param anyMember whether it has the wildcard name, and so proves every member id
+ * @param memberIds the ids that it proves, with {@link #ANY_MEMBER} if it has the wildcard name
  * @param names all names of the certificate, for messages
  */
-public record Proof(Set<String> memberIds, boolean anyMember, boolean operator, String names) {
+public record Proof(Set<String> memberIds, boolean operator, String names) {
+
+  /** Stands for every member id. No member has it, because it is no valid name. */
+  static final String ANY_MEMBER = "*";
 
   public boolean provesMember(String memberId) {
-    return anyMember || memberIds.contains(memberId);
+    return memberIds.contains(ANY_MEMBER) || memberIds.contains(memberId);
   }
 
   /** Whether it proves a hello. A member's certificate may also connect as an operator. */
@@ -26,6 +29,6 @@ public record Proof(Set<String> memberIds, boolean anyMember, boolean operator, 
 
   /** Whether it proves nothing in this group. */
   public boolean isEmpty() {
-    return memberIds.isEmpty() && !anyMember && !operator;
+    return memberIds.isEmpty() && !operator;
   }
 }
