@@ -91,10 +91,9 @@ final class BootstrapRules {
   }
 
   /**
-   * * Whether this node must not help to elect the first leader of a given list yet: not all
-   * founders have shown that list, and the wait for them is not over. A sole voter has nobody to
-   * ask, and always waits. A discovered list has no such wait, because its winner needs all its
-   * members.
+   * Whether this node must not help to elect the first leader of a given list yet: not all founders
+   * have shown that list, and the wait for them is not over. A sole voter has nobody to ask, and
+   * always waits. A discovered list has no such wait, because its winner needs all its members.
    */
   boolean awaitsAnswers(Configuration list, long nowNanos) {
     return BootstrapState.isBeforeFirstElection(list)

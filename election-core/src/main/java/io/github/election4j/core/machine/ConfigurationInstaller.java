@@ -71,8 +71,8 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * * Puts in force a configuration whose write was in flight when this node stepped down as
-   * leader. A restart would find it, so it cannot be dropped.
+   * Puts in force a configuration whose write was in flight when this node stepped down as leader.
+   * A restart would find it, so it cannot be dropped.
    */
   void onDurable(long nowNanos) {
     Configuration before = state.configuration();

@@ -387,8 +387,8 @@ final class LeaderDuties {
   }
 
   /**
-   * * Estimates the time until the next heartbeat replies: one interval, or as long as the votes
-   * took if that is longer. Voters fsync the first heartbeat's configuration as they did the vote.
+   * Estimates the time until the next heartbeat replies: one interval, or as long as the votes took
+   * if that is longer. Voters fsync the first heartbeat's configuration as they did the vote.
    */
   private long untilNextRepliesNanos(Leader leading, long nowNanos) {
     long sentNanos =

@@ -107,9 +107,9 @@ final class SenderCheck {
   }
 
   /**
-   * * Records the sender of a request. Its incarnation counts only if the sender is verified and
-   * the request is not refused as disruptive. Otherwise a copy of a state directory could silence
-   * the real member.
+   * Records the sender of a request. Its incarnation counts only if the sender is verified and the
+   * request is not refused as disruptive. Otherwise a copy of a state directory could silence the
+   * real member.
    */
   void recordSender(Sender sender, Input.Caller caller, boolean disruptive) {
     boolean verified = caller.proved() || isIdentified(sender);
@@ -205,7 +205,14 @@ final class SenderCheck {
   }
 
   private void installNewer(Optional<Configuration> shown, long nowNanos) {
-    if (ifNewer(shown).isPresent()) {
+    if (ifNewer(shown).isEmpty()) {
+      return;
+    }
+    // MessageValidator lets a configuration of its own term reach no other leader than a sole
+    // voter.
+    if (state.isSoleVoter() && state.role() instanceof RoleState.Leader) {
+      installer.rejoin(shown.get(), nowNanos);
+    } else {
       installer.install(shown.get(), nowNanos);
     }
   }

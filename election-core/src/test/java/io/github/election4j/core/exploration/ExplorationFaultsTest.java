@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("proof")
 class ExplorationFaultsTest {
 
-  private static final long MOST_STATES = 2_000_000;
+  private static final long MOST_STATES = 3_000_000;
   private static final NodeBounds TWO_TERMS = new NodeBounds(2, 6, 1);
   private static final Opening ELECTED = Opening.elected(Plans.A, Plans.B, Plans.C);
 
