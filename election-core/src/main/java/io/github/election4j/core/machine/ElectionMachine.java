@@ -228,7 +228,10 @@ public final class ElectionMachine {
 
   private void setEligible(boolean eligible, long nowNanos) {
     state.setEligible(eligible);
-    if (!eligible && (state.role() instanceof PreCandidate || state.role() instanceof Candidate)) {
+    // A replica that has begun a term goes on as a caretaker, or all would wait for a timeout.
+    if (!eligible
+        && (state.role() instanceof PreCandidate
+            || (state.role() instanceof Candidate && !state.replica))) {
       stepDown.stepDown(nowNanos, Cause.NOT_ELIGIBLE, "it is not eligible");
     }
   }
