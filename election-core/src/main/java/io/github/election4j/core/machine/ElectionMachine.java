@@ -210,7 +210,7 @@ public final class ElectionMachine {
    * Bootstrap). A candidate needs nothing, because it repeats its requests without stretching.
    */
   private void onReconnected(String peer, long nowNanos) {
-    if (!state.configuration().names(peer)) {
+    if (!state.configuration().names(peer) || peer.equals(state.self)) {
       return;
     }
     if (state.role() instanceof Leader) {
