@@ -8,12 +8,14 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
+import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.spi.ReplicaList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -62,7 +64,19 @@ final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public void run() {
-    orchestrator.run();
+    // On a thread of its own, because nothing ends the silence of a thread.
+    CompletableFuture<Void> done =
+        CompletableFuture.runAsync(
+            () -> {
+              MemberLog.silenceCurrentThread();
+              orchestrator.run();
+            },
+            task -> Thread.ofPlatform().start(task));
+    try {
+      done.join();
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof Violation violation ? violation : failed;
+    }
   }
 
   @Override

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code -Dsimulation.first} and {@code -Dsimulation.runs} choose other seeds. {@code
+ * {@code -Dsimulation.first} and {@code -Dreplicas.runs} choose other seeds. {@code
  * -Dsimulation.seconds} goes on for so long, from a seed that no earlier run has used.
  */
 @DisplayName("Replicas on a simulated platform")
 @Tag("proof")
 class ReplicaSimulationTest {
 
-  private static final int DEFAULT_RUNS = 60;
+  private static final int DEFAULT_RUNS = 100;
 
   @Test
   @DisplayName("never overlap, have rising terms, and have a leader after the faults")
@@ -34,7 +34,7 @@ class ReplicaSimulationTest {
     long leaderships = 0;
     while (seconds > 0
         ? System.nanoTime() - end < 0
-        : runs < Long.getLong("simulation.runs", DEFAULT_RUNS)) {
+        : runs < Long.getLong("replicas.runs", DEFAULT_RUNS)) {
       long seed = first + runs++;
       ReplicaRun run = new ReplicaRun(seed);
       Optional<String> found = run.violation().map(Violation::getMessage);

@@ -305,8 +305,20 @@ final class SimulatedRun implements Run {
       long nanos = ELECTIONS * cluster.plan().cluster().maxElectionNanos();
       long end = timeline.now() + nanos;
       long callsBefore = cluster.messenger().callsOf(leader.index());
+      // A member asks a peer once when the transport has reconnected to it, up to 400 ms after a
+      // fault.
+      long reconnected = timeline.now() + 500 * Nanos.MILLISECOND;
       while (timeline.now() < end) {
+        boolean reconnects = timeline.now() < reconnected;
         cluster.pass(cluster.plan().cluster().heartbeatNanos());
+        if (reconnects) {
+          members.replaceAll(
+              old ->
+                  new Before(
+                      old.node(),
+                      old.role(),
+                      cluster.messenger().electionCallsOf(old.node().index())));
+        }
         requireQuiet();
       }
       long calls = cluster.messenger().callsOf(leader.index()) - callsBefore;
