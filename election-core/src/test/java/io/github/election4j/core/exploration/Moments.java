@@ -71,6 +71,9 @@ final class Moments {
   /** Read only by leaders that yield, which the exploration does not have. */
   private static final String UNREAD = "steadySinceNanos";
 
+  /** It would last millions of ticks. No disk is lost here, so any time that passes may end it. */
+  private static final String BOOTSTRAP_WAIT = "waitEndNanos";
+
   private static final String MACHINE_PACKAGE = ElectionMachine.class.getPackageName();
 
   private final long horizonNanos;
@@ -90,6 +93,9 @@ final class Moments {
   /** The same value after a time; {@code name} is that of the field that holds it. */
   Object after(long passedNanos, String name, Object value) {
     return switch (value) {
+      case OptionalLong end
+          when name.equals(BOOTSTRAP_WAIT) && end.isPresent() && passedNanos > 0 ->
+          OptionalLong.of(NOW);
       case Long number -> isMoment(name) ? (Object) move(number, passedNanos) : number;
       case OptionalLong moment ->
           moment.isPresent() && isMoment(name)
