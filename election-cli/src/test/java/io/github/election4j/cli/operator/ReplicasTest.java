@@ -136,7 +136,7 @@ class ReplicasTest {
   void founding() throws Exception {
     list(2);
     start(1);
-    String waits = "until %s answers".formatted(addresses.getLast());
+    String waits = "for a reply from %s".formatted(addresses.getLast());
     Await.until("it says why", () -> election("status --all") == 1 && said().contains(waits));
     for (String advice : List.of("disk", "directory", "election members", "--member")) {
       assertFalse(said().contains(advice), this::said);
