@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Decides whether a cluster without a leader can never elect one (design, section 8 rule 4). A
- * wrong yes is as harmful as a crash of this member. A wrong no leaves the processes without a
- * leader.
+ * false positive is as harmful as a crash of this member. A false negative leaves the processes
+ * without a leader.
  */
 final class LostMajority {
 

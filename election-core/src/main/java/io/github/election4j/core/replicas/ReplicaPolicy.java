@@ -340,9 +340,7 @@ public final class ReplicaPolicy {
         each -> actions.add(new Decision.Ask(each.member, inquiry.encode(status.sender()))));
   }
 
-  /**
-   * An ineligible voter campaigns while a change of members can help a caller, or its own leaving.
-   */
+  /** An ineligible voter campaigns while a caller is eligible, or wants to join or to leave. */
   private void updateCaretaker(NodeStatus status, List<Decision.Action> actions, long nowNanos) {
     Configuration current = status.configuration();
     boolean called =
@@ -366,8 +364,8 @@ public final class ReplicaPolicy {
     if (!status.hasCluster()) {
       return Optional.empty();
     }
-    // Its voters would keep such a leader for ever, and it cannot drop the founder that it waits
-    // for.
+    // A first leader needs every founder to become active, and cannot drop one before that.
+    // The voters keep confirming it, so only its restart ends the wait.
     if (status.isBootstrapping()
         && status.leading().filter(leading -> !leading.active()).isPresent()
         && nowNanos - leader.nanos > MemberChoice.silenceNanos(status)) {
@@ -387,7 +385,7 @@ public final class ReplicaPolicy {
             "%s belongs to another cluster of this group, which has a leader. If both had one, %s has omitted running processes for longer than the staleness"
                 .formatted(address.member.address(), listName));
       }
-      // Its configuration still names it, so it would not say why it is out.
+      // The stale configuration names this replica, so progress() would not report the limit.
       if (searching
           && address
               .reportAfter(leaderless.nanos)

@@ -158,7 +158,7 @@ public final class ReplicaDriver implements Steering {
         left.complete(null);
       }
     } catch (RuntimeException bug) {
-      // A replica that no longer reviews would block the next founding of all others.
+      // The member must fail: with a broken policy it would block the next founding of all others.
       parts.log().warning("Internal error; please report it", bug);
       driver.submit(new Input.Failed("internal error in the choice of members: " + bug));
     }
@@ -237,7 +237,10 @@ public final class ReplicaDriver implements Steering {
     }
   }
 
-  /** Logs what has held for a moment, because each reply changes it during a start. */
+  /**
+   * Logs a progress message that has not changed for LOG_AFTER_NANOS, because each reply changes it
+   * during a start.
+   */
   private void report(String latest, long nowNanos) {
     if (latest.isEmpty()) {
       logged = "";
