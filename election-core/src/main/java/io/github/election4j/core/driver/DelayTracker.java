@@ -131,6 +131,11 @@ public final class DelayTracker {
         .longer(new Delay(Delay.Kind.ELECTIONS, idleNanos));
   }
 
+  /** When the warm-up of this process ends. */
+  long warmNanos() {
+    return warmNanos;
+  }
+
   /** For how long the promise of a former leader counts. */
   long inheritanceNanos() {
     return INHERITANCE_BUSY_TIMES * busyNanos;

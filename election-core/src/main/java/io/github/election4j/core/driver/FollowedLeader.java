@@ -32,12 +32,11 @@ final class FollowedLeader {
 
   private long givenUpNanos;
 
-  /** {@code keepNanos} is for how long the promise of a former leader counts. */
-  FollowedLeader(ElectionMachine machine, long keepNanos) {
+  FollowedLeader(ElectionMachine machine, DelayTracker delays) {
     this.machine = machine;
     settings = machine.settings();
     toleratedNanos = new StretchRule(settings).toleratedNanos(settings.promiseNanos());
-    inherited = InheritedPromise.none(keepNanos);
+    inherited = InheritedPromise.initial(delays.inheritanceNanos(), settings, delays.warmNanos());
   }
 
   void onStep(Input input, long nowNanos) {

@@ -68,7 +68,7 @@ final class Stretcher {
     renewal = machine.leaseRenewal();
     wantedNanos = settings.promiseNanos();
     measuredNanos = settings.promiseNanos();
-    leader = new FollowedLeader(machine, delays.inheritanceNanos());
+    leader = new FollowedLeader(machine, delays);
     ceiling = timingOf(settings.maxPromiseNanos());
     inForceNanos = settings.promiseNanos();
     inForce = configured;

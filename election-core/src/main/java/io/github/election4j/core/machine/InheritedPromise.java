@@ -15,7 +15,8 @@ package io.github.election4j.core.machine;
  * @param followedTerm the term whose leader this member follows, or {@link #NO_TERM}
  * @param askedNanos the promise that this leader asks for, which counts from {@code
  *     countsFromNanos}
- * @param keptNanos the promise of an earlier leader, which counts until {@code keptUntilNanos}
+ * @param keptNanos the promise of an earlier leader or of the warm-up, which counts until {@code
+ *     keptUntilNanos}
  */
 public record InheritedPromise(
     long keepNanos,
@@ -27,8 +28,14 @@ public record InheritedPromise(
 
   public static final long NO_TERM = -1;
 
-  public static InheritedPromise none(long keepNanos) {
-    return new InheritedPromise(keepNanos, NO_TERM, 0, 0, 0, 0);
+  /**
+   * The state at the start. Until {@code warmNanos} the process loads classes, and asks for twice
+   * the configured promise: the lease of its votes would otherwise expire before its first
+   * heartbeat is answered.
+   */
+  public static InheritedPromise initial(long keepNanos, MachineSettings settings, long warmNanos) {
+    long doubled = settings.clamp(2 * settings.promiseNanos());
+    return new InheritedPromise(keepNanos, NO_TERM, 0, 0, doubled, warmNanos);
   }
 
   /**

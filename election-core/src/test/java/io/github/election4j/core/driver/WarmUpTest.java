@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.Member;
+import io.github.election4j.core.simulation.Timeline;
+import io.github.election4j.spi.StartOptions;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Processes that have just started")
+class WarmUpTest {
+
+  private static final Duration CALM = Duration.ofNanos(500_000);
+
+  /** Two of these, for the vote and the first heartbeat, outlast the configured lease. */
+  private static final Duration COLD = Duration.ofMillis(80);
+
+  private final Timeline timeline = new Timeline();
+  private final Map<String, VirtualMember> members = new LinkedHashMap<>();
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The tests let time pass instead.
+  private void start(Duration ceiling, Duration latency) {
+    List<Member> all = List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
+    StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(ceiling);
+    for (Member self : all) {
+      members.put(self.id(), new VirtualMember("cold", self, all, timeline, members, options));
+    }
+    setLatency(latency);
+    members.values().forEach(member -> member.driver.start(true));
+  }
+
+  private void setLatency(Duration latency) {
+    members.values().forEach(member -> member.latency = latency);
+  }
+
+  private void pass(Duration time) {
+    timeline.runUntil(timeline.now() + time.toNanos());
+  }
+
+  private VirtualMember leader() {
+    return members.values().stream().filter(each -> each.view.isActive()).findAny().orElseThrow();
+  }
+
+  @Test
+  @DisplayName("keep their first leader although they are slow, and then have the configured times")
+  void slowStart() {
+    start(Timing.WIDE.minElectionTimeout(), COLD);
+    pass(Duration.ofSeconds(2));
+    setLatency(CALM);
+    pass(Duration.ofSeconds(3));
+
+    assertEquals(1, leader().view.current().term());
+    members.values().forEach(member -> assertEquals(Timing.LOCAL, member.driver.timing()));
+  }
+
+  @Test
+  @DisplayName("ask for no more than their ceiling")
+  void fixedTimes() {
+    start(Timing.LOCAL.minElectionTimeout(), CALM);
+    pass(Duration.ofSeconds(1));
+
+    assertEquals(Timing.LOCAL, leader().driver.timing());
+  }
+}
