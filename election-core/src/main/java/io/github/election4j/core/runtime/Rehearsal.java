@@ -34,8 +34,8 @@ final class Rehearsal {
   /** A rehearsal takes a second, and more on a busy machine. */
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-  /** After so many elections the next one is hardly faster. */
-  private static final int ELECTIONS = 12;
+  /** More make no failover faster, and a longer rehearsal more often competes with a real one. */
+  private static final int ELECTIONS = 4;
 
   private final Components parts;
   private final ElectionEngine engine;
@@ -123,7 +123,7 @@ final class Rehearsal {
     try (Election member = start(peers)) {
       boolean undisturbed = true;
       for (int i = 0; i < ELECTIONS && undisturbed; i++) {
-        peers.loseLeaders(member.status().term() + 1);
+        peers.loseLeaders();
         undisturbed =
             real.awaitView(view -> isDisturbed(view) || member.isLeader(), deadline)
                 .filter(view -> !isDisturbed(view))

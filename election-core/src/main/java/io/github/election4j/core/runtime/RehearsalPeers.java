@@ -53,8 +53,12 @@ final class RehearsalPeers implements TransportProvider, NonBlockingTransport {
   private long rounds;
   private volatile String dead = "";
 
+  /** The term of the member's latest request. */
+  private volatile long latestTerm;
+
   /** One peer leads and dies. The other one is elected with the vote of the member, and dies. */
-  void loseLeaders(long term) {
+  void loseLeaders() {
+    long term = latestTerm + 1;
     String first = MEMBERS.get(1).id();
     String second = MEMBERS.get(2).id();
     lead(first, term);
@@ -107,6 +111,7 @@ final class RehearsalPeers implements TransportProvider, NonBlockingTransport {
         throw new ConnectException("its process has ended");
       }
       PeerRequest asked = (PeerRequest) codec.decodeRequest(codec.encode(request));
+      latestTerm = asked.header().term();
       receiver.replied(codec.decodeReply(codec.encode(grant(peer.id(), asked))));
     } catch (IOException fault) {
       receiver.failed(fault);
