@@ -104,7 +104,10 @@ final class RepeatedCalls {
   }
 
   void onStreamEnded(int stream) {
-    CorrelationId.ofStream(byCorrelation, stream).values().forEach(this::end);
+    // A follower repeats nothing, and its failover would spend 5 ms on loading the map's views.
+    if (!byCorrelation.isEmpty()) {
+      CorrelationId.ofStream(byCorrelation, stream).values().forEach(this::end);
+    }
   }
 
   private void end(Entry entry) {

@@ -106,8 +106,9 @@ final class SendQueue {
   }
 
   void clear() {
-    entries.forEach(entry -> quota.release(entry.frame().size()));
-    entries.clear();
+    while (!isEmpty()) {
+      quota.release(entries.remove().frame().size());
+    }
     writtenOfFirst = 0;
   }
 }

@@ -6,13 +6,10 @@ package io.github.election4j.transport.socket.peer;
 
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.transport.socket.frame.Hello;
-import io.github.election4j.transport.socket.log.Log;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -100,7 +97,6 @@ final class FailureDetector {
     incarnation = Math.max(before, claimed);
     if (before != Hello.NO_INCARNATION && before < claimed) {
       report(Evidence.NEW_INCARNATION);
-      logEvidence();
     }
   }
 
@@ -136,16 +132,13 @@ final class FailureDetector {
       // Before the evidence, so that the election has the proof when it begins to campaign.
       listener.refused(memberId, incarnation);
     }
-    int before = reported.size();
+
     // If a reconnect follows, its result decides.
     if (met && (failure.isPresent() || !willReconnect)) {
       report(Evidence.CONNECTION_ENDED);
     }
     if (isRefused()) {
       report(Evidence.CONNECT_REFUSED);
-    }
-    if (reported.size() > before) {
-      logEvidence();
     }
   }
 
@@ -169,10 +162,5 @@ final class FailureDetector {
     if (reported.add(evidence)) {
       listener.suspect(memberId, evidence);
     }
-  }
-
-  /** Called after the reports, so that logging does not delay the election. */
-  private void logEvidence() {
-    Log.SHARED.add(Level.DEBUG, "Evidence about %s: %s", memberId, List.copyOf(reported));
   }
 }
