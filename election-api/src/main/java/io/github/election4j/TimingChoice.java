@@ -55,15 +55,23 @@ final class TimingChoice {
 
   /** The ceiling of the shortest election timeout. A time that the user gives fixes all times. */
   Duration ceiling() {
-    boolean isGiven =
-        baseIsGiven
-            || Stream.of(heartbeatInterval, minElectionTimeout, rpcTimeout, lease)
-                .anyMatch(Optional::isPresent);
+    boolean isGiven = baseIsGiven || isScaled();
     return stretchUpTo.orElseGet(() -> (isGiven ? timing() : Timing.WIDE).minElectionTimeout());
+  }
+
+  /** Whether a time is set by which the others scale. */
+  private boolean isScaled() {
+    return heartbeatInterval.isPresent()
+        || minElectionTimeout.isPresent()
+        || rpcTimeout.isPresent()
+        || lease.isPresent();
   }
 
   /** The resulting times, except for the lease. */
   Timing timing() {
+    if (!isScaled() && maxElectionTimeout.isEmpty()) {
+      return base;
+    }
     Scale scale = scale();
     return new Timing(
         heartbeatInterval.orElseGet(() -> heartbeatScale(scale).of(base.heartbeatInterval())),
@@ -74,7 +82,7 @@ final class TimingChoice {
 
   /** The resulting promise. */
   Duration lease() {
-    return lease.orElseGet(() -> scale().of(baseLease));
+    return isScaled() ? lease.orElseGet(() -> scale().of(baseLease)) : baseLease;
   }
 
   /** The resulting grace: shorter than the default if the close timeout is too short for it. */

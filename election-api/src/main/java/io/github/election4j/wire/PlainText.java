@@ -15,51 +15,53 @@ import java.util.regex.Pattern;
  */
 public final class PlainText {
 
-  private static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+  /** Compiled on first use, which takes 5 ms. Most processes see only printable ASCII. */
+  private static final class Patterns {
+    static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+    static final Pattern NOT_IN_LINES = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}&&[^\n\t]]");
 
-  private static final Pattern NOT_IN_LINES = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}&&[^\n\t]]");
+    /**
+     * Accepts unassigned characters, because the sender may run a newer release of Java that knows
+     * them.
+     */
+    static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-  /**
-   * Accepts unassigned characters, because the sender may run a newer release of Java that knows
-   * them.
-   */
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+    static final Pattern CONTROL_IN_LINES =
+        Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\n\t]]");
 
-  private static final Pattern CONTROL_IN_LINES =
-      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\n\t]]");
-
-  /** What no shell splits or expands. At the start of a word, zsh expands a = too. */
-  private static final Pattern PLAIN_ARGUMENT = Pattern.compile("(?!=)[\\w.,:=/@%+-]+");
+    /** What no shell splits or expands. At the start of a word, zsh expands a = too. */
+    static final Pattern PLAIN_ARGUMENT = Pattern.compile("(?!=)[\\w.,:=/@%+-]+");
+  }
 
   private PlainText() {}
 
   /** Returns whether the text is one line without control characters. */
   static boolean isLine(String text) {
-    return !has(CONTROL, text);
+    return isPrintableAscii(text) || !Patterns.CONTROL.matcher(text).find();
   }
 
   /** Like {@link #isLine}, but allows line ends and tabs. */
   static boolean isLines(String text) {
-    return !has(CONTROL_IN_LINES, text);
+    return isPrintableAscii(text) || !Patterns.CONTROL_IN_LINES.matcher(text).find();
   }
 
   /** Most texts are plain ASCII, and each message has several. */
-  private static boolean has(Pattern wrong, String text) {
+  private static boolean isPrintableAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
-        return wrong.matcher(text).find();
+        return false;
       }
     }
-    return false;
+    return true;
   }
 
   private static String without(Pattern wrong, String text) {
-    return has(wrong, text) ? wrong.matcher(text).replaceAll("?") : text;
+    return wrong.matcher(text).replaceAll("?");
   }
 
   /** Replaces by a question mark each character that {@link #isLines} does not allow. */
   static String toLines(String text) {
-    return without(CONTROL_IN_LINES, text);
+    return isPrintableAscii(text) ? text : without(Patterns.CONTROL_IN_LINES, text);
   }
 
   /**
@@ -69,7 +71,7 @@ public final class PlainText {
    * @return the text, with a question mark for each line end or control character; never null
    */
   public static String line(String text) {
-    return without(NOT_IN_A_LINE, text);
+    return isPrintableAscii(text) ? text : without(Patterns.NOT_IN_A_LINE, text);
   }
 
   /**
@@ -79,7 +81,7 @@ public final class PlainText {
    * @return as from {@link #line}, but with line ends and tabs unchanged; never null
    */
   public static String lines(String text) {
-    return without(NOT_IN_LINES, text);
+    return isPrintableAscii(text) ? text : without(Patterns.NOT_IN_LINES, text);
   }
 
   /**
@@ -92,7 +94,7 @@ public final class PlainText {
    */
   public static String argument(String text) {
     String line = line(text);
-    if (PLAIN_ARGUMENT.matcher(line).matches()) {
+    if (Patterns.PLAIN_ARGUMENT.matcher(line).matches()) {
       return line;
     }
     return "'" + line.replace("'", "'\\''") + "'";
