@@ -9,7 +9,6 @@ import static java.util.Objects.requireNonNull;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.Scheduler;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -47,13 +46,19 @@ public final class CampaignLimiter {
       Priority priority,
       long number,
       Duration expiry,
-      AtomicBoolean released) {}
+      AtomicBoolean released)
+      implements Comparable<Request> {
+
+    @Override
+    public int compareTo(Request other) {
+      int order = priority.compareTo(other.priority);
+      return order != 0 ? order : Long.compare(number, other.number);
+    }
+  }
 
   /** The requests of the elections with one set of peers. */
   private static final class Lane {
-    private final Queue<Request> waiting =
-        new PriorityQueue<>(
-            Comparator.comparing(Request::priority).thenComparingLong(Request::number));
+    private final Queue<Request> waiting = new PriorityQueue<>();
     private int granted;
   }
 

@@ -42,6 +42,10 @@ public final class TaskCalls {
     return ownRuns.stream();
   }
 
+  boolean isAnyRunning() {
+    return !ownRuns.isEmpty();
+  }
+
   /** Implements {@code Election.runIfLeader}. */
   public boolean runTask(
       LeadershipTask task, Leadership current, Supplier<TaskThread.Borrowed> caller)

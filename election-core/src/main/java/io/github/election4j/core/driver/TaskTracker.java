@@ -152,7 +152,12 @@ final class TaskTracker {
 
   /** For any thread. */
   boolean isAnyRunning() {
-    return running().findAny().isPresent();
+    for (Registered registered : registrations) {
+      if (registered.running().isPresent()) {
+        return true;
+      }
+    }
+    return calls.isAnyRunning();
   }
 
   private boolean isAnyHanging() {
@@ -196,7 +201,9 @@ final class TaskTracker {
    * becomes valid by the clock, so a call can run in a leadership whose gain no step has announced.
    */
   void onPublished(NodeView view) {
-    beginGrace(calls.running().filter(run -> !view.holdsLease(run.term())));
+    if (isAnyRunning()) {
+      beginGrace(calls.running().filter(run -> !view.holdsLease(run.term())));
+    }
   }
 
   private void beginGrace(Stream<TaskRun> runs) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -37,10 +38,11 @@ final class GroupFilter {
   private static final Pattern CLAUSE_END = Pattern.compile("[:.] ");
 
   /** A line, without its prefix, and where it comes from. */
-  record Line(Level level, String group, String member, String text, boolean repeatsEvent) {
+  record Line(
+      Level level, String group, String member, Supplier<String> text, boolean repeatsEvent) {
 
     Line(Level level, String group, String member, String text) {
-      this(level, group, member, text, false);
+      this(level, group, member, () -> text, false);
     }
   }
 
@@ -84,8 +86,10 @@ final class GroupFilter {
           boolean over =
               nowNanos - burst.latestNanos() >= QUIET_NANOS
                   || nowNanos - burst.firstNanos() >= MAX_BURST_NANOS;
-          if ((all || over) && bursts.remove(key, burst) && burst.others() > 0) {
-            counted.add(burst);
+          // The removed value has the lines that were counted since this one was read.
+          Burst ended = all || over ? bursts.remove(key) : null;
+          if (ended != null && ended.others() > 0) {
+            counted.add(ended);
           }
         });
     counted.sort((one, other) -> Long.signum(one.firstNanos() - other.firstNanos()));

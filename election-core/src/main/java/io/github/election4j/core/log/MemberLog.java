@@ -117,6 +117,14 @@ public final class MemberLog {
 
   /** Logs at INFO. Lines of other groups with the same {@code topic} are counted with this one. */
   public void info(String topic, String line) {
+    info(topic, () -> line);
+  }
+
+  /**
+   * As {@link #info(String, String)}. The log thread calls {@code line}, and only if INFO is
+   * enabled.
+   */
+  public void info(String topic, Supplier<String> line) {
     addOrCount(Level.INFO, topic, line, false);
   }
 
@@ -125,11 +133,7 @@ public final class MemberLog {
    * program that prints the events can switch off.
    */
   public void event(String topic, String line) {
-    addOrCount(Level.INFO, topic, line, true);
-  }
-
-  public void event(String line) {
-    event(GroupFilter.topicOf(line), line);
+    addOrCount(Level.INFO, topic, () -> line, true);
   }
 
   /** The topic of a warning is its first clause, because the causes after it vary by group. */
@@ -139,7 +143,7 @@ public final class MemberLog {
 
   /** As {@link #info(String, String)}, at WARNING. */
   public void warning(String topic, String line) {
-    addOrCount(Level.WARNING, topic, line, false);
+    addOrCount(Level.WARNING, topic, () -> line, false);
   }
 
   public void warning(String line, Throwable cause) {
@@ -167,13 +171,13 @@ public final class MemberLog {
     add(Level.DEBUG, () -> line, Optional.of(cause));
   }
 
-  private void addOrCount(Level level, String topic, String text, boolean repeatsEvent) {
+  private void addOrCount(Level level, String topic, Supplier<String> text, boolean repeatsEvent) {
     if (!Boolean.TRUE.equals(SILENT.get())) {
       long currentTerm = term.getAsLong();
       QUEUE.addOrCount(
           topic,
           new GroupFilter.Line(level, group, member, text, repeatsEvent),
-          () -> prefix(currentTerm) + text);
+          () -> prefix(currentTerm) + text.get());
     }
   }
 
@@ -420,7 +424,7 @@ public final class MemberLog {
                 first.level(),
                 PlainText.line(
                     "group=- member=%s term=- %d more in other groups (listed at DEBUG), like: %s"
-                        .formatted(first.member(), burst.others(), first.text())));
+                        .formatted(first.member(), burst.others(), first.text().get())));
       }
       for (String count : repeats.drainCounts(System.nanoTime(), all)) {
         logger.log(Level.WARNING, count);

@@ -18,6 +18,9 @@ import java.util.OptionalLong;
  * Makes the log line for each new leader: who leads which term, how long this member knew no
  * leader, and why the previous leadership ended as far as this member has seen. Used within steps
  * only, except {@link #onEvidence}.
+ *
+ * <p>The lines are concatenated, because the first use of a {@code Formatter} with a number loads
+ * locale data. That took 20 to 40 ms of the step in which a leader must send its first heartbeats.
  */
 final class LeaderChanges {
 
@@ -97,7 +100,7 @@ final class LeaderChanges {
   }
 
   private Line onLeader(Leader leader, long nowNanos) {
-    String leads = "'%s' is the leader of term %d".formatted(leader.id(), leader.term());
+    String leads = "'" + leader.id() + "' is the leader of term " + leader.term();
     Line line =
         previous
             .map(old -> afterLeader(old, leader, leads, nowNanos))
@@ -113,8 +116,7 @@ final class LeaderChanges {
   private Line afterLeader(Leader old, Leader next, String leads, long nowNanos) {
     long unknownNanos = nowNanos - unknownSince.orElse(nowNanos);
     String after =
-        "%s, after %s without a known leader."
-            .formatted(leads, OperatorMessages.duration(unknownNanos));
+        leads + ", after " + OperatorMessages.duration(unknownNanos) + " without a known leader.";
     if (old.term() == next.term()) {
       // Without a gap, only the leader's address has changed.
       return new Line(
@@ -124,16 +126,14 @@ final class LeaderChanges {
     if (old.id().equals(next.id())) {
       return new Line(
           "re-election of " + old.id(),
-          "%s Re-elected after its previous term ended: %s."
-              .formatted(after, reason(old, nowNanos)));
+          after + " Re-elected after its previous term ended: " + reason(old, nowNanos) + ".");
     }
     if (handedOver) {
-      return new Line(
-          "hand-over from " + old.id(), "%s Hand-over from '%s'.".formatted(after, old.id()));
+      return new Line("hand-over from " + old.id(), after + " Hand-over from '" + old.id() + "'.");
     }
     return new Line(
         "failover from " + old.id(),
-        "%s Failover from '%s': %s.".formatted(after, old.id(), reason(old, nowNanos)));
+        after + " Failover from '" + old.id() + "': " + reason(old, nowNanos) + ".");
   }
 
   private String reason(Leader old, long nowNanos) {
@@ -153,8 +153,7 @@ final class LeaderChanges {
                 silence.isLate(unknownSince.orElse(nowNanos) - heardNanos)
                     ? "its heartbeats stopped"
                     : "another election began");
-    return "%s (last heartbeat %s ago)"
-        .formatted(why, OperatorMessages.duration(nowNanos - heardNanos));
+    return why + " (last heartbeat " + OperatorMessages.duration(nowNanos - heardNanos) + " ago)";
   }
 
   private static String describe(Suspicion suspicion) {

@@ -276,6 +276,7 @@ public final class Monitor implements GroupListener {
   public void onEligibilityChanged(Set<Eligibility.Reason> reasons) {
     health.setIneligible(reasons);
     log.info(
+        "eligibility " + reasons,
         reasons.isEmpty()
             ? "This member is eligible to lead."
             : OperatorMessages.notEligible(reasons));
@@ -289,9 +290,11 @@ public final class Monitor implements GroupListener {
 
   @Override
   public void onStretched(Timing before, Timing after, Delay longest) {
+    long beforeNanos = times.promiseNanos(before);
+    long afterNanos = times.promiseNanos(after);
     log.info(
-        OperatorMessages.timesChanged(
-            times.promiseNanos(before), times.promiseNanos(after), after, longest));
+        afterNanos > beforeNanos ? "stretched" : "shortened",
+        () -> OperatorMessages.timesChanged(beforeNanos, afterNanos, after, longest));
   }
 
   @Override

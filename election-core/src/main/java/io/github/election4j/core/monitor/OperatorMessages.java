@@ -266,10 +266,11 @@ public final class OperatorMessages {
   static void write(MemberLog log, ElectionEvent event) {
     switch (event) {
       case ElectionEvent.LeaderElected elected when elected.leader().isEmpty() ->
-          log.event("No leader is known.");
-      case ElectionEvent.LeadershipGained ignored -> log.event("This member is the active leader.");
+          log.event("no leader", "No leader is known.");
+      case ElectionEvent.LeadershipGained ignored ->
+          log.event("active", "This member is the active leader.");
       case ElectionEvent.LeadershipLost lost ->
-          log.event("This member no longer leads: " + lost.reason() + ".");
+          log.event("no longer active", "This member no longer leads: " + lost.reason() + ".");
       case ElectionEvent.TaskOverrun overrun ->
           log.warning(
               "A task still runs %s after its leadership ended. Make it return when it is interrupted."

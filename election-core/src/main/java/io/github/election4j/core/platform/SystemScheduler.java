@@ -8,7 +8,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -132,9 +131,11 @@ final class SystemScheduler implements Scheduler {
   private void runDue() {
     lock.lock();
     try {
-      Map<Long, List<Runnable>> passed = deadlines.headMap(System.nanoTime() - originNanos, true);
-      passed.values().forEach(due::addAll);
-      passed.clear();
+      long now = System.nanoTime() - originNanos;
+      while (!deadlines.isEmpty() && deadlines.firstKey() <= now) {
+        due.addAll(deadlines.firstEntry().getValue());
+        deadlines.pollFirstEntry();
+      }
     } finally {
       lock.unlock();
     }

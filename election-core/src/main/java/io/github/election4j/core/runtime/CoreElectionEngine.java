@@ -99,7 +99,7 @@ public final class CoreElectionEngine implements ElectionEngine {
   private void start(ElectionPlan plan, StartOptions options, DefaultElection election) {
     Components parts = election.parts();
     Configuration onRecord = parts.view().current().cluster().configuration();
-    parts.log().info("start", OperatorMessages.start(plan, options, onRecord));
+    parts.log().info("start", () -> OperatorMessages.start(plan, options, onRecord));
     Optional<String> otherMembers = OperatorMessages.givenMembers(plan, onRecord);
     // The hook and the observers come first, because the member may lead before its start returns.
     if (plan.settings().handOver().onShutdown()) {
@@ -203,7 +203,7 @@ public final class CoreElectionEngine implements ElectionEngine {
       case Storage.Volatile ignored -> "volatile vote store";
       case Storage.Custom ignored -> "vote store";
       case Storage.Directory where ->
-          "state directory '%s'".formatted(where.directory().toAbsolutePath().normalize());
+          "state directory '" + where.directory().toAbsolutePath().normalize() + "'";
     };
   }
 

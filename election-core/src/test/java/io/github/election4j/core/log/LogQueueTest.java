@@ -244,7 +244,8 @@ class LogQueueTest {
     pipe.least = Level.INFO;
     LogQueue both = new LogQueue(() -> pipe, () -> events);
     for (String group : List.of("g", "h")) {
-      both.addOrCount("x", new GroupFilter.Line(Level.INFO, group, "a", "x", true), () -> group);
+      both.addOrCount(
+          "x", new GroupFilter.Line(Level.INFO, group, "a", () -> "x", true), () -> group);
     }
     assertTrue(both.flush(PATIENCE));
     assertEquals(List.of(), pipe.lines);
