@@ -29,7 +29,7 @@ class Contestant:
         self.resident = more.get('resident', False)
         # With an ahead-of-time cache, which training.py makes, and of which only newer JDKs know.
         self.trained = more.get('trained', False)
-        # The property of pom.xml that has its version; without one it is of this project.
+        # The property of pom.xml that has the library's version. Only the first setting of each other library has one.
         self.version = more.get('version')
         # With its own default times; otherwise with a heartbeat of 50 ms and an election timeout of 150 to 300 ms, fixed.
         self.default_times = more.get('default_times', False)
@@ -40,7 +40,7 @@ class Contestant:
 
     def with_default_times(self):
         other = copy.copy(self)
-        other.title, other.phases, other.default_times = f'{self.title}, its defaults', [STEADINESS], True
+        other.title, other.phases, other.default_times, other.version = f'{self.title}, its defaults', [STEADINESS], True, None
         return other
 
 
@@ -50,6 +50,7 @@ def ours(title, phases, fixed=False, **more):
 
 CONTESTANTS = {
     'ours': ours('Election4j', ['idle', *LOSSES, STEADINESS]),
+    'ours-replicas': ours('Election4j, replicas', ['idle', 'kill', 'hang', 'stop', STEADINESS], args=['--replicas', 'true']),
     'ours-fixed': ours('Election4j, fixed `LOCAL`', ['kill', STEADINESS], fixed=True),
     'ours-ceiling': ours('Election4j, at the ceiling', ['kill'], at_ceiling=True),
     'ours-elected': ours('Election4j, `WHEN_ELECTED`', ['kill'], args=['--activation', 'WHEN_ELECTED']),
@@ -58,6 +59,8 @@ CONTESTANTS = {
                          args=['--refused-means-dead', 'true'], trained=True),
     'jgroups': Contestant('jgroups-raft', 'jgroups', 'JGroupsMember', ['idle', 'kill', 'hang', 'stop', STEADINESS],
                           jvm=['-Djava.net.preferIPv4Stack=true', *QUIET], version='jgroups-raft.version'),
+    'jgroups-unverified': Contestant('jgroups-raft, no verification', 'jgroups', 'JGroupsMember', ['kill'],
+                                     jvm=['-Djava.net.preferIPv4Stack=true', *QUIET], args=['--verify-suspects', 'false']),
     'jraft': Contestant('SOFA JRaft', 'jraft', 'JRaftMember', ['idle', *LOSSES, STEADINESS], jvm=OPENS, version='jraft.version'),
     'ratis': Contestant('Apache Ratis', 'ratis', 'RatisMember', ['idle', *LOSSES, STEADINESS], jvm=OPENS, version='ratis.version'),
     'curator': Contestant('Curator with ZooKeeper', 'curator', 'CuratorMember', ['idle', 'kill', 'hang', 'stop', STEADINESS],
@@ -66,8 +69,12 @@ CONTESTANTS = {
 }
 OURS = [name for name in CONTESTANTS if name.startswith('ours')]
 FLOOR = 'floor'
-PEERS = [name for name in CONTESTANTS if name not in OURS and name != FLOOR]
+PEERS = [name for name, contestant in CONTESTANTS.items() if contestant.version]
 
 # The default times of Ratis are the ones that all get.
-WITH_DEFAULTS = {name: f'{name}-defaults' for name in PEERS if name != 'ratis'}
-CONTESTANTS.update({variant: CONTESTANTS[name].with_default_times() for name, variant in WITH_DEFAULTS.items()})
+CONTESTANTS.update({f'{name}-defaults': CONTESTANTS[name].with_default_times() for name in PEERS if name != 'ratis'})
+
+
+def variants(name):
+    """A library's own name, and those of its other settings."""
+    return [other for other, contestant in CONTESTANTS.items() if contestant.module == CONTESTANTS[name].module]

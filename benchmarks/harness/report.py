@@ -7,7 +7,7 @@ import textwrap
 import chart
 from building import BENCHMARKS, CHECKOUT
 from conditions import CONDITIONS
-from contestants import CONTESTANTS, OURS
+from contestants import CONTESTANTS, OURS, variants
 
 RESULTS = os.path.join(BENCHMARKS, 'results')
 PAGE = os.path.join(CHECKOUT, 'module-info-docs', 'performance.md')
@@ -122,25 +122,31 @@ def summary(results):
         rows.append([CONTESTANTS[name].title, *(f'{number(median(ms))} / {number(ms[-1])}' if ms else '' for ms in took),
                      number(sum(process['cpu_seconds'] for process in rest)) if rest else '',
                      number(sum(process['resident_mib'] for process in rest)) if rest else '',
-                     f'{parts["bytes"] / 1e6:.1f}' if parts['jars'] and name not in OURS[1:] else ''])
+                     f'{parts["bytes"] / 1e6:.1f}' if parts['jars'] and name == variants(name)[0] else ''])
     return table(['', *phases.values(), 'CPU', 'memory', 'jars'], rows) + '\n'
 
 
 def footprint(results):
     rows = [[CONTESTANTS[name].title, str(parts['jars']), f'{parts["bytes"] / 1e6:.2f}']
-            for name, parts in results['footprint'].items() if name not in OURS[1:] and parts['jars']]
+            for name, parts in results['footprint'].items() if name == variants(name)[0] and parts['jars']]
     return '### What a program ships\n\n' + table(['', 'jars', 'MB'], rows) + '\n'
 
 
-def circumstances(results):
+def method(results):
+    """What a reader of the page needs to know of a run."""
     at, settings, versions = results['machine'], results['settings'], results['versions']
-    libraries = ''.join(f', {CONTESTANTS[name].title.split(" with ")[0]} {versions[CONTESTANTS[name].version]}'
+    libraries = ', '.join(f'{CONTESTANTS[name].title.split(" with ")[0]} {versions[CONTESTANTS[name].version]}'
                           for name in contestants(results) if CONTESTANTS[name].version)
+    return (f'Each cell has {settings["repetitions"]} losses, with {settings["calm_seconds"]:g} s of calm before each; a cold start has one '
+            f'for each kind of loss. {at["processor"]}, {at["cores"]} processors, Linux, JDK {at["java"]}, `{settings["jvm"][0]}`. '
+            + f'The other libraries: {libraries}. ' * bool(libraries))
+
+
+def circumstances(results):
+    settings, versions = results['settings'], results['versions']
     busy = [run['neighbours'] for run in results['runs']]
     blocks = sum(share > BUSY for share in busy)
-    return (f'{at["processor"]}, {at["cores"]} processors, {at["memory_gib"]} GiB, {at["kernel"]}, JDK {at["java"]}, '
-            f'`{" ".join(settings["jvm"][:1])}`. Election4j {versions["election4j.version"]} at {versions["revision"]}{libraries}. '
-            f'Losses of each kind: {settings["repetitions"]}; turns: {settings["turns"]}; calm before each: {settings["calm_seconds"]} s. '
+    return (f'{method(results)}Election4j {versions["election4j.version"]} at {versions["revision"]}. Turns: {settings["turns"]}. '
             f'The run took {results.get("minutes", "?")} minutes; others used {max(busy, default=0):.2f} processors at most, '
             f'and more than {BUSY} in {blocks} of {len(busy)} blocks{": take no time from this run" if blocks * 2 > len(busy) else ""}.\n\n')
 
@@ -163,7 +169,7 @@ def in_order(runs):
 def steadiness_cell(run):
     if 'failed' in run:
         return 'failed'
-    return f'{run["lost"]} ({run["lost_in_second_half"]}) in {run["seconds"]} s; {run["no_leader_seconds"]:.1f} s'
+    return f'{run["lost"]} ({run["lost_in_second_half"]}); {run["no_leader_seconds"]:.1f} s'
 
 
 def steadiness_summary(runs):
@@ -173,15 +179,19 @@ def steadiness_summary(runs):
     return table(['', *(condition.title for condition in CONDITIONS.values())], rows) + '\n'
 
 
+def steadiness_method(runs):
+    means = {run.get('limited_by') for run in runs}
+    return (f'Each run lasts {runs[0]["seconds"]} s. '
+            + ('The CPU limit was emulated with signals. ' if 'signals' in means else 'The CPU limit was a cgroup. ' * ('cgroup' in means)))
+
+
 def steadiness_circumstances(runs):
     def distinct(values):
         return ', '.join(dict.fromkeys(values))
 
     machines = distinct('{processor}, {cores} processors, JDK {java}'.format(**run['machine']) for run in runs)
     revisions = distinct(run['revision'] for run in runs if run['contestant'] in OURS)
-    means = {run.get('limited_by') for run in runs}
-    return (f'{machines}. ' + (f'Election4j at {revisions}. ' if revisions else '')
-            + ('The CPU limit was emulated with signals. ' if 'signals' in means else 'The CPU limit was a cgroup. ' * ('cgroup' in means))
+    return (f'{steadiness_method(runs)}{machines}. ' + (f'Election4j at {revisions}. ' if revisions else '')
             + f'Others used {max(run["neighbours"] for run in runs):.2f} processors at most.\n\n')
 
 
@@ -238,9 +248,9 @@ def write(folder):
     with open(os.path.join(folder, 'tables.md'), 'w') as file:
         file.write('# Results\n\n' + text)
     if folder == RESULTS and results:
-        write_into_page(BEGIN, summary(results), circumstances(results))
+        write_into_page(BEGIN, summary(results), method(results))
     if folder == RESULTS and endured:
-        write_into_page(STEADINESS_BEGIN, steadiness_summary(endured), steadiness_circumstances(endured))
+        write_into_page(STEADINESS_BEGIN, steadiness_summary(endured), steadiness_method(endured))
 
 
 def write_into_page(begin, table_text, paragraph):

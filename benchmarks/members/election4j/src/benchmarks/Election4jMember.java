@@ -10,15 +10,21 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * This library. A leader is who is <em>active</em>; one that has won and waits for that is a
  * candidate here.
  */
 final class Election4jMember {
+
+  private static final String HOST = "127.0.0.1:";
 
   private Election4jMember() {}
 
@@ -41,19 +47,41 @@ final class Election4jMember {
 
   private static ElectionBuilder builder(Member member) throws Exception {
     ElectionBuilder builder =
-        Election.builder(member.name())
-            .stateDirectory(member.data().resolve("state"))
+        (member.option("replicas", "false").equals("true") ? replica(member) : withDisk(member))
             .activation(Activation.valueOf(member.option("activation", "WHEN_EXCLUSIVE")))
             .refusedMeansDead(Boolean.parseBoolean(member.option("refused-means-dead", "false")))
             .listener((at, event) -> listen(member, event));
     if (!member.hasDefaultTimes()) {
       builder.timing(ElectionSettings.Timing.LOCAL);
     }
+    return builder;
+  }
+
+  private static ElectionBuilder withDisk(Member member) throws IOException {
+    ElectionBuilder builder =
+        Election.builder(member.name()).stateDirectory(member.data().resolve("state"));
     int[] ports = member.ports();
     for (int number = 0; number < ports.length; number++) {
-      builder.member(Member.name(number), "127.0.0.1:" + ports[number]);
+      builder.member(Member.name(number), HOST + ports[number]);
     }
     return builder;
+  }
+
+  private static ElectionBuilder replica(Member member) {
+    return Election.builder()
+        .replicas(
+            IntStream.of(member.ports())
+                .mapToObj(port -> HOST + port)
+                .collect(Collectors.joining(",")))
+        .replicaAddress(HOST + member.port());
+  }
+
+  /** The name of a leader for the harness, or null. A replica's id is its address. */
+  private static String nameOf(Member member, Optional<Leader> leader) {
+    String id = leader.map(Leader::id).orElse(null);
+    return id != null && id.startsWith(HOST)
+        ? member.nameOf(Integer.parseInt(id.substring(HOST.length())))
+        : id;
   }
 
   private static void listen(Member member, ElectionEvent event) {
@@ -64,7 +92,7 @@ final class Election4jMember {
       case ElectionEvent.LeadershipLost lost ->
           member.callback(new Member.State(Member.FOLLOWER, null));
       case ElectionEvent.LeaderElected elected -> {
-        String leader = elected.leader().map(Leader::id).orElse(null);
+        String leader = nameOf(member, elected.leader());
         if (!me.equals(leader)) {
           member.callback(new Member.State(Member.FOLLOWER, leader));
         }
@@ -87,7 +115,7 @@ final class Election4jMember {
     if (election.isLeader()) {
       return new Member.State(Member.LEADER, me);
     }
-    String leader = election.leader().map(Leader::id).orElse(null);
+    String leader = nameOf(member, election.leader());
     return new Member.State(me.equals(leader) ? Member.CANDIDATE : Member.FOLLOWER, leader);
   }
 }

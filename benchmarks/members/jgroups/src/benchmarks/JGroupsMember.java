@@ -26,6 +26,9 @@ final class JGroupsMember {
   /** The attributes of the stack that set a time. */
   private static final String TIMES = " \\w*(timeout|interval)=\"\\d+\"";
 
+  /** The protocol that waits before it excludes a suspected member. */
+  private static final String VERIFICATION = "<VERIFY_SUSPECT2[^>]*>";
+
   private JGroupsMember() {}
 
   public static void main(String[] args) throws Exception {
@@ -60,6 +63,9 @@ final class JGroupsMember {
     int[] ports = member.ports();
     try (InputStream in = JGroupsMember.class.getResourceAsStream("/stack.xml")) {
       String stack = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      if (member.option("verify-suspects", "true").equals("false")) {
+        stack = stack.replaceAll(VERIFICATION, "");
+      }
       return (member.hasDefaultTimes() ? stack.replaceAll(TIMES, "") : stack)
           .replace("${port}", Integer.toString(member.port()))
           .replace(
