@@ -4,9 +4,9 @@
  */
 package io.github.election4j.core.machine;
 
-import io.github.election4j.wire.Configuration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * The longest promise that each peer may be asked for, after it has refused a longer one. Members
@@ -27,13 +27,13 @@ record PromiseLimits(Map<String, Limit> byPeer) {
         : Math.min(wantedNanos, limit.promiseNanos);
   }
 
-  /** Lowers the limit of a peer, and forgets peers that are not {@code members}. */
+  /** Lowers the limit of a peer, and forgets the peers that are not {@code called} any more. */
   PromiseLimits with(
-      String peer, Incarnations incarnations, long promiseNanos, Configuration members) {
+      String peer, Incarnations incarnations, long promiseNanos, Predicate<String> called) {
     Map<String, Limit> all = new HashMap<>(byPeer);
     all.put(
         peer, new Limit(incarnations.incarnationOf(peer), limit(peer, incarnations, promiseNanos)));
-    all.keySet().removeIf(id -> !members.names(id));
+    all.keySet().removeIf(called.negate());
     return new PromiseLimits(Map.copyOf(all));
   }
 }

@@ -389,7 +389,13 @@ final class RaftState {
 
   void onPromiseRefused(String peer, long promiseNanos) {
     long shorter = new StretchRule(settings).shorterThan(promiseNanos);
-    promiseLimits = promiseLimits.with(peer, incarnations, shorter, configuration());
+    promiseLimits = promiseLimits.with(peer, incarnations, shorter, this::isCalled);
+  }
+
+  /** Whether this node may send requests to a peer. A leader also calls those that it removes. */
+  private boolean isCalled(String peer) {
+    return configuration().names(peer)
+        || (role instanceof RoleState.Leader leading && leading.change().wasMember(peer));
   }
 
   // ---- role changes

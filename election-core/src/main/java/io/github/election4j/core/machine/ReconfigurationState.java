@@ -38,6 +38,12 @@ record ReconfigurationState(
     return previous.isPresent() || wanted.isPresent();
   }
 
+  /** Whether a peer was a member before the latest step, and so may still get heartbeats. */
+  boolean wasMember(String peer) {
+    return removedPeers.members().contains(peer)
+        || previous.filter(before -> before.names(peer)).isPresent();
+  }
+
   ReconfigurationState withWanted(List<ConfigurationMember> members) {
     return new ReconfigurationState(
         previous, frozenLeaseNanos, Optional.of(members), removedPeers, reportDue);

@@ -182,6 +182,22 @@ class StretchTest {
   }
 
   @Test
+  @DisplayName("A removed member that refuses a length is asked for a shorter one, too")
+  void learnsTheLimitOfARemovedPeer() {
+    MachineDriver a = leading("a", "b", "c");
+    a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
+    want(a, CEILING);
+    a.acknowledge("c");
+    assertEquals(CEILING, asked(a, "c"));
+
+    a.refuse("c", last(a, "c"), Verdict.IMPLAUSIBLE, a.term());
+    a.pass(HEARTBEAT / 4 + 1).acknowledge("c");
+
+    assertFalse(a.configuration().names("c"));
+    assertEquals(1_200, asked(a, "c"));
+  }
+
+  @Test
   @DisplayName(
       "Heartbeats become rarer only when every peer has granted more than a fixed one would")
   void stretchesTheInterval() {
