@@ -118,8 +118,12 @@ public final class Orchestrator {
   private void awaitLeader() {
     long listIsRight = plan.settings().handOver().closeTimeout().toNanos() + plan.stalenessNanos();
     long wait = Math.max(plan.stalenessNanos(), plan.stretchUpTo().toNanos());
+    // A founding needs the replies of all at once, and the network may go on losing messages.
+    long retries = plan.hosts() * SECOND / 2;
     await(
-        () -> leader().isPresent(), listIsRight + wait + RECOVERY_NANOS, Invariant.LEADER_IN_TIME);
+        () -> leader().isPresent(),
+        listIsRight + wait + retries + RECOVERY_NANOS,
+        Invariant.LEADER_IN_TIME);
   }
 
   private void await(BooleanSupplier condition, long nanos, Invariant invariant) {
