@@ -105,7 +105,8 @@ public final class OperatorMessages {
   }
 
   /** The settings that are dangerous if they were misread. {@code onRecord} may have no members. */
-  public static String start(ElectionPlan plan, StartOptions options, Configuration onRecord) {
+  public static String start(
+      ElectionPlan plan, StartOptions options, Configuration onRecord, String transport) {
     String members;
     if (options.replicas().isPresent()) {
       members = "the replicas of " + options.replicas().get();
@@ -122,7 +123,7 @@ public final class OperatorMessages {
           case NONE -> "none";
         };
     return "Starting at %s. Members: %s. Transport: %s. Admin commands: %s."
-        .formatted(plan.self().address(), members, plan.seams().transport().description(), admin);
+        .formatted(plan.self().address(), members, transport, admin);
   }
 
   // ---- members and founders

@@ -99,7 +99,9 @@ public final class CoreElectionEngine implements ElectionEngine {
   private void start(ElectionPlan plan, StartOptions options, DefaultElection election) {
     Components parts = election.parts();
     Configuration onRecord = parts.view().current().cluster().configuration();
-    parts.log().info("start", () -> OperatorMessages.start(plan, options, onRecord));
+    // Not on the log's thread, which a provider that blocks would keep from all elections.
+    String transport = plan.seams().transport().description();
+    parts.log().info("start", () -> OperatorMessages.start(plan, options, onRecord, transport));
     Optional<String> otherMembers = OperatorMessages.givenMembers(plan, onRecord);
     // The hook and the observers come first, because the member may lead before its start returns.
     if (plan.settings().handOver().onShutdown()) {
