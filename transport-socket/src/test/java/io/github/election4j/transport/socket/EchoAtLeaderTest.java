@@ -16,8 +16,8 @@ import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.LongBuffer;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -77,7 +77,7 @@ class EchoAtLeaderTest {
 
   private Frame nextBeatOf(long... calls) throws IOException {
     Frame beat = next(Frame.Kind.BEAT);
-    return Arrays.equals(beat.namedCalls(), calls) ? beat : nextBeatOf(calls);
+    return beat.namedCalls().equals(LongBuffer.wrap(calls)) ? beat : nextBeatOf(calls);
   }
 
   private void echo(Frame beat, long bits) throws IOException {

@@ -7,6 +7,7 @@ package io.github.election4j.transport.socket.connection;
 import io.github.election4j.transport.socket.frame.CorrelationId;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.limit.ProtocolException;
+import java.nio.LongBuffer;
 import java.util.BitSet;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -75,10 +76,10 @@ final class RepeatedReplies {
 
   /** Reports a beat to the elections that it names, and returns the echo that confirms those. */
   Frame echo(Frame beat) throws ProtocolException {
-    long[] named = beat.namedCalls();
-    BitSet confirmed = new BitSet(named.length);
-    for (int position = 0; position < named.length; position++) {
-      Entry entry = byCorrelation.get(named[position]);
+    LongBuffer named = beat.namedCalls();
+    BitSet confirmed = new BitSet(named.limit());
+    for (int position = 0; position < named.limit(); position++) {
+      Entry entry = byCorrelation.get(named.get(position));
       if (entry != null) {
         entry.onRepeat.run();
         // Safety: read after onRepeat, or the election could end it and miss the time of this beat.

@@ -17,6 +17,7 @@ import io.github.election4j.wire.WireCodec;
 import io.github.election4j.wire.WireFormatException;
 import io.github.election4j.wire.WireLimits;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -104,24 +105,17 @@ public final class Frame {
 
   public static Frame beat(long number, long... namedCalls) {
     ByteBuffer body = ByteBuffer.allocate(Long.BYTES * namedCalls.length);
-    for (long call : namedCalls) {
-      body.putLong(call);
-    }
+    body.asLongBuffer().put(namedCalls);
     return new Frame(Kind.BEAT, number, body.array());
   }
 
   /** The correlation ids of the requests that a beat repeats. */
-  public long[] namedCalls() throws ProtocolException {
+  public LongBuffer namedCalls() throws ProtocolException {
     if (body.length % Long.BYTES != 0) {
       throw new ProtocolException(
           "beat has %d bytes; expected a multiple of %d".formatted(body.length, Long.BYTES));
     }
-    ByteBuffer bytes = ByteBuffer.wrap(body);
-    long[] named = new long[body.length / Long.BYTES];
-    for (int position = 0; position < named.length; position++) {
-      named[position] = bytes.getLong();
-    }
-    return named;
+    return ByteBuffer.wrap(body).asLongBuffer();
   }
 
   public static Frame echo(long beatNumber, BitSet confirmedPositions) {
