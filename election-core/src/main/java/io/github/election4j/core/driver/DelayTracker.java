@@ -61,10 +61,23 @@ public final class DelayTracker {
   private final long busyNanos;
   private final AtomicReference<Busy> busy;
 
-  /** The longest delay, expected or measured, while a process starts, closes or returns. */
-  private record Busy(Delay delay, long untilNanos) {
-    Delay delayAt(long nowNanos) {
-      return nowNanos - untilNanos < 0 ? delay : Delay.NONE;
+  /**
+   * The longest delays while a process starts, closes or returns. The measured one counts for
+   * longer, because its cause may be another one and go on: the lease must not shrink before that
+   * delay has been measured again.
+   */
+  private record Busy(Delay expected, long untilNanos, Delay measured, long measuredUntilNanos) {
+
+    Delay expectedAt(long nowNanos) {
+      return nowNanos - untilNanos < 0 ? expected : Delay.NONE;
+    }
+
+    Delay measuredAt(long nowNanos) {
+      return nowNanos - measuredUntilNanos < 0 ? measured : Delay.NONE;
+    }
+
+    Busy withMeasured(Delay delay) {
+      return new Busy(expected, untilNanos, measured.longer(delay), measuredUntilNanos);
     }
   }
 
@@ -77,14 +90,14 @@ public final class DelayTracker {
     long now = clock.nanoTime();
     warmNanos = now + periods.warmUp().toNanos();
     busyNanos = periods.period().toNanos() / BUSY_TIMES_PER_PERIOD;
-    busy = new AtomicReference<>(new Busy(Delay.NONE, now));
+    busy = new AtomicReference<>(new Busy(Delay.NONE, now, Delay.NONE, now));
     history = new AtomicReference<>(DelayMemory.begin(now, periods.period().toNanos()));
   }
 
   /**
    * Remembers a measured delay, except during the warm-up: every start of a JVM would otherwise
    * slow down the failovers that follow. A delay during a {@link Busy} period is expected, so it is
-   * forgotten when that period ends, unless it is {@linkplain Delay#isLasting lasting}.
+   * forgotten soon after that period, unless it is {@linkplain Delay#isLasting lasting}.
    */
   void onMeasured(Delay delay, long nowNanos) {
     if (nowNanos - warmNanos < 0) {
@@ -92,7 +105,7 @@ public final class DelayTracker {
     }
     Busy present = requireNonNull(busy.get());
     if (nowNanos - present.untilNanos() < 0 && !delay.isLasting()) {
-      busy.updateAndGet(before -> new Busy(before.delay().longer(delay), before.untilNanos()));
+      busy.updateAndGet(before -> before.withMeasured(delay));
     } else {
       remember(delay, nowNanos);
     }
@@ -116,7 +129,12 @@ public final class DelayTracker {
   void onBusy(long nowNanos) {
     Delay expected = new Delay(Delay.Kind.ELECTIONS, running.get() * BUSY_NANOS_PER_ELECTION);
     busy.updateAndGet(
-        before -> new Busy(before.delayAt(nowNanos).longer(expected), nowNanos + busyNanos));
+        before ->
+            new Busy(
+                before.expectedAt(nowNanos).longer(expected),
+                nowNanos + busyNanos,
+                before.measuredAt(nowNanos),
+                nowNanos + 2 * busyNanos));
   }
 
   Delay longest(long nowNanos) {
@@ -125,9 +143,11 @@ public final class DelayTracker {
         Math.max(
             Math.min(elections, MAX_ALWAYS_BUSY_ELECTIONS) * BUSY_NANOS_PER_ELECTION,
             elections * IDLE_NANOS_PER_ELECTION);
+    Busy latest = requireNonNull(busy.get());
     return requireNonNull(history.get())
         .longest(nowNanos)
-        .longer(requireNonNull(busy.get()).delayAt(nowNanos))
+        .longer(latest.expectedAt(nowNanos))
+        .longer(latest.measuredAt(nowNanos))
         .longer(new Delay(Delay.Kind.ELECTIONS, idleNanos));
   }
 

@@ -87,15 +87,27 @@ class DelayTrackerTest {
   }
 
   @Test
-  @DisplayName("A delay while a process is busy ends with that, however often it returns")
+  @DisplayName("A delay while a process is busy ends 15 s after that, however often it returns")
   void forgetsTheDelaysOfRestarts() {
     for (int restart = 1; restart <= 3; restart++) {
-      long now = start + restart * 30L * SECOND;
+      long now = start + restart * 40L * SECOND;
       delays.onBusy(now);
       delays.onMeasured(PAUSE, now + SECOND);
 
-      assertEquals(PAUSE, delays.longest(now + 14 * SECOND));
-      assertEquals(0, millisAt(now + 15 * SECOND));
+      assertEquals(PAUSE, delays.longest(now + 29 * SECOND));
+      assertEquals(0, millisAt(now + 30 * SECOND));
+    }
+  }
+
+  @Test
+  @DisplayName("A delay that begins while a process is busy, and goes on, is never forgotten")
+  void keepsADelayThatOutlastsTheStart() {
+    delays.onElectionStarted(start);
+    for (int second = 4; second < 120; second++) {
+      if (second % 10 == 4) {
+        delays.onMeasured(PAUSE, start + second * SECOND);
+      }
+      assertEquals(PAUSE, delays.longest(start + second * SECOND), "after %d s".formatted(second));
     }
   }
 
