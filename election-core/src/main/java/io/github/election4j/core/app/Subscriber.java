@@ -145,7 +145,7 @@ final class Subscriber {
       observer.observe(at, observation);
     } catch (Throwable failure) {
       Object event = observation instanceof Observation.Happened it ? it.event() : observation;
-      log.warning("Exception in %s at event %s".formatted(name, event), failure);
+      log.warning("exception in " + name, "Exception in %s at event %s".formatted(name, event), failure);
     }
   }
 

@@ -336,10 +336,9 @@ public final class GroupDriver {
     return tasks.isCurrentThreadTask();
   }
 
-  /** Announces a warning, in order with the other events. */
-  public void warn(String message) {
-    executor.executeAsync(
-        () -> announce(new ElectionEvent.Warning(view.current().term(), message)));
+  /** Announces a warning, in order with the other events. {@link MemberLog} explains topics. */
+  public void warn(String topic, String message) {
+    executor.executeAsync(() -> lifecycle.warn(topic, message));
   }
 
   /** Ends the member without its machine, because a step does not end. */

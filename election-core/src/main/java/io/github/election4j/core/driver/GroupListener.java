@@ -39,6 +39,9 @@ public interface GroupListener {
   /** An event is about to be dispatched to the application. */
   void onEvent(ElectionEvent event, Cause cause);
 
+  /** Precedes {@link #onEvent} for a warning. The log counts repeated lines by their {@code topic}. */
+  default void onWarning(String topic, ElectionEvent.Warning warning) {}
+
   /** The write of the latest {@link Effect.Persist} has ended. On any thread. */
   void onWriteEnded(boolean durable, long tookNanos);
 

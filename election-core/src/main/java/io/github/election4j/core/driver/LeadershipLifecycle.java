@@ -58,12 +58,18 @@ final class LeadershipLifecycle {
 
   /** Announces an event of a step that began at {@code stepNanos} with the lease {@code before}. */
   void announce(Effect.Announce effect, Lease before, long stepNanos) {
-    announce(timeOf(effect.event(), before, stepNanos), effect.event(), effect.cause());
+    announce(timeOf(effect.event(), before, stepNanos), effect);
   }
 
   /** Announces an event that happens now, outside of the machine. */
   void announce(ElectionEvent event) {
-    announce(clock.wallTime(), event, Cause.NONE);
+    announce(clock.wallTime(), new Effect.Announce(event));
+  }
+
+  /** Announces a warning that arises now, outside of the machine. */
+  void warn(String topic, String message) {
+    ElectionEvent warning = new ElectionEvent.Warning(view.current().term(), message);
+    announce(clock.wallTime(), new Effect.Announce(warning, Cause.NONE, topic));
   }
 
   /**
@@ -83,10 +89,12 @@ final class LeadershipLifecycle {
     return latestEvent;
   }
 
-  private void announce(Instant at, ElectionEvent event, Cause cause) {
+  private void announce(Instant at, Effect.Announce effect) {
     if (stopped) {
       return;
     }
+    ElectionEvent event = effect.event();
+    Cause cause = effect.cause();
     switch (event) {
       case ElectionEvent.LeadershipGained gained -> {
         lose(at, Cause.OVERTAKEN, "another leadership began");
@@ -102,6 +110,10 @@ final class LeadershipLifecycle {
         stopped = true;
         tasks.close();
         dispatch(at, last, cause, () -> {});
+      }
+      case ElectionEvent.Warning warning -> {
+        listener.onWarning(effect.topic(), warning);
+        dispatch(at, warning, cause, () -> {});
       }
       default -> dispatch(at, event, cause, () -> {});
     }

@@ -413,11 +413,11 @@ final class TaskTracker {
         context
             .log()
             .warning(
-                "This member gives up the leadership for %d ms, because a task failed. If the task fails on all members, there is no leader meanwhile."
+                "resigned after a failure", "This member gives up the leadership for %d ms, because a task failed. If the task fails on all members, there is no leader meanwhile."
                     .formatted(millis));
       } else {
         long millis = backoff.get().schedule(() -> retry(failedIn)) / 1_000_000;
-        context.log().info("The failed task runs again in %d ms.".formatted(millis));
+        context.log().info("task retry", "The failed task runs again in %d ms.".formatted(millis));
       }
     }
 

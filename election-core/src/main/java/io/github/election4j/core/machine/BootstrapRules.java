@@ -235,9 +235,7 @@ final class BootstrapRules {
     Disagreement disagreement = new Disagreement(theirs, differences);
     state.setBootstrap(state.bootstrap().with(peer, disagreement));
     if (requiresAbstention(disagreement)) {
-      warnings.warnOnce(
-          peer,
-          WARNING_SUBJECT + theirs.origin(),
+      warnings.warnOnceFor(peer, WARNING_SUBJECT, String.valueOf(theirs.origin()),
           BootstrapMessages.warning(differences, peer, theirs));
       stepDownIfCandidateOrLeader(nowNanos);
     }

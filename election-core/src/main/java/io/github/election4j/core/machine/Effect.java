@@ -54,7 +54,13 @@ public sealed interface Effect {
   record StopRepeating() implements Effect {}
 
   /** Notifies the listeners. */
-  record Announce(ElectionEvent event, Cause cause) implements Effect {
+  record Announce(ElectionEvent event, Cause cause, String topic) implements Effect {
+
+    /** For any event but a warning. Only a warning has a {@code topic}, by which the log counts it. */
+    public Announce(ElectionEvent event, Cause cause) {
+      this(event, cause, "");
+    }
+
 
     /** For an event without a cause. */
     public Announce(ElectionEvent event) {

@@ -46,8 +46,14 @@ final class Warnings {
   }
 
   void warnOnce(String peer, String subject, String message) {
-    if (emitted.size() < MAX_REMEMBERED && emitted.add(peer + '/' + subject)) {
-      state.emit(new Effect.Announce(new ElectionEvent.Warning(state.term(), message)));
+    warnOnceFor(peer, subject, "", message);
+  }
+
+  /** Warns once for each {@code instance} of a subject, such as each restart number. */
+  void warnOnceFor(String peer, String subject, String instance, String message) {
+    String topic = peer + '/' + subject;
+    if (emitted.size() < MAX_REMEMBERED && emitted.add(topic + instance)) {
+      state.emit(new Effect.Announce(new ElectionEvent.Warning(state.term(), message), Cause.NONE, topic));
     }
   }
 }

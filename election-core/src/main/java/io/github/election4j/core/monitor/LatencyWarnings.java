@@ -58,7 +58,7 @@ final class LatencyWarnings {
 
   private final LongSupplier clock;
   private final long startedAt;
-  private final Consumer<String> warning;
+  private final MessageSink warning;
 
   /** The worst value of each figure in a warning so far. */
   private final Map<Figure, Long> warned = new ConcurrentHashMap<>();
@@ -68,7 +68,7 @@ final class LatencyWarnings {
 
   private volatile Writes writes = new Writes(0, Duration.ZERO, Duration.ZERO);
 
-  LatencyWarnings(MachineSettings settings, LongSupplier clock, Consumer<String> warning) {
+  LatencyWarnings(MachineSettings settings, LongSupplier clock, MessageSink warning) {
     this.clock = clock;
     startedAt = clock.getAsLong();
     this.warning = warning;
@@ -81,7 +81,7 @@ final class LatencyWarnings {
   void onTimerLate(long nanos) {
     if (isRepeatedExcess(TIMER, nanos) && isWorse(Figure.TIMER, nanos)) {
       warning.accept(
-          "A timer woke up %d ms late. A delay above %d ms can cost a leader its lease. Check for a busy or paused machine, a CPU limit or long garbage collections, or %s."
+          "late timer", "A timer woke up %d ms late. A delay above %d ms can cost a leader its lease. Check for a busy or paused machine, a CPU limit or long garbage collections, or %s."
               .formatted(millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
     }
   }
@@ -89,7 +89,7 @@ final class LatencyWarnings {
   void onReplyLate(String peer, long nanos) {
     if (isRepeatedExcess(peer, nanos) && isWorse(Figure.REPLY, nanos)) {
       warning.accept(
-          "Member '%s' replied after %d ms. A delay above %d ms can cost a leader its lease. Check the network and that member's machine and disk, or %s."
+          "late reply of " + peer, "Member '%s' replied after %d ms. A delay above %d ms can cost a leader its lease. Check the network and that member's machine and disk, or %s."
               .formatted(
                   peer, millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
     }
@@ -129,7 +129,7 @@ final class LatencyWarnings {
   private void warnOfWrite(long nanos, String what) {
     if (isWorse(Figure.WRITE, nanos)) {
       warning.accept(
-          "An fsync %s. Above %d ms, the shortest election timeout, elections are slow or fail. Check the disk, or %s."
+          "slow fsync", "An fsync %s. Above %d ms, the shortest election timeout, elections are slow or fail. Check the disk, or %s."
               .formatted(what, millis(ceilingNanos), advice(nanos, ceilingNanos)));
     }
   }

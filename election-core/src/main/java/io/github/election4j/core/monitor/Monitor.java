@@ -80,7 +80,7 @@ public final class Monitor implements GroupListener {
   private final HealthCheck health;
   private final SilenceWarnings silenceWarnings;
   private final LeaderChanges leaderChanges;
-  private volatile Consumer<String> warnings = message -> {};
+  private volatile MessageSink warnings = (topic, message) -> {};
   private volatile Supplier<TaskStatus> tasks = () -> TaskStatus.NONE;
   private volatile LongSupplier runsCutShort = () -> 0;
 
@@ -121,7 +121,7 @@ public final class Monitor implements GroupListener {
   }
 
   /** Called once, before the driver starts. The driver orders warnings with its other events. */
-  public void sendWarningsTo(Consumer<String> sink) {
+  public void sendWarningsTo(MessageSink sink) {
     warnings = sink;
   }
 
@@ -131,8 +131,7 @@ public final class Monitor implements GroupListener {
     runsCutShort = cutShort;
   }
 
-  private void warn(String message) {
-    warnings.accept(message);
+  private void warn(String topic, String message) { warnings.accept(topic, message);
   }
 
   /**
@@ -241,6 +240,11 @@ public final class Monitor implements GroupListener {
     MemberLog inTerm = log.inTerm(event.term());
     leaderChanges.onEvent(event, cause, clock.nanoTime()).ifPresent(line -> line.writeTo(inTerm));
     OperatorMessages.write(inTerm, event);
+  }
+
+  @Override
+  public void onWarning(String topic, ElectionEvent.Warning warning) {
+    log.inTerm(warning.term()).warning(topic, warning.message());
   }
 
   /** A campaign lasts from the first pre-vote to victory or defeat, through all terms between. */

@@ -263,7 +263,7 @@ public final class OperatorMessages {
 
   // ---- events
 
-  /** Logs an event. {@link LeaderChanges} logs the new leaders. */
+  /** Logs an event, except new leaders ({@link LeaderChanges}) and warnings, which have a topic. */
   static void write(MemberLog log, ElectionEvent event) {
     switch (event) {
       case ElectionEvent.LeaderElected elected when elected.leader().isEmpty() ->
@@ -273,10 +273,9 @@ public final class OperatorMessages {
       case ElectionEvent.LeadershipLost lost ->
           log.event("no longer active", "This member no longer leads: " + lost.reason() + ".");
       case ElectionEvent.TaskOverrun overrun ->
-          log.warning(
-              "A task still runs %s after its leadership ended. Make it return when it is interrupted."
+          log.warning("task overrun", "A task still runs %s after its leadership ended. Make it return when it is interrupted."
                   .formatted(duration(overrun.overrun().toNanos())));
-      case ElectionEvent.Warning warning -> log.warning(warning.message());
+      case ElectionEvent.Warning ignored -> {}
       case ElectionEvent.Stopped last ->
           last.failure()
               .ifPresentOrElse(

@@ -28,8 +28,8 @@ final class SilenceWarnings {
   private final PeerTable peers;
   private final LeaderSilence leaderSilence;
   private final HealthCheck health;
-  private final Consumer<String> warnings;
-  private final Consumer<String> recoveries;
+  private final MessageSink warnings;
+  private final MessageSink recoveries;
 
   /** The peers whose silence has caused a warning, and whether each had ever replied before. */
   private final Map<PeerStats, Boolean> missing = new HashMap<>(0);
@@ -51,8 +51,8 @@ final class SilenceWarnings {
       PeerTable peers,
       LeaderSilence leaderSilence,
       HealthCheck health,
-      Consumer<String> warnings,
-      Consumer<String> recoveries) {
+      MessageSink warnings,
+      MessageSink recoveries) {
     this.self = self;
     this.longSilenceNanos = longSilenceNanos;
     this.peers = peers;
@@ -80,11 +80,13 @@ final class SilenceWarnings {
     // Not at the first check, because a process that was paused could not hear anybody.
     if (silentChecks == 2) {
       unheard = view.leader();
-      warnings.accept(health.describeSilence(view, leaderSilence.silenceNanos(nowNanos)));
+      String topic = unheard.map(leader -> "no heartbeat of " + leader.id()).orElse("no leader for long");
+ warnings.accept(topic, health.describeSilence(view, leaderSilence.silenceNanos(nowNanos)));
     } else if (silentChecks == 0 && unheard.isPresent()) {
       // LeaderChanges logs any other leader.
       if (unheard.equals(view.leader())) {
-        recoveries.accept("Heartbeats of leader '%s' arrive now.".formatted(unheard.get().id()));
+        String id = unheard.get().id();
+ recoveries.accept("heartbeats of " + id, "Heartbeats of leader '%s' arrive now.".formatted(id));
       }
       unheard = Optional.empty();
     }
@@ -95,7 +97,7 @@ final class SilenceWarnings {
     Optional<ConfigurationMember> own = configuration.member(self.id());
     String address = own.map(ConfigurationMember::address).orElse(self.address());
     if (own.isPresent() && !own.get().isAt(configuredAddress) && !own.get().isAt(self.address())) {
-      warnings.accept(OperatorMessages.otherAddress(self, configuration, address));
+      warnings.accept("own address", OperatorMessages.otherAddress(self, configuration, address));
     }
     configuredAddress = address;
   }
@@ -104,15 +106,14 @@ final class SilenceWarnings {
     long failingNanos = peer.failingForNanos();
     if (failingNanos >= longSilenceNanos.getAsLong() && !missing.containsKey(peer)) {
       missing.put(peer, peer.hasReplied());
-      warnings.accept(
-          OperatorMessages.noReply(health.peer(member, nowNanos), failingNanos)
+      warnings.accept("no reply from " + member.id(), OperatorMessages.noReply(health.peer(member, nowNanos), failingNanos)
               + peer.originWhileFailing()
                   .map(origin -> OperatorMessages.moved(checked, member.id(), origin))
                   .orElse(""));
     } else if (peer.failure().isEmpty() && missing.containsKey(peer)) {
       boolean hadReplied = Boolean.TRUE.equals(missing.remove(peer));
       recoveries.accept(
-          "Member %s is reachable %s."
+          "reply from " + member.id(), "Member %s is reachable %s."
               .formatted(
                   OperatorMessages.name(Configurations.member(member)),
                   hadReplied ? "again" : "now"));

@@ -150,12 +150,12 @@ final class AdminHandler {
       parts
           .log()
           .warning(
-              "Admin command %s refused: %s.".formatted(order.getClass().getSimpleName(), detail));
+              "admin command refused", "Admin command %s refused: %s.".formatted(order.getClass().getSimpleName(), detail));
       return reply(Outcome.NOT_ALLOWED, detail);
     }
-    parts.log().info("Admin command received: " + order);
+    parts.log().info("admin command " + order.getClass().getSimpleName(), "Admin command received: " + order);
     OrderReply reply = execute(order);
-    parts.log().info("Admin command ended with %s: %s".formatted(reply.outcome(), reply.detail()));
+    parts.log().info("admin command " + reply.outcome(), "Admin command ended with %s: %s".formatted(reply.outcome(), reply.detail()));
     return reply;
   }
 

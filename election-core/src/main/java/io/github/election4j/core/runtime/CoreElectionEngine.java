@@ -115,7 +115,7 @@ public final class CoreElectionEngine implements ElectionEngine {
       throw new ElectionException(
           "member '%s' cannot start: %s".formatted(parts.self(), failure.get()));
     }
-    otherMembers.ifPresent(parts.driver()::warn);
+    otherMembers.ifPresent(message -> parts.driver().warn("given members ignored", message));
     parts.transport().serve(new RequestRouter(election));
     replica.ifPresent(Runnable::run);
     plan.users()

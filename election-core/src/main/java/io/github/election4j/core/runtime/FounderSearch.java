@@ -28,6 +28,8 @@ final class FounderSearch implements Discovery.Purpose {
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
   private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
 
+  private static final String TOPIC = "search for founders";
+
   private final Components parts;
   private final Member self;
   private final ExpectedMembers expected;
@@ -99,11 +101,11 @@ final class FounderSearch implements Discovery.Purpose {
   private void report(String latest) {
     if (!latest.equals(progress)) {
       progress = latest;
-      parts.log().info(latest);
+      parts.log().info(TOPIC, latest);
     }
     if (nextWarning.hasPassed()) {
       nextWarning = parts.deadline(WARNING_INTERVAL);
-      parts.driver().warn(progress);
+      parts.driver().warn(TOPIC, progress);
     }
   }
 }

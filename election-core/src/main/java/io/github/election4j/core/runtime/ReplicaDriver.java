@@ -170,7 +170,7 @@ public final class ReplicaDriver implements Steering {
       case Decision.Ask ask -> ask(ask.peer(), ask.request());
       case Decision.Submit submit -> driver.submit(submit.input());
       case Decision.Restart restart -> {
-        driver.warn("This replica starts again as a new member, because " + restart.reason() + ".");
+        driver.warn("replica restarted", "This replica starts again as a new member, because " + restart.reason() + ".");
         driver.submit(new Input.Restarted(NodeIdentity.identityOf(platform.nextSecret())));
       }
     }
@@ -250,7 +250,7 @@ public final class ReplicaDriver implements Steering {
       progressSinceNanos = nowNanos;
     } else if (!latest.equals(logged) && nowNanos - progressSinceNanos >= LOG_AFTER_NANOS) {
       logged = latest;
-      parts.log().info(latest);
+      parts.log().info("progress of replicas", latest);
     }
   }
 }

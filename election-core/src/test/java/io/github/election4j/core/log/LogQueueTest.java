@@ -4,11 +4,11 @@
  */
 package io.github.election4j.core.log;
 
+import io.github.election4j.core.log.LogLine.Source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.core.log.MemberLog.LogQueue;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 class LogQueueTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private static final Source SOURCE = new Source("g", "a", 7);
 
   private final Pipe pipe = new Pipe();
   private final LogQueue queue = new LogQueue(() -> pipe);
@@ -50,7 +52,7 @@ class LogQueueTest {
       if (broken) {
         throw new AssertionError("on purpose");
       }
-      lines.add(level + " " + line);
+      lines.add(level + " " + line.replace(SOURCE.prefix(), ""));
     }
 
     @Override
@@ -76,14 +78,18 @@ class LogQueueTest {
   }
 
   private void add(Level level, String line) {
-    queue.add(level, () -> line, Optional.empty());
+    queue.add(new LogLine(level, SOURCE, () -> line, Optional.empty(), false));
+  }
+
+  private static LogLine line(Level level, String group, long term, String text) {
+    return new LogLine(level, new Source(group, "a", term), () -> text, Optional.empty(), false);
   }
 
   @Test
   @DisplayName("is written in its turn, with its level and its cause")
   void inOrder() {
     add(Level.INFO, "one");
-    queue.add(Level.WARNING, () -> "two", Optional.of(new Exception("a cause")));
+    queue.add(new LogLine(Level.WARNING, SOURCE, () -> "two", Optional.of(new Exception("a cause")), false));
     add(Level.DEBUG, "three");
     add(Level.TRACE, "not wanted");
     assertTrue(queue.flush(PATIENCE));
@@ -185,26 +191,25 @@ class LogQueueTest {
   @Test
   @DisplayName("is counted where it says again what was said, also in another term")
   void counted() {
-    MemberLog log = new MemberLog("g", "a", () -> 7);
-    assertEquals("group=g member=a term=7 ", log.prefix());
-    add(Level.WARNING, log.prefix() + "no memory");
-    add(Level.WARNING, log.inTerm(8).prefix() + "no memory");
-    add(Level.WARNING, log.inTerm(9).prefix() + "no memory");
-    add(Level.WARNING, log.prefix() + "no disk");
-    add(Level.INFO, "again");
-    add(Level.INFO, "again");
+    assertEquals("group=g member=a term=7 ", SOURCE.prefix());
+    for (long term = 7; term <= 9; term++) {
+      queue.addOrCount("memory", line(Level.WARNING, "g", term, "no memory"));
+    }
+    queue.addOrCount("disk", line(Level.WARNING, "g", 7, "no disk"));
+    queue.addOrCount("again", line(Level.INFO, "g", 7, "again"));
+    queue.addOrCount("again", line(Level.INFO, "g", 7, "again"));
     assertTrue(queue.flush(PATIENCE));
     assertEquals(
         List.of(
-            "WARNING group=g member=a term=7 no memory",
-            "WARNING group=g member=a term=7 no disk",
+            "WARNING no memory",
+            "WARNING no disk",
             "INFO again",
             "INFO again",
             "WARNING group=g member=a term=9 no memory (and 2 more times since)"),
         pipe.lines);
-    add(Level.WARNING, log.prefix() + "no memory");
+    queue.addOrCount("memory", line(Level.WARNING, "g", 7, "no memory"));
     assertTrue(queue.flush(PATIENCE));
-    assertEquals("WARNING group=g member=a term=7 no memory", pipe.lines.getLast());
+    assertEquals("WARNING no memory", pipe.lines.getLast());
   }
 
   @Test
@@ -212,8 +217,8 @@ class LogQueueTest {
   void manyGroups() {
     pipe.least = Level.INFO;
     for (int group = 0; group < 10_000; group++) {
-      String name = "g" + group;
-      queue.addOrCount("late", new GroupFilter.Line(Level.WARNING, name, "a", "Late."), () -> name);
+      
+      queue.addOrCount("late", line(Level.WARNING, "g" + group, 7, "Late."));
       if (group % 1_000 == 999) {
         assertTrue(queue.flush(PATIENCE, false));
       }
@@ -221,7 +226,7 @@ class LogQueueTest {
     assertTrue(queue.flush(PATIENCE));
     assertEquals(
         List.of(
-            "WARNING g0",
+            "WARNING group=g0 member=a term=7 Late.",
             "WARNING group=- member=a term=- 9999 more in other groups (listed at DEBUG), like:"
                 + " Late."),
         pipe.lines);
@@ -231,10 +236,10 @@ class LogQueueTest {
   @DisplayName("of a second group is written at DEBUG")
   void secondGroup() {
     for (String group : List.of("g", "h")) {
-      queue.addOrCount("x", new GroupFilter.Line(Level.INFO, group, "a", "x"), () -> group);
+      queue.addOrCount("x", line(Level.INFO, group, 7, "x"));
     }
     assertTrue(queue.flush(PATIENCE));
-    assertEquals(List.of("INFO g", "DEBUG h"), pipe.lines.subList(0, 2));
+    assertEquals(List.of("INFO x", "DEBUG group=h member=a term=7 x"), pipe.lines.subList(0, 2));
   }
 
   @Test
@@ -245,11 +250,11 @@ class LogQueueTest {
     LogQueue both = new LogQueue(() -> pipe, () -> events);
     for (String group : List.of("g", "h")) {
       both.addOrCount(
-          "x", new GroupFilter.Line(Level.INFO, group, "a", () -> "x", true), () -> group);
+          "x", new LogLine(Level.INFO, new Source(group, "a", 7), () -> "x", Optional.empty(), true));
     }
     assertTrue(both.flush(PATIENCE));
     assertEquals(List.of(), pipe.lines);
-    assertEquals("INFO g", events.lines.getFirst());
+    assertEquals("INFO x", events.lines.getFirst());
     assertEquals(2, events.lines.size());
   }
 }

@@ -1,74 +1,138 @@
 /*
  * Copyright 2026 The Election4j Authors
- * SPDX-License-Identifier: Apache-2.0
- */
 package io.github.election4j.core.log;
 
+import static io.github.election4j.core.log.RepeatFilter.Decision.COUNT_AS_OTHER_GROUP;
+import static io.github.election4j.core.log.RepeatFilter.Decision.COUNT_AS_REPEAT;
+import static io.github.election4j.core.log.RepeatFilter.Decision.WRITE;
+import static io.github.election4j.core.log.RepeatFilter.MAX_TOPICS;
+import static io.github.election4j.core.log.RepeatFilter.MAX_WARNINGS;
+import static io.github.election4j.core.log.RepeatFilter.PERIOD_NANOS;
+import static io.github.election4j.core.log.RepeatFilter.QUIET_NANOS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.core.log.MemberLog.LogQueue;
+import io.github.election4j.core.log.LogLine.Source;
+import io.github.election4j.core.log.RepeatFilter.Decision;
+import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A warning that repeats")
+@DisplayName("The filter of repeated lines")
 class RepeatFilterTest {
 
-  private final LogQueue.RepeatFilter repetitions = new LogQueue.RepeatFilter();
+  private final RepeatFilter filter = new RepeatFilter();
 
-  @Test
-  @DisplayName("is written once, and its number once a minute for as long as it goes on")
-  void countsByTheMinute() {
-    long minute = LogQueue.RepeatFilter.PERIOD_NANOS;
-    assertTrue(repetitions.isNew("x", 0));
-    assertFalse(repetitions.isNew("x", 1));
-    assertFalse(repetitions.isNew("x", 2));
-    assertEquals(List.of(), repetitions.drainCounts(minute - 1, false));
-    assertTrue(repetitions.hasCounts());
-    assertEquals(List.of("x (and 2 more times since)"), repetitions.drainCounts(minute, false));
-    assertFalse(repetitions.hasCounts());
-    assertFalse(repetitions.isNew("x", minute + 1));
-    assertEquals(List.of("x (and 1 more times since)"), repetitions.drainCounts(2 * minute, false));
-    assertEquals(List.of(), repetitions.drainCounts(3 * minute, false));
-    assertTrue(repetitions.isNew("x", 3 * minute));
+  private static LogLine line(Level level, Source source, String text, Optional<Throwable> cause) {
+    return new LogLine(level, source, () -> text, cause, false);
+  }
+
+  private Decision info(String topic, String group, long nowNanos) {
+    return filter.decide(topic, line(Level.INFO, new Source(group, "a", 1), "x", Optional.empty()), nowNanos);
+  }
+
+  private Decision warning(String topic, String group, String text, long nowNanos) {
+    return filter.decide(topic, line(Level.WARNING, new Source(group, "a", 1), text, Optional.empty()), nowNanos);
+  }
+
+  private List<String> counts(long nowNanos) {
+    return filter.drain(nowNanos, false).stream().map(count -> count.text().get()).toList();
+  }
+
+  private static List<String> others(int count) {
+    return List.of(count + " more in other groups (listed at DEBUG), like: x");
   }
 
   @Test
-  @DisplayName("of many elections is written for a few, and counted for the others")
-  void ofManyElections() {
+  @DisplayName("writes the first group's line, and counts the others until they are quiet")
+  void otherGroups() {
+    for (int group = 0; group < 1_000; group++) {
+      assertEquals(group == 0 ? WRITE : COUNT_AS_OTHER_GROUP, info("t", "g" + group, group));
+    }
+    assertEquals(WRITE, info("another", "g1", 999));
+    assertEquals(List.of(), counts(QUIET_NANOS));
+    assertEquals(others(999), counts(QUIET_NANOS + 999));
+    assertFalse(filter.isCounting());
+    assertEquals(WRITE, info("t", "g1", QUIET_NANOS + 999));
+  }
+
+  @Test
+  @DisplayName("writes each INFO line of one group, and the lines of another member")
+  void oneGroup() {
+    assertEquals(WRITE, info("t", "g", 0));
+    assertEquals(WRITE, info("t", "g", 1));
+    assertEquals(WRITE, filter.decide("t", line(Level.INFO, new Source("h", "b", 1), "x", Optional.empty()), 2));
+    assertEquals(List.of(), filter.drain(2, true));
+  }
+
+  @Test
+  @DisplayName("reports other groups once a minute if they never pause")
+  void endless() {
+    assertEquals(WRITE, info("t", "g", 0));
+    assertEquals(COUNT_AS_OTHER_GROUP, info("t", "h", PERIOD_NANOS));
+    assertEquals(others(1), counts(PERIOD_NANOS));
+  }
+
+  @Test
+  @DisplayName("tells lines apart by their topics, whatever their texts have in common")
+  void topics() {
+    assertEquals(WRITE, warning("no reply from b", "g", "for 900 ms", 0));
+    assertEquals(COUNT_AS_OTHER_GROUP, warning("no reply from b", "h", "quite another text", 0));
+    assertEquals(WRITE, warning("no reply from c", "h", "for 900 ms", 0));
+  }
+
+  @Test
+  @DisplayName("writes a warning once, and its count once a minute for as long as it goes on")
+  void countsByTheMinute() {
+    assertEquals(WRITE, warning("t", "g", "x", 0));
+    assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x", 1));
+    assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x", 2));
+    assertEquals(List.of(), counts(PERIOD_NANOS - 1));
+    assertTrue(filter.isCounting());
+    assertEquals(List.of("x (and 2 more times since)"), counts(PERIOD_NANOS));
+    assertFalse(filter.isCounting());
+    assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x", PERIOD_NANOS + 1));
+    assertEquals(List.of("x (and 1 more times since)"), counts(2 * PERIOD_NANOS));
+    assertEquals(WRITE, warning("t", "g", "x", 3 * PERIOD_NANOS));
+  }
+
+  @Test
+  @DisplayName("writes a few exceptions of different groups, and counts the others")
+  void exceptions() {
     int written = 0;
     for (int group = 0; group < 1_000; group++) {
-      String line = "group=g-%d member=a term=%d b is late by %d ms".formatted(group, group, group);
-      written += repetitions.isNew(line, 0) ? 1 : 0;
+      LogLine failed = line(Level.WARNING, new Source("g" + group, "a", group), "failure " + group, Optional.of(new Exception()));
+      written += filter.decide("t", failed, 0) == WRITE ? 1 : 0;
     }
-    assertEquals(LogQueue.RepeatFilter.MAX_OF_A_KIND, written);
-    assertTrue(repetitions.isNew("group=g-1 member=a term=1 c is late by 1 ms", 0));
-    assertEquals(
-        List.of("group=g-999 member=a term=999 b is late by 999 ms (and 990 more like it since)"),
-        repetitions.drainCounts(LogQueue.RepeatFilter.PERIOD_NANOS, false));
+    assertEquals(MAX_WARNINGS, written);
+    assertEquals(WRITE, warning("another", "g1", "failure 1", 0));
+    assertEquals(List.of("group=g999 member=a term=999 failure 999 (and 990 more like it since)"), filter.drain(PERIOD_NANOS, false).stream().map(LogLine::format).toList());
   }
 
   @Test
-  @DisplayName("of many elections stays counted when they close, which asks for all counts")
+  @DisplayName("keeps its limit while many elections close, each of which takes all counts")
   void whileManyClose() {
     int written = 0;
     for (int group = 0; group < 1_000; group++) {
-      written += repetitions.isNew("group=g-%d member=a closes late".formatted(group), 0) ? 1 : 0;
-      assertTrue(repetitions.drainCounts(0, true).size() <= 1);
+      written += warning("t", "g" + group, "closes late", 0) == WRITE ? 1 : 0;
+      assertTrue(filter.drain(0, true).size() <= 1);
     }
-    assertEquals(LogQueue.RepeatFilter.MAX_OF_A_KIND, written);
+    assertEquals(MAX_WARNINGS, written);
   }
 
   @Test
-  @DisplayName("takes no more memory than others leave it")
-  void isBounded() {
-    for (int line = 0; line < LogQueue.RepeatFilter.MAX_REMEMBERED; line++) {
-      assertTrue(repetitions.isNew("x".repeat(line), 0));
+  @DisplayName("writes lines uncounted if too many topics are open")
+  void bounded() {
+    for (int topic = 0; topic < MAX_TOPICS; topic++) {
+      assertEquals(WRITE, warning("t" + topic, "g", "x", 0));
     }
-    assertTrue(repetitions.isNew("one more", 0));
-    assertTrue(repetitions.isNew("one more", 0));
-    assertFalse(repetitions.isNew("x", 0));
+    assertEquals(WRITE, warning("one more", "g", "x", 0));
+    assertEquals(WRITE, warning("one more", "g", "x", 0));
+    assertEquals(WRITE, warning("one more", "h", "x", 0));
+    assertEquals(COUNT_AS_REPEAT, warning("t0", "g", "x", 0));
+    assertEquals(COUNT_AS_OTHER_GROUP, warning("t0", "h", "x", 0));
   }
 }

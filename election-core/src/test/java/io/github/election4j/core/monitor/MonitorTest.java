@@ -206,7 +206,7 @@ class MonitorTest {
   @DisplayName("is no trouble on either side if its long promise is refused")
   void refusedStretch() {
     List<String> warnings = new ArrayList<>();
-    monitor.sendWarningsTo(warnings::add);
+    monitor.sendWarningsTo((topic, message) -> warnings.add(message));
     PeerListener peer = peer();
     Heartbeat tooLong =
         new Heartbeat(

@@ -52,8 +52,8 @@ class SilenceWarningsTest {
           peers,
           leader,
           new HealthCheck(SELF, 77, 1, clock, peers, leader),
-          warnings::add,
-          recoveries::add);
+          (topic, message) -> warnings.add(message),
+          (topic, message) -> recoveries.add(message));
 
   @BeforeEach
   void addPeer() {

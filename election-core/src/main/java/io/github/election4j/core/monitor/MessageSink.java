@@ -1,0 +1,10 @@
+/*
+ * Copyright 2026 The Election4j Authors
+package io.github.election4j.core.monitor;
+
+/** Takes messages for the operator. {@link io.github.election4j.core.log.MemberLog} explains topics. */
+@FunctionalInterface
+public interface MessageSink {
+
+  void accept(String topic, String message);
+}
