@@ -47,11 +47,12 @@
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number
  * @uses io.github.election4j.spi.TransportProvider carries the messages; chosen as described above
  */
-@SuppressWarnings("module") // The module of the command is built after this one.
+@SuppressWarnings("module") // The modules of the core and the command are built after this one.
 module io.github.election4j {
   exports io.github.election4j;
   exports io.github.election4j.spi;
   exports io.github.election4j.wire;
+  exports io.github.election4j.report to io.github.election4j.cli, io.github.election4j.core;
   exports io.github.election4j.settings to
       io.github.election4j.cli;
 

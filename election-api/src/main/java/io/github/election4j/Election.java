@@ -404,6 +404,16 @@ public interface Election extends AutoCloseable {
   }
 
   /**
+   * Returns all counters of this member as names and numbers, for a metrics system. Never blocks,
+   * never throws, also after {@link #close()}.
+   *
+   * @return the counters at this moment
+   */
+  default NamedCounters namedCounters() {
+    return NamedCounters.of(status().counters(), tasks(), runsCutShort());
+  }
+
+  /**
    * Returns whether tasks of this member have failed or hang. Never blocks, never throws, also
    * after {@link #close()}.
    *

@@ -20,6 +20,8 @@ import java.util.Map;
  * has not occurred is missing. Each number is exact, but counters that change together may be read
  * at slightly different moments. Immutable; no component is null.
  *
+ * <p>These records gain no components. Further counters are in {@link NamedCounters}.
+ *
  * @param elections elections in which this member was a candidate or was asked for its vote
  * @param leaderships leaderships of this member, and the time without a known leader
  * @param heartbeats heartbeats that this member sent as the leader

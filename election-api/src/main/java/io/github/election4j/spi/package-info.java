@@ -3,10 +3,46 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The service provider interfaces, for authors of transports, vote stores, monitoring plug-ins and
- * engines.
+ * The service provider interfaces. An application needs none of these types.
  *
- * <p>The test-jar of this module has an abstract test class for each contract, with a test for each
- * sentence.
+ * <h2>For transports</h2>
+ *
+ * <p>Implement {@link io.github.election4j.spi.TransportProvider}, and either {@link
+ * io.github.election4j.spi.Transport}, whose calls block, or {@link
+ * io.github.election4j.spi.NonBlockingTransport}.
+ *
+ * <ul>
+ *   <li>The library passes in a {@link io.github.election4j.spi.TransportContext}, a {@link
+ *       io.github.election4j.spi.RequestHandler} for what arrives, and a {@link
+ *       io.github.election4j.spi.ReplyReceiver} for each call that does not block.
+ *   <li>A transport reports through {@link io.github.election4j.spi.Speaker}, {@link
+ *       io.github.election4j.spi.Evidence}, {@link io.github.election4j.spi.ForeignPeerException}
+ *       and {@link io.github.election4j.spi.RequestRefusedException}.
+ *   <li>{@link io.github.election4j.spi.ServedHandler} and {@link io.github.election4j.spi.Turn} are optional helpers. A provider that has settings of its own reads them from a {@link io.github.election4j.spi.PropertySource}, with the parsers of {@link io.github.election4j.spi.PropertyValues}.
+ * </ul>
+ *
+ * <h2>For vote stores</h2>
+ *
+ * <p>Implement {@link io.github.election4j.spi.VoteStore} and {@link
+ * io.github.election4j.spi.VoteStoreProvider}.
+ *
+ * <h2>For monitoring plug-ins</h2>
+ *
+ * <p>Implement {@link io.github.election4j.spi.ElectionObserverProvider} and {@link
+ * io.github.election4j.spi.ElectionObserver}, which receives each {@link
+ * io.github.election4j.spi.Observation}.
+ *
+ * <h2>For the library itself</h2>
+ *
+ * <p>These connect the builder with {@code election-core} and with the command. They are public
+ * because they cross modules, and no provider needs them: {@link
+ * io.github.election4j.spi.ElectionEngine}, {@link io.github.election4j.spi.ElectionPlan}, {@link
+ * io.github.election4j.spi.StartOptions}, {@link io.github.election4j.spi.RecoveryPlan}, {@link
+ * io.github.election4j.spi.ReplicaList} and {@link io.github.election4j.spi.ElectionProperties}.
+ *
+ * <h2>Tests</h2>
+ *
+ * <p>The test-jar of this module has an abstract test class for the contract of a transport and of
+ * a vote store, with a test for each sentence.
  */
 package io.github.election4j.spi;

@@ -23,7 +23,7 @@ import javax.management.NotificationBroadcasterSupport;
 /** Reads the status of a member and passes admin commands to it. */
 final class ElectionBean extends NotificationBroadcasterSupport implements ElectionMXBean {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
   private final Election election;
   private final String group;
@@ -106,32 +106,32 @@ final class ElectionBean extends NotificationBroadcasterSupport implements Elect
 
   @Override
   public double getLeaseRemaining() {
-    return Counts.seconds(election.status().leaseRemaining());
+    return seconds(election.status().leaseRemaining());
   }
 
   @Override
   public double getLeaseMargin() {
-    return election.status().leaseMargin().map(Counts::seconds).orElse(Double.NaN);
+    return election.status().leaseMargin().map(ElectionBean::seconds).orElse(Double.NaN);
   }
 
   @Override
   public double getHeartbeatInterval() {
-    return Counts.seconds(election.timing().heartbeatInterval());
+    return seconds(election.timing().heartbeatInterval());
   }
 
   @Override
   public double getMinElectionTimeout() {
-    return Counts.seconds(election.timing().minElectionTimeout());
+    return seconds(election.timing().minElectionTimeout());
   }
 
   @Override
   public double getMaxElectionTimeout() {
-    return Counts.seconds(election.timing().maxElectionTimeout());
+    return seconds(election.timing().maxElectionTimeout());
   }
 
   @Override
   public double getRpcTimeout() {
-    return Counts.seconds(election.timing().rpcTimeout());
+    return seconds(election.timing().rpcTimeout());
   }
 
   @Override
@@ -161,41 +161,39 @@ final class ElectionBean extends NotificationBroadcasterSupport implements Elect
 
   @Override
   public Map<String, Double> getCounters() {
-    Map<String, Double> counters = Counts.of(election.status().counters());
-    TaskStatus tasks = election.tasks();
-    counters.put("tasks.failures", (double) tasks.failures());
-    counters.put("tasks.failing", tasks.failing() ? 1.0 : 0.0);
-    counters.put("tasks.hanging", tasks.hanging() ? 1.0 : 0.0);
-    counters.put("tasks.runsCutShort", (double) election.runsCutShort());
-    return counters;
+    return election.namedCounters().byPath();
   }
 
   @Override
   public String resign() {
-    return ordered(() -> election.resign(PATIENCE));
+    return execute(() -> election.resign(COMMAND_TIMEOUT));
   }
 
   @Override
   public String transferTo(String successor) {
-    return ordered(() -> election.transferTo(successor, PATIENCE));
+    return execute(() -> election.transferTo(successor, COMMAND_TIMEOUT));
   }
 
-  private interface Order {
+  private interface Command {
 
-    Leader leader() throws InterruptedException, TimeoutException;
+    Leader run() throws InterruptedException, TimeoutException;
   }
 
   /**
    * A console may not have this library's classes, so faults are thrown as an exception of the JDK.
    */
-  private static String ordered(Order order) {
+  private static String execute(Command command) {
     try {
-      return order.leader().id();
+      return command.run().id();
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while waiting for the next leader");
     } catch (ElectionException | TimeoutException refused) {
       throw new IllegalStateException(refused.getMessage());
     }
+  }
+
+  private static double seconds(Duration time) {
+    return time.toNanos() / 1e9;
   }
 }

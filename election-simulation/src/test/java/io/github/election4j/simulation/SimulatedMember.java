@@ -122,11 +122,11 @@ final class SimulatedMember {
   /** Shows the checker the view that readers see now. */
   void check() {
     checker.onView(view.current());
-    checker.onTiming(driver.timing());
+    checker.onTiming(driver.times().timing());
   }
 
   boolean hasConfiguredTimes() {
-    return driver.timing().equals(settings.timing());
+    return driver.times().timing().equals(settings.timing());
   }
 
   NodeView view() {

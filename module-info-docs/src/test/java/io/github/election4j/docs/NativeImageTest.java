@@ -49,25 +49,7 @@ class NativeImageTest {
     assertTrue(providers >= 5, "providers: " + providers);
   }
 
-  @Test
-  @DisplayName("the metadata of the JMX plug-in names each record of the counters")
-  void counters() throws IOException {
-    assertNamesRecords(
-        LIBRARY.stream()
-            .filter(it -> it.descriptor().name().endsWith(".jmx"))
-            .findAny()
-            .orElseThrow(),
-        ElectionCounters.class);
-  }
 
-  private static void assertNamesRecords(ModuleReference jmx, Class<?> type) throws IOException {
-    if (type.isRecord()) {
-      assertNames(jmx, "reflect-config.json", type.getName() + "\", \"allRecordComponents\": true");
-      for (RecordComponent part : type.getRecordComponents()) {
-        assertNamesRecords(jmx, part.getType());
-      }
-    }
-  }
 
   private static void assertNames(ModuleReference module, String file, String text)
       throws IOException {

@@ -54,7 +54,7 @@ public final class CloseSequence {
     // which was under way, after which the machine only begins to wait for the tasks.
     handedOver =
         CompletableFuture.anyOf(
-            driver.retire().thenCompose(retired -> view.when(CloseSequence::doesNotLead)), ended);
+            driver.beginClose().thenCompose(begun -> view.when(CloseSequence::doesNotLead)), ended);
   }
 
   /** Makes the member ineligible for good, so that it hands over if it leads. For any thread. */

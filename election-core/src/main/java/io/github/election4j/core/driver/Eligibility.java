@@ -18,11 +18,23 @@ public final class Eligibility {
   /** Each reason is set and cleared by one owner, so none takes back another's. */
   public enum Reason {
     /** The application has said so. */
-    APPLICATION,
-    /** A task has failed, and its policy keeps the member out for a while. */
-    TASK_FAILED,
+    APPLICATION("application"),
+
+ /** A task has failed, and its policy keeps the member out for a while. */
+    TASK_FAILED("task-failed"),
     /** A task of an earlier leadership has not ended, so it could not run in a new one. */
-    TASK_HANGS
+    TASK_HANGS("task-hangs");
+
+    private final String key;
+
+    Reason(String key) {
+      this.key = key;
+    }
+
+    /** The name in reports to operators. Scripts depend on it. */
+    public String key() {
+      return key;
+    }
   }
 
   private final Consumer<Input> submit;

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.driver;
 
+import java.util.Set;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.LeadershipTask;
@@ -86,11 +87,11 @@ public final class GroupDriver {
   private final SerialExecutor executor;
   private final Outputs outputs;
   private final PublishedView view;
-  private final MachineSettings times;
-  private final long intervalNanos;
+  private final MachineSettings machineSettings;
+  
 
   private final SuspensionDetector suspensions;
-  private final ElectionTimer timer;
+  private final TimerPolicy timer;
   private final PeerDirectory peers;
   private final Stretcher stretcher;
   private final CampaignQueue campaigns;
@@ -115,16 +116,6 @@ public final class GroupDriver {
   /** Volatile: the timer's thread reads it in {@link #tick}. */
   private volatile boolean released;
 
-  /** The time of the latest {@link Effect.ArmTimer}, and whether beats postpone it. */
-  private long armedNanos;
-
-  private boolean timerSlides;
-
-  /**
-   * Whether the timer has fired, and the machine is not told while its pre-votes wait for a permit.
-   */
-  private boolean timerPostponed;
-
   /** The member takes no part before {@link #start}. {@code view} has the machine's first view. */
   public GroupDriver(
       Environment environment,
@@ -137,8 +128,8 @@ public final class GroupDriver {
     this.platform = environment.platform();
     this.outputs = outputs;
     this.view = view;
-    times = machine.settings();
-    intervalNanos = settings.timing().heartbeatInterval().toNanos();
+    machineSettings = machine.settings();
+    
     Scheduler scheduler = environment.scheduler();
     GroupListener listener = outputs.listener();
     RepetitionRules rules = machine.repetition();
@@ -146,8 +137,8 @@ public final class GroupDriver {
     context =
         new DriverContext(platform, scheduler, executor, settings, log, listener, this::process);
     // A shorter suspension ends within the lease.
-    suspensions = new SuspensionDetector(platform, times.leaseNanos() / 2);
-    timer = new ElectionTimer(platform, scheduler, executor, intervalNanos, new TimerEvents());
+    suspensions = new SuspensionDetector(platform, machineSettings.leaseNanos() / 2);
+    
     peers =
         new PeerDirectory(
             machine.self().id(), machine.isReplica(), outputs.transport(), listener, log);
@@ -155,12 +146,13 @@ public final class GroupDriver {
         new Stretcher(environment.delays(), machine, settings.timing(), view, peers, listener);
     campaigns =
         new CampaignQueue(
-            context, environment.campaigns(), machine.self(), peers, this::resumeTimer);
-    heartbeats = new HeartbeatRepeater(view, platform, machine.leaseRenewal(), times);
+            context, environment.campaigns(), machine.self(), peers, this::onPermitGranted);
+    heartbeats = new HeartbeatRepeater(view, platform, machine.leaseRenewal(), machineSettings);
     client =
         new PeerClient(
             context, outputs.transport(), rules, peers, campaigns, heartbeats, stretcher);
     replies = new ReplyRepeater(platform, rules);
+    timer = new TimerPolicy(context, view, stretcher, new TimerPolicy.Beats(heartbeats, replies, client), campaigns, new TimerSteps());
     requests = new PendingRequests(rules, replies, peers, listener);
     eligibility = new Eligibility(context::submit, listener::onEligibilityChanged);
     tasks =
@@ -169,7 +161,7 @@ public final class GroupDriver {
             this::hasEnded,
             outputs.launcher(),
             this::announce,
-            new TaskEligibility(context, eligibility, view::current, stretcher::inForce),
+            new TaskEligibility(context, eligibility, view::current, () -> times().timing()),
             this::checkInactive);
     lifecycle = new LeadershipLifecycle(view, tasks, outputs.events(), listener, platform);
   }
@@ -289,7 +281,7 @@ public final class GroupDriver {
    * Makes the member ineligible for good. Completes after the step, and for a replica when it has
    * left its cluster.
    */
-  CompletableFuture<?> retire() {
+  CompletableFuture<?> beginClose() {
     tasks.calls().onCloseBegun();
     stretcher.onBusy(platform.nanoTime());
     return CompletableFuture.allOf(steering.leave(), changeEligibility(eligibility::close));
@@ -306,7 +298,12 @@ public final class GroupDriver {
   }
 
   public boolean isEligible() {
-    return eligibility.reasons().isEmpty();
+    return ineligibility().isEmpty();
+  }
+
+  /** The reasons for which the member may not lead at present. */
+  public Set<Eligibility.Reason> ineligibility() {
+    return eligibility.reasons();
   }
 
   /** Runs a task whenever this member leads, or in its next leadership only. */
@@ -363,11 +360,10 @@ public final class GroupDriver {
 
   /** How long a task that ignores its interrupt may still rely on this member's latest lease. */
   public Duration leaseLeft() {
-    return Duration.ofNanos(view.leaseLeftNanos(times, platform.nanoTime()));
+    return Duration.ofNanos(view.leaseLeftNanos(machineSettings, platform.nanoTime()));
   }
 
-  /** The times in force. */
-  public ElectionSettings.Timing timing() {
+  public TimesInForce times() {
     return stretcher.inForce();
   }
 
@@ -401,10 +397,10 @@ public final class GroupDriver {
       if (hasEnded() || machine.ignores(input)) {
         return;
       }
-      // These confirmations have renewed the published lease. A machine that got another input
-      // first would find its own lease expired, and step down.
-      boolean confirmations = input instanceof Input.HeartbeatsAcked;
-      if (confirmations) {
+      // Safety: beats that were drained come first. A follower that got another input before them
+      // could vote without knowing its promise, and a leader would find its lease expired.
+      boolean beats = input instanceof Input.HeartbeatsAcked || input instanceof Input.LeaderHeard;
+      if (beats) {
         step(input);
       }
       OptionalLong jump = suspensions.jump();
@@ -417,13 +413,10 @@ public final class GroupDriver {
       if (machine.needsWallClock() && !(input instanceof Input.Started)) {
         stepAfterBeats(new Input.WallClockRead(platform.wallTime().toEpochMilli()));
       }
-      if (!confirmations) {
+      if (!beats) {
         stepAfterBeats(input);
       }
-      if (timerPostponed && !campaigns.areWaiting()) {
-        timerPostponed = false;
-        stepAfterBeats(new Input.TimerFired());
-      }
+      timer.takePostponed().ifPresent(this::stepAfterBeats);
     } catch (Throwable failure) {
       // Whatever it was, the member fails and not the process (design, section 3 rule 9,
       // Invariants).
@@ -458,7 +451,7 @@ public final class GroupDriver {
       stretcher.onLeaseExpired(now);
     }
     stretcher.onStep(input, now);
-    timerSlides = machine.repetition().timerSlides(now);
+    timer.onStep(machine.repetition().timerSlides(now));
     context.listener().onStep(input, now, effects);
     for (Effect effect : effects) {
       context.listener().onEffect(effect);
@@ -467,7 +460,7 @@ public final class GroupDriver {
         case Effect.Respond respond -> requests.respond(input, respond);
         case Effect.Call call -> client.call(call);
         case Effect.CallNonMember call -> client.callNonMember(call);
-        case Effect.ArmTimer arm -> armTimer(arm.atNanos());
+        case Effect.ArmTimer arm -> timer.arm(arm.atNanos());
         case Effect.Publish publish -> publish(publish.view());
         case Effect.StopRepeating ignored -> heartbeats.endAll();
         case Effect.Announce announce -> lifecycle.announce(announce, before, now);
@@ -544,54 +537,28 @@ public final class GroupDriver {
 
   // ---- time
 
-  private void armTimer(long atNanos) {
-    armedNanos = atNanos;
-    timer.set(alignIfLeading(atNanos));
-  }
+  private final class TimerSteps implements TimerPolicy.Steps {
 
-  private long alignIfLeading(long atNanos) {
-    return view.current().lease().held()
-        ? ElectionTimer.alignToBeat(atNanos, intervalNanos)
-        : atNanos;
-  }
-
-  private final class TimerEvents implements ElectionTimer.Listener {
-
-    /** Beats since the last step mostly just postpone the timer, which then needs no step. */
     @Override
-    public void beforeCheck(long lateNanos) {
-      long now = platform.nanoTime();
-      stretcher.onDelay(Delay.Kind.TIMER, lateNanos, now);
-      applyStretch();
-      heartbeats.markRunning(now);
-      boolean follows = replies.isRepeating();
-      if (follows ? replies.unreportedNanos() == 0 : !heartbeats.hasNewAcks()) {
-        return;
-      }
+    public void process(Input input) {
+      GroupDriver.this.process(input);
+    }
+
+    @Override
+    public void processBeats() {
+      (replies.isRepeating() ? replies.drain() : heartbeats.drainAcks()).ifPresent(this::process);
+    }
+
+    @Override
+    public void applyStretch() {
+      GroupDriver.this.applyStretch();
+    }
+
+    @Override
+    public boolean reportSuspension() {
       OptionalLong jump = suspensions.jump();
-      if (jump.isPresent()) {
-        process(new Input.ClockJumped(jump.getAsLong()));
-      } else if (timerSlides && follows) {
-        timer.set(armedNanos + replies.unreportedNanos());
-      } else if (timerSlides && client.needsNoHeartbeat()) {
-        timer.set(alignIfLeading(view.current().lease().untilNanos()));
-      } else {
-        process(new Input.TimerFired());
-      }
-    }
-
-    /** A machine that saw its timer while its pre-votes wait would only ask for more of them. */
-    @Override
-    public void onDeadline() {
-      timerPostponed = campaigns.areWaiting();
-      if (!timerPostponed) {
-        process(new Input.TimerFired());
-      }
-    }
-
-    @Override
-    public void onLate(long lateNanos) {
-      context.listener().onTimerLate(lateNanos);
+      jump.ifPresent(nanos -> process(new Input.ClockJumped(nanos)));
+      return jump.isPresent();
     }
   }
 
@@ -599,12 +566,8 @@ public final class GroupDriver {
     stretcher.nextInput(platform.nanoTime()).ifPresent(this::process);
   }
 
-  /** The waiting pre-votes are about to be sent, so a postponed timer runs again. */
-  private void resumeTimer() {
-    if (timerPostponed && !released) {
-      timerPostponed = false;
-      timer.set(platform.nanoTime() + intervalNanos);
-    }
+  private void onPermitGranted() {
+    timer.onPermitGranted();
   }
 
   /**
@@ -616,7 +579,7 @@ public final class GroupDriver {
       executor.execute(this::release);
       return !released;
     }
-    if (timer.lateNanos() > HeartbeatRepeater.STALL_LEASES * times.leaseNanos()) {
+    if (timer.lateNanos() > HeartbeatRepeater.STALL_LEASES * machineSettings.leaseNanos()) {
       broken |= platform.isHeapFull();
       executor.execute(timer::checkDeadline);
     }

@@ -51,13 +51,16 @@ public interface GroupListener {
   default void onEligibilityChanged(Set<Eligibility.Reason> reasons) {}
 
   /** This member has other times in force: its own stretched ones, or those of its leader. */
-  default void onTimingChanged(Timing inForce) {}
+  default void onTimesChanged(TimesInForce inForce) {}
 
   /**
    * The times with which this process leads and campaigns have changed, because {@code longest} is
    * now its longest recent delay. Only the first election that notices calls this.
    */
-  default void onStretched(Timing before, Timing after, Delay longest) {}
+  default void onStretched(TimesInForce before, TimesInForce after, Delay longest) {}
+
+  /** Adds one to a counter. On any thread. */
+  default void count(Counter counter) {}
 
   /** Once a second while the member runs. On the timer's thread, outside of steps. */
   void onTick();

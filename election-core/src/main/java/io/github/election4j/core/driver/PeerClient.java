@@ -91,7 +91,7 @@ final class PeerClient {
             peer, request, timeoutOf(call, peer), repeatable && !stretcher.isTooSlowToRepeat(peer));
     if (request instanceof PeerRequest.PreVoteRequest
         || request instanceof PeerRequest.TimeoutNow) {
-      campaigns.sendWithPermit(peer, stretcher.inForce().maxElectionTimeout(), rpc::send);
+      campaigns.sendWithPermit(peer, stretcher.inForce().timing().maxElectionTimeout(), rpc::send);
     } else {
       rpc.send();
     }
@@ -129,7 +129,7 @@ final class PeerClient {
    * times must stretch.
    */
   private Duration timeoutOf(Effect.Call call, Peer peer) {
-    Timing inForce = stretcher.inForce();
+    Timing inForce = stretcher.inForce().timing();
     Duration longest = stretcher.ceiling().rpcTimeout();
     if (call.timeoutNanos() > 0) {
       return Duration.ofNanos(Math.max(call.timeoutNanos(), longest.toNanos()));
@@ -241,7 +241,7 @@ final class PeerClient {
               () -> {
                 long now = clock.nanoTime();
                 peer.onResult(request.header().round(), failedNanos);
-                Duration inForce = stretcher.inForce().rpcTimeout();
+                Duration inForce = stretcher.inForce().timing().rpcTimeout();
                 boolean late = now - sentNanos >= inForce.toNanos() / 2;
                 if (failedNanos.isEmpty()) {
                   peer.onReply(late);

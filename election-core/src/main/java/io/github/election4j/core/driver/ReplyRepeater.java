@@ -92,6 +92,15 @@ final class ReplyRepeater {
       end();
     }
     // Safety: read after the end, or the leader could count a beat that our promise omits.
+    return drain(current);
+  }
+
+  /** The same input while the repetition goes on. The machine must get it before any other. */
+  Optional<Input> drain() {
+    return drain(repetition.orElseThrow());
+  }
+
+  private Optional<Input> drain(Repetition current) {
     long heardNanos = current.heardNanos;
     if (heardNanos == current.reportedNanos) {
       return Optional.empty();

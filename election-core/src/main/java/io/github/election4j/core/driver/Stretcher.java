@@ -47,8 +47,7 @@ final class Stretcher {
   private volatile long measuredNanos;
   private volatile long writtenTerm;
   private boolean running;
-  private volatile long inForceNanos;
-  private volatile Timing inForce;
+  private volatile TimesInForce inForce;
 
   Stretcher(
       DelayTracker delays,
@@ -69,9 +68,8 @@ final class Stretcher {
     wantedNanos = settings.promiseNanos();
     measuredNanos = settings.promiseNanos();
     leader = new FollowedLeader(machine, delays);
-    ceiling = timingOf(settings.maxPromiseNanos());
-    inForceNanos = settings.promiseNanos();
-    inForce = configured;
+    ceiling = timesOf(settings.maxPromiseNanos()).timing();
+ inForce = new TimesInForce(settings.promiseNanos(), configured);
   }
 
   // ---- signs of delay
@@ -140,7 +138,7 @@ final class Stretcher {
           default -> false;
         };
     if (ofCandidacy
-        && tookNanos >= inForce.rpcTimeout().toNanos()
+        && tookNanos >= inForce.timing().rpcTimeout().toNanos()
         && view.current().leader().isEmpty()) {
       onDelay(Delay.Kind.QUORUM, tookNanos, nowNanos);
     }
@@ -190,7 +188,7 @@ final class Stretcher {
     long measured = rule.promiseFor(longest.nanos());
     measuredNanos = measured;
     if (measured != before && delays.isFirstToReport(settings, measured)) {
-      listener.onStretched(timingOf(before), timingOf(measured), longest);
+      listener.onStretched(timesOf(before), timesOf(measured), longest);
     }
     long wanted = Math.max(measured, inheritedNanos(nowNanos));
     if (wanted == wantedNanos) {
@@ -203,7 +201,7 @@ final class Stretcher {
   /** A leader must not grow to an inherited promise: its followers would take that as measured. */
   private long inheritedNanos(long nowNanos) {
     long nanos = leader.inheritedNanos(nowNanos);
-    return view.current().role() == Role.LEADER ? Math.min(nanos, inForceNanos) : nanos;
+    return view.current().role() == Role.LEADER ? Math.min(nanos, inForce.promiseNanos()) : nanos;
   }
 
   /** Reads the machine after a step, before the effects of that step are executed. */
@@ -215,19 +213,19 @@ final class Stretcher {
       onBusy(nowNanos);
     }
     leader.onStep(input, nowNanos);
-    if (promiseInForceNanos != inForceNanos) {
-      inForceNanos = promiseInForceNanos;
-      inForce = timingOf(promiseInForceNanos);
-      listener.onTimingChanged(inForce);
+    if (promiseInForceNanos != inForce.promiseNanos()) {
+      listener.count(promiseInForceNanos > inForce.promiseNanos() ? Counter.TIMES_STRETCHED : Counter.TIMES_SHORTENED);
+      inForce = timesOf(promiseInForceNanos);
+      listener.onTimesChanged(inForce);
     }
   }
 
   boolean isTooSlowToRepeat(Peer peer) {
-    return rule.isDistant(peer.roundTripNanos(), inForceNanos);
+    return rule.isDistant(peer.roundTripNanos(), inForce.promiseNanos());
   }
 
   /** For any thread. */
-  Timing inForce() {
+  TimesInForce inForce() {
     return inForce;
   }
 
@@ -235,21 +233,12 @@ final class Stretcher {
     return ceiling;
   }
 
-  /** The machine's configured interval is a little shorter: see {@link ElectionTimer}. */
   long heartbeatNanosFor(long promiseNanos) {
-    return Math.max(
-        configured.heartbeatInterval().toNanos(), settings.heartbeatNanosFor(promiseNanos));
+    return TimesInForce.heartbeatNanos(promiseNanos, configured, settings);
   }
 
-  private Timing timingOf(long promiseNanos) {
-    return new Timing(
-        Duration.ofNanos(heartbeatNanosFor(promiseNanos)),
-        stretched(configured.minElectionTimeout(), promiseNanos),
-        stretched(configured.maxElectionTimeout(), promiseNanos),
-        stretched(configured.rpcTimeout(), promiseNanos));
+  private TimesInForce timesOf(long promiseNanos) {
+    return TimesInForce.of(promiseNanos, configured, settings);
   }
 
-  private Duration stretched(Duration time, long promiseNanos) {
-    return Duration.ofNanos(settings.stretched(time.toNanos(), promiseNanos));
-  }
 }

@@ -68,10 +68,6 @@ final class HealthCheck {
     replica = true;
   }
 
-  /** The reasons for which this member is not eligible. */
-  Set<Eligibility.Reason> ineligible() {
-    return ineligible;
-  }
 
   void setIneligible(Set<Eligibility.Reason> reasons) {
     ineligible = reasons;

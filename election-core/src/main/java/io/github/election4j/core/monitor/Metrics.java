@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.monitor;
 
+import io.github.election4j.core.driver.Counter;
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionCounters.Answers;
 import io.github.election4j.ElectionCounters.Defeat;
@@ -51,6 +52,7 @@ final class Metrics {
   private final Map<Evidence, Long> evidence = new ConcurrentSkipListMap<>();
   private final Map<Refusal, Long> requestsRefused = new ConcurrentSkipListMap<>();
   private final Map<Refusal, Long> repliesRefused = new ConcurrentSkipListMap<>();
+  private final Map<Counter, Long> others = new ConcurrentSkipListMap<>();
   private volatile TimeWithoutLeader withoutLeader;
 
   // Used within steps only.
@@ -83,6 +85,14 @@ final class Metrics {
         new Messages(requestsRefused, repliesRefused, evidence, transport),
         writes,
         events);
+  }
+
+  void increment(Counter counter) {
+    increment(others, counter);
+  }
+
+  long get(Counter counter) {
+    return others.getOrDefault(counter, 0L);
   }
 
   void onEvent(ElectionEvent event, Cause cause) {
@@ -126,7 +136,9 @@ final class Metrics {
       case SUSPENDED -> Loss.SUSPENDED;
       case CLOSED -> Loss.CLOSED;
       case FAILED -> Loss.FAILED;
-      default -> Loss.HANDED_OVER;
+      case RESIGNED, RECONFIGURED, FOUNDERS_DIFFER, NOT_ELIGIBLE -> Loss.HANDED_OVER;
+      // No leadership ends for one of these.
+      case NONE, NO_LEADER, HAND_OVER, ELECTED, TIMED_OUT, REFUSED, BEFORE_OWN_VOTE -> Loss.HANDED_OVER;
     };
   }
 
@@ -136,7 +148,7 @@ final class Metrics {
       case REFUSED -> Defeat.REFUSED;
       case OVERTAKEN -> Defeat.OVERTAKEN;
       case BEFORE_OWN_VOTE -> Defeat.BEFORE_OWN_VOTE;
-      default -> Defeat.INTERRUPTED;
+      case NONE, NO_LEADER, HAND_OVER, ELECTED, LEASE_ENDED, RESIGNED, RESET, SUSPENDED, RECONFIGURED, FOUNDERS_DIFFER, NOT_ELIGIBLE, CLOSED, FAILED -> Defeat.INTERRUPTED;
     };
   }
 

@@ -4,6 +4,9 @@
  */
 package io.github.election4j.core.monitor;
 
+import io.github.election4j.NamedCounters;
+import io.github.election4j.core.driver.Counter;
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionCounters.Events;
 import io.github.election4j.ElectionEvent;
@@ -71,7 +74,7 @@ public final class Monitor implements GroupListener {
   private final Clock clock;
   private final MemberLog log;
   private final Sources sources;
-  private final TimesInForce times;
+  private final Thresholds thresholds;
 
   private final PeerTable peers = new PeerTable();
   private final LeaderSilence leaderSilence;
@@ -103,11 +106,11 @@ public final class Monitor implements GroupListener {
     this.clock = clock;
     this.log = log;
     this.sources = sources;
-    times = new TimesInForce(machineSettings, settings.timing());
+    thresholds = new Thresholds(machineSettings, new TimesInForce(machineSettings.promiseNanos(), settings.timing()));
     leaderSilence =
         new LeaderSilence(
             settings.timing().heartbeatInterval().toNanos(),
-            times::longLeaderSilenceNanos,
+            thresholds::longLeaderSilenceNanos,
             clock.nanoTime());
     leaderChanges = new LeaderChanges(self.id(), leaderSilence);
     metrics = new Metrics(clock);
@@ -117,7 +120,7 @@ public final class Monitor implements GroupListener {
             self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
     silenceWarnings =
         new SilenceWarnings(
-            self, times::longSilenceNanos, peers, leaderSilence, health, this::warn, log::info);
+            self, thresholds::longSilenceNanos, peers, leaderSilence, health, this::warn, log::info);
   }
 
   /** Called once, before the driver starts. The driver orders warnings with its other events. */
@@ -166,21 +169,21 @@ public final class Monitor implements GroupListener {
         Configurations.of(view.cluster().configuration()),
         others,
         health.missingVoters(view, others),
-        health.trouble(view),
-        metrics.counters(transportCounters(), latency.writes(), sources.events().get()),
+        health.trouble(view), counters(),
         view.cluster().failure());
   }
 
-  /** The counters of a status and the times in force, by the names that operators read. */
-  public Map<String, Long> byName(ElectionCounters counters) {
-    Timing inForce = times.timing();
-    return CounterNames.byName(
-        counters,
-        tasks.get(),
-        runsCutShort.getAsLong(),
-        inForce,
-        Duration.ofNanos(times.promiseNanos(inForce)),
-        health.ineligible());
+  /** All counters: those of a status, of the tasks, and each {@link Counter}. */
+  public NamedCounters namedCounters() {
+    NamedCounters named = NamedCounters.of(counters(), tasks.get(), runsCutShort.getAsLong());
+    for (Counter counter : Counter.values()) {
+      named = named.with(counter.key(), metrics.get(counter));
+    }
+    return named;
+  }
+
+  private ElectionCounters counters() {
+    return metrics.counters(transportCounters(), latency.writes(), sources.events().get());
   }
 
   public ElectionHealth health() {
@@ -287,18 +290,21 @@ public final class Monitor implements GroupListener {
   }
 
   @Override
-  public void onTimingChanged(Timing inForce) {
-    times.set(inForce);
-    leaderSilence.setInterval(inForce.heartbeatInterval().toNanos());
+  public void onTimesChanged(TimesInForce inForce) {
+    thresholds.follow(inForce);
+    leaderSilence.setInterval(inForce.timing().heartbeatInterval().toNanos());
   }
 
   @Override
-  public void onStretched(Timing before, Timing after, Delay longest) {
-    long beforeNanos = times.promiseNanos(before);
-    long afterNanos = times.promiseNanos(after);
+  public void onStretched(TimesInForce before, TimesInForce after, Delay longest) {
     log.info(
-        afterNanos > beforeNanos ? "stretched" : "shortened",
-        () -> OperatorMessages.timesChanged(beforeNanos, afterNanos, after, longest));
+        after.promiseNanos() > before.promiseNanos() ? "stretched" : "shortened",
+        () -> OperatorMessages.timesChanged(before, after, longest));
+  }
+
+  @Override
+  public void count(Counter counter) {
+    metrics.increment(counter);
   }
 
   @Override
@@ -347,7 +353,7 @@ public final class Monitor implements GroupListener {
   private boolean isRefusedStretch(PeerRequest request, Verdict verdict) {
     return verdict == Verdict.IMPLAUSIBLE
         && request instanceof PeerRequest.Heartbeat heartbeat
-        && times.isAboveCeiling(heartbeat.promiseNanos())
+        && thresholds.isAboveCeiling(heartbeat.promiseNanos())
         && sources
             .view()
             .current()
@@ -407,7 +413,7 @@ public final class Monitor implements GroupListener {
     private final PeerStats stats;
     private final Metrics metrics = Monitor.this.metrics;
     private final LeaderSilence leaderSilence = Monitor.this.leaderSilence;
-    private final long leastToleratedNanos = times.leastToleratedNanos();
+    private final long leastToleratedNanos = thresholds.leastToleratedNanos();
 
     PeerEvents(PeerStats stats) {
       this.stats = stats;
@@ -431,7 +437,7 @@ public final class Monitor implements GroupListener {
 
     @Override
     public void onCallFailed(PeerRequest request, IOException reason, long nowNanos) {
-      stats.onCallFailed(reason, nowNanos, times.longSilenceNanos());
+      stats.onCallFailed(reason, nowNanos, thresholds.longSilenceNanos());
       if (request instanceof PeerRequest.Heartbeat) {
         metrics.onHeartbeatFailed();
       }
@@ -454,7 +460,7 @@ public final class Monitor implements GroupListener {
     }
 
     private void checkRoundTrip(long tookNanos) {
-      if (tookNanos > leastToleratedNanos && tookNanos > times.toleratedNanos()) {
+      if (tookNanos > leastToleratedNanos && tookNanos > thresholds.toleratedNanos()) {
         latency.onReplyLate(stats.id(), tookNanos);
         metrics.onHeartbeatLate();
         observe(new Observation.AnswerLate(term(), stats.id(), Duration.ofNanos(tookNanos)));

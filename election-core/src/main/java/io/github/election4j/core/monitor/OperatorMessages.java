@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.monitor;
 
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
@@ -301,15 +302,15 @@ public final class OperatorMessages {
   }
 
   /** The line for a change of the promise. {@code longest} is the longest recent delay. */
-  static String timesChanged(long beforeNanos, long afterNanos, Timing after, Delay longest) {
-    boolean stretched = afterNanos > beforeNanos;
+  static String timesChanged(TimesInForce before, TimesInForce after, Delay longest) {
+    boolean stretched = after.promiseNanos() > before.promiseNanos();
     return "%s the lease promise from %d ms to %d ms (election timeout %d to %d ms): %s."
         .formatted(
             stretched ? "Stretched" : "Shortened",
-            TimeUnit.NANOSECONDS.toMillis(beforeNanos),
-            TimeUnit.NANOSECONDS.toMillis(afterNanos),
-            after.minElectionTimeout().toMillis(),
-            after.maxElectionTimeout().toMillis(),
+            TimeUnit.NANOSECONDS.toMillis(before.promiseNanos()),
+            TimeUnit.NANOSECONDS.toMillis(after.promiseNanos()),
+            after.timing().minElectionTimeout().toMillis(),
+            after.timing().maxElectionTimeout().toMillis(),
             stretched ? describe(longest) : "no recent delay needs the longer promise");
   }
 

@@ -4,6 +4,9 @@
  */
 package io.github.election4j.core.runtime;
 
+import io.github.election4j.core.driver.Eligibility;
+import io.github.election4j.core.driver.TimesInForce;
+import io.github.election4j.report.MemberReport;
 import static java.util.Objects.requireNonNullElse;
 
 import io.github.election4j.ElectionException;
@@ -101,7 +104,15 @@ final class AdminHandler {
         self,
         status.diagnosis().map(AdminHandler::clip),
         status.peers().stream().map(AdminHandler::report).toList(),
-        parts.monitor().byName(status.counters()));
+        ownReport().encode());
+  }
+
+  private MemberReport ownReport() {
+    TimesInForce times = parts.driver().times();
+    return new MemberReport(
+        election.namedCounters().byName(),
+        Optional.of(MemberReport.Times.of(times.timing(), Duration.ofNanos(times.promiseNanos()))),
+        parts.driver().ineligibility().stream().sorted().map(Eligibility.Reason::key).toList());
   }
 
   private static PeerReport report(PeerStatus peer) {
@@ -141,7 +152,7 @@ final class AdminHandler {
   }
 
   /** Blocks until the command has ended. */
-  private OrderReply authorizeAndExecute(ControlRequest order, Origin origin)
+  private OrderReply authorizeAndExecute(ControlRequest command, Origin origin)
       throws RequestRefusedException {
     if (!isAllowed(origin)) {
       String detail =
@@ -150,19 +161,19 @@ final class AdminHandler {
       parts
           .log()
           .warning(
-              "admin command refused", "Admin command %s refused: %s.".formatted(order.getClass().getSimpleName(), detail));
+              "admin command refused", "Admin command %s refused: %s.".formatted(command.getClass().getSimpleName(), detail));
       return reply(Outcome.NOT_ALLOWED, detail);
     }
-    parts.log().info("admin command " + order.getClass().getSimpleName(), "Admin command received: " + order);
-    OrderReply reply = execute(order);
+    parts.log().info("admin command " + command.getClass().getSimpleName(), "Admin command received: " + command);
+    OrderReply reply = execute(command);
     parts.log().info("admin command " + reply.outcome(), "Admin command ended with %s: %s".formatted(reply.outcome(), reply.detail()));
     return reply;
   }
 
-  private OrderReply execute(ControlRequest order) throws RequestRefusedException {
+  private OrderReply execute(ControlRequest command) throws RequestRefusedException {
     Duration timeout = parts.settings().handOver().closeTimeout();
     try {
-      return switch (order) {
+      return switch (command) {
         case ControlRequest.StatusRequest ignored ->
             reply(Outcome.INVALID, "a status request is not an admin command");
         case ControlRequest.PeersRequest ignored ->

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.runtime;
 
+import io.github.election4j.NamedCounters;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Election;
@@ -89,7 +90,12 @@ final class DefaultElection implements Election {
 
   @Override
   public ElectionSettings.Timing timing() {
-    return parts.driver().timing();
+    return parts.driver().times().timing();
+  }
+
+  @Override
+  public NamedCounters namedCounters() {
+    return parts.monitor().namedCounters();
   }
 
   @Override

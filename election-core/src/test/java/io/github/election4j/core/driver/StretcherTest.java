@@ -63,7 +63,7 @@ class StretcherTest {
   }
 
   private static boolean isStretched(VirtualMember member) {
-    return !member.driver.timing().equals(Timing.LOCAL);
+    return !member.driver.times().timing().equals(Timing.LOCAL);
   }
 
   @ParameterizedTest(name = "{0} ms")
@@ -74,7 +74,7 @@ class StretcherTest {
 
     pass(Duration.ofSeconds(10));
 
-    assertEquals(Timing.LOCAL, leader.driver.timing());
+    assertEquals(Timing.LOCAL, leader.driver.times().timing());
     assertEquals(1, leaderships());
   }
 
@@ -89,7 +89,7 @@ class StretcherTest {
     pass(Duration.ofSeconds(25));
     assertTrue(isStretched(leader));
     pass(Duration.ofSeconds(40));
-    assertEquals(Timing.LOCAL, leader.driver.timing());
+    assertEquals(Timing.LOCAL, leader.driver.times().timing());
     assertEquals(1, leaderships());
   }
 

@@ -118,7 +118,7 @@ class TaskPoliciesTest {
     assertInstanceOf(IOException.class, status.lastFailure().orElseThrow());
     assertTrue(leader.monitor.health().ready());
     assertTrue(leader.monitor.health().detail().contains("failed with java.io.IOException"));
-    assertEquals(1, leader.monitor.byName(leader.monitor.status().counters()).get("task-failures"));
+    assertEquals(1, leader.monitor.namedCounters().byName().get("task-failures"));
 
     resign(leader);
     pass(1);

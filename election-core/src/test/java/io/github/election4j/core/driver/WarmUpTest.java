@@ -60,7 +60,7 @@ class WarmUpTest {
     pass(Duration.ofSeconds(3));
 
     assertEquals(1, leader().view.current().term());
-    members.values().forEach(member -> assertEquals(Timing.LOCAL, member.driver.timing()));
+    members.values().forEach(member -> assertEquals(Timing.LOCAL, member.driver.times().timing()));
   }
 
   @Test
@@ -69,6 +69,6 @@ class WarmUpTest {
     start(Timing.LOCAL.minElectionTimeout(), CALM);
     pass(Duration.ofSeconds(1));
 
-    assertEquals(Timing.LOCAL, leader().driver.timing());
+    assertEquals(Timing.LOCAL, leader().driver.times().timing());
   }
 }

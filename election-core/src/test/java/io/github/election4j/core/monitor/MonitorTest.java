@@ -4,6 +4,8 @@
  */
 package io.github.election4j.core.monitor;
 
+import io.github.election4j.core.driver.Counter;
+import io.github.election4j.core.driver.TimesInForce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.ElectionCounters;
@@ -53,12 +55,10 @@ class MonitorTest {
 
   private static final MachineSettings SETTINGS =
       MachineSettings.of(ElectionSettings.DEFAULTS).stretchingUpTo(Duration.ofSeconds(2).toNanos());
-  private static final Timing STRETCHED =
-      new Timing(
+  private static final TimesInForce STRETCHED = new TimesInForce(600_000_000, new Timing(
           Duration.ofMillis(50),
           Duration.ofMillis(600),
-          Duration.ofMillis(1_200),
-          Duration.ofMillis(600));
+          Duration.ofMillis(1_200), Duration.ofMillis(600)));
   private static final Duration TOLERATED =
       Duration.ofNanos(new StretchRule(SETTINGS).toleratedNanos(SETTINGS.promiseNanos()));
   private static final long TOLERATED_NANOS = TOLERATED.toNanos();
@@ -183,12 +183,22 @@ class MonitorTest {
   @DisplayName("is late only if the stretched lease does not tolerate it")
   void lateForTheTimesInForce() {
     PeerListener peer = peer();
-    monitor.onTimingChanged(STRETCHED);
+    monitor.onTimesChanged(STRETCHED);
     peer.onReply(HEARTBEAT, REPLY, 0, Duration.ofMillis(440).toNanos());
     assertEquals(0, counted().heartbeats().late());
     peer.onReply(HEARTBEAT, REPLY, 0, Duration.ofMillis(441).toNanos());
     assertEquals(1, counted().heartbeats().late());
-    assertEquals(600_000, monitor.byName(counted()).get("lease-promise-micros"));
+    }
+
+  @Test
+  @DisplayName("has each further counter among the named ones")
+  void furtherCounters() {
+    for (Counter counter : Counter.values()) {
+      assertEquals(0, monitor.namedCounters().byName().get(counter.key()));
+      monitor.count(counter);
+      assertEquals(1, monitor.namedCounters().byName().get(counter.key()));
+      assertEquals(1.0, monitor.namedCounters().byPath().get(counter.key()));
+    }
   }
 
   @Test
@@ -196,7 +206,7 @@ class MonitorTest {
   void silenceForTheTimesInForce() {
     clock.pause(Duration.ofMillis(3_500));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());
-    monitor.onTimingChanged(STRETCHED);
+    monitor.onTimesChanged(STRETCHED);
     assertEquals(Condition.WELL, monitor.health().condition());
     clock.pause(Duration.ofMillis(100));
     assertEquals(Condition.LEADER_UNHEARD, monitor.health().condition());
@@ -227,8 +237,7 @@ class MonitorTest {
   @Test
   @DisplayName("asks for another promise after one line that gives the reason")
   void timesChanged() {
-    long shorter = Duration.ofMillis(150).toNanos();
-    long longer = Duration.ofMillis(600).toNanos();
+    TimesInForce shorter = new TimesInForce(150_000_000, Timing.LOCAL);
     Map.of(
             Delay.Kind.TIMER, "a timer woke up 85 ms late",
             Delay.Kind.QUORUM, "a quorum replied 85 ms late",
@@ -243,18 +252,18 @@ class MonitorTest {
                         + reason
                         + ".",
                     OperatorMessages.timesChanged(
-                        shorter, longer, STRETCHED, new Delay(kind, 85_000_000))));
+                        shorter, STRETCHED, new Delay(kind, 85_000_000))));
     assertEquals(
         "Shortened the lease promise from 600 ms to 150 ms (election timeout 150 to 300 ms): no"
             + " recent delay needs the longer promise.",
-        OperatorMessages.timesChanged(longer, shorter, Timing.LOCAL, Delay.NONE));
+        OperatorMessages.timesChanged(STRETCHED, shorter, Delay.NONE));
   }
 
   @Test
   @DisplayName("is not late if it keeps the stretched interval")
   void stretchedInterval() {
     PeerListener peer = peer();
-    monitor.onTimingChanged(Timing.WIDE);
+    monitor.onTimesChanged(new TimesInForce(2_000_000_000, Timing.WIDE));
     peer.onBeatHeard(HEARTBEAT, clock.nanoTime() + Timing.WIDE.heartbeatInterval().toNanos());
     assertEquals(List.of(), observations);
   }

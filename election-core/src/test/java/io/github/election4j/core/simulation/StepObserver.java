@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionEvent;
@@ -151,9 +152,9 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
   }
 
   @Override
-  public void onTimingChanged(Timing inForce) {
-    node.cluster().stretches().onTiming(timing, inForce);
-    timing = inForce;
+  public void onTimesChanged(TimesInForce inForce) {
+    node.cluster().stretches().onTiming(timing, inForce.timing());
+    timing = inForce.timing();
   }
 
   @Override

@@ -1,18 +1,16 @@
 /*
  * Copyright 2026 The Election4j Authors
- * SPDX-License-Identifier: Apache-2.0
- */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.StretchRule;
 
 /**
- * The monitor's thresholds that follow the times in force. With the configured ones a healthy
- * cluster would cause warnings as soon as it has stretched its times. For any thread.
+ * The monitor's thresholds, which follow the times in force. With the configured times a healthy
+ * cluster would cause warnings as soon as it has stretched them. For any thread.
  */
-final class TimesInForce {
+final class Thresholds {
 
   /**
    * A peer or leader causes a warning when it is silent for this many longest election timeouts.
@@ -26,33 +24,31 @@ final class TimesInForce {
   private final long configuredSilenceNanos;
   private final MachineSettings settings;
   private final StretchRule rule;
-  private volatile Timing timing;
+  private volatile TimesInForce inForce;
 
-  TimesInForce(MachineSettings settings, Timing configured) {
+  Thresholds(MachineSettings settings, TimesInForce configured) {
     this.settings = settings;
     rule = new StretchRule(settings);
-    timing = configured;
-    configuredSilenceNanos = LONG_SILENCE_TIMEOUTS * configured.maxElectionTimeout().toNanos();
+    inForce = configured;
+    configuredSilenceNanos = LONG_SILENCE_TIMEOUTS * configured.timing().maxElectionTimeout().toNanos();
   }
 
-  void set(Timing inForce) {
-    timing = inForce;
+  void follow(TimesInForce times) {
+    inForce = times;
   }
 
   long longSilenceNanos() {
-    return LONG_SILENCE_TIMEOUTS * timing.maxElectionTimeout().toNanos();
+    return LONG_SILENCE_TIMEOUTS * inForce.timing().maxElectionTimeout().toNanos();
   }
 
   /** The silence of a leader that causes a warning. Ten timeouts at the ceiling would be 40 s. */
   long longLeaderSilenceNanos() {
-    return Math.max(
-        configuredSilenceNanos,
-        STRETCHED_NO_LEADER_TIMEOUTS * timing.maxElectionTimeout().toNanos());
+    return Math.max(configuredSilenceNanos, STRETCHED_NO_LEADER_TIMEOUTS * inForce.timing().maxElectionTimeout().toNanos());
   }
 
   /** How late a reply may be before the lease from the heartbeat before ends. */
   long toleratedNanos() {
-    return rule.toleratedNanos(promiseNanos(timing));
+    return rule.toleratedNanos(inForce.promiseNanos());
   }
 
   /** The same for the configured times, which is the least that {@link #toleratedNanos} returns. */
@@ -60,18 +56,7 @@ final class TimesInForce {
     return rule.toleratedNanos(settings.promiseNanos());
   }
 
-  /** The promise that belongs to stretched times. */
-  long promiseNanos(Timing stretched) {
-    double factor =
-        (double) stretched.minElectionTimeout().toNanos() / settings.timing().minElectionNanos();
-    return Math.round(factor * settings.promiseNanos());
-  }
-
   boolean isAboveCeiling(long promiseNanos) {
     return promiseNanos > settings.maxPromiseNanos();
-  }
-
-  Timing timing() {
-    return timing;
   }
 }

@@ -1,0 +1,4 @@
+/*
+ * Copyright 2026 The Election4j Authors
+/** What a member reports to an operator. Exported to the core and the command only. */
+package io.github.election4j.report;
