@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
-import io.github.election4j.core.driver.VirtualMember.Job;
+import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Effect.HandOverEnded;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
@@ -37,33 +37,28 @@ class CloseSequenceTest {
   private static final List<Member> MEMBERS =
       Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
 
-  private final Timeline timeline = new Timeline();
-  private final Map<String, VirtualMember> members = new LinkedHashMap<>();
+  private VirtualCluster cluster;
   private final Job job = new Job();
   private final List<String> steps = new ArrayList<>();
 
   @BeforeEach
   void electA() {
-    for (Member self : MEMBERS) {
-      members.put(
-          self.id(),
-          new VirtualMember("close", self, MEMBERS, timeline, members, StartOptions.DEFAULTS));
-    }
-    members.forEach((id, member) -> member.driver.start(id.equals("a")));
-    job.endsAfterInterrupt = Duration.ofMillis(500);
+    cluster = VirtualCluster.of(MEMBERS, StartOptions.DEFAULTS);
+ cluster.members().forEach(member -> member.start(member.id().equals("a")));
+job.endsAfterInterrupt = Duration.ofMillis(500);
     member("a").register(job, Optional.empty());
     pass(Duration.ofSeconds(3));
-    members.values().forEach(member -> member.driver.setEligible(true));
+    cluster.members().forEach(member -> member.driver.setEligible(true));
     pass(Duration.ofSeconds(1));
     assertTrue(job.running);
   }
 
   private VirtualMember member(String id) {
-    return members.get(id);
+    return cluster.member(id);
   }
 
   private void pass(Duration time) {
-    timeline.runUntil(timeline.now() + time.toNanos());
+    cluster.pass(time);
   }
 
   private void close() {
@@ -81,8 +76,8 @@ class CloseSequenceTest {
 
   private void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
     CompletableFuture<Void> late = new CompletableFuture<>();
-    timeline.after(deadline.remainingNanos(), () -> late.complete(null));
-    CompletableFuture.anyOf(done, late).thenRun(() -> timeline.after(1, next));
+    cluster.timeline().after(deadline.remainingNanos(), () -> late.complete(null));
+    CompletableFuture.anyOf(done, late).thenRun(() -> cluster.timeline().after(1, next));
   }
 
   @Test

@@ -24,39 +24,28 @@ class FirstTermTest {
   private static final List<Member> MEMBERS =
       Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
 
-  private final Timeline timeline = new Timeline();
+  
 
-  /** Runs a new cluster for a while, and returns the term of its active leader. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
-  private long found(boolean fromClock) {
-    Map<String, VirtualMember> network = new LinkedHashMap<>();
-    StartOptions options = StartOptions.DEFAULTS.withFirstTermFromClock(fromClock);
-    MEMBERS.forEach(
-        self ->
-            network.put(
-                self.id(), new VirtualMember("g", self, MEMBERS, timeline, network, options)));
-    network.values().forEach(member -> member.driver.start(true));
-    timeline.runUntil(timeline.now() + Duration.ofSeconds(5).toNanos());
-    return network.values().stream()
-        .filter(member -> member.view.isActive())
-        .findFirst()
-        .orElseThrow()
-        .view
-        .current()
-        .term();
+  /** Runs a cluster that is created after {@code delay}, and returns the term of its leader. */
+  private static long bootstrap(boolean fromClock, Duration delay) {
+    VirtualCluster cluster = VirtualCluster.of(MEMBERS, StartOptions.DEFAULTS.withFirstTermFromClock(fromClock));
+    cluster.pass(delay);
+    cluster.startAll();
+    cluster.pass(Duration.ofSeconds(5));
+    return cluster.active().getFirst().view().term();
   }
 
   @Test
   @DisplayName("is 1 by default")
   void isOne() {
-    assertEquals(1, found(false));
+    assertEquals(1, bootstrap(false, Duration.ZERO));
   }
 
   @Test
   @DisplayName("is higher for a cluster that is created again, if it comes from the clock")
   void rises() {
-    long first = found(true);
+    long first = bootstrap(true, Duration.ZERO);
 
-    assertTrue(found(true) > first);
+    assertTrue(bootstrap(true, Duration.ofSeconds(5)) > first);
   }
 }

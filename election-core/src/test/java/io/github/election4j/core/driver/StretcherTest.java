@@ -27,29 +27,25 @@ class StretcherTest {
 
   private static final Duration CALM = Duration.ofNanos(500_000);
 
-  private final Timeline timeline = new Timeline();
-  private final Map<String, VirtualMember> members = new LinkedHashMap<>();
+  private VirtualCluster cluster;
   private VirtualMember leader;
   private List<VirtualMember> followers;
 
   @BeforeEach
-  @SuppressWarnings("FutureReturnValueIgnored") // The tests let time pass instead.
+  
   void elect() {
     List<Member> all = List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(Timing.WIDE.minElectionTimeout());
-    all.forEach(
-        self ->
-            members.put(
-                self.id(), new VirtualMember("stretch", self, all, timeline, members, options)));
-    members.values().forEach(member -> member.driver.start(true));
+    cluster = VirtualCluster.of(all, options);
+cluster.startAll();
     // Outlasts the busy period of DelayTracker, which stretches the lease after a start.
     pass(Duration.ofSeconds(20));
-    leader = members.values().stream().filter(each -> each.view.isActive()).findAny().orElseThrow();
-    followers = members.values().stream().filter(each -> each != leader).toList();
+    leader = cluster.active().getFirst();
+    followers = cluster.members().stream().filter(each -> each != leader).toList();
   }
 
   private void pass(Duration time) {
-    timeline.runUntil(timeline.now() + time.toNanos());
+    cluster.pass(time);
   }
 
   private void delayQuorum(Duration delay) {
@@ -59,7 +55,7 @@ class StretcherTest {
   }
 
   private int leaderships() {
-    return members.values().stream().mapToInt(member -> member.leaderships).sum();
+    return cluster.leaderships();
   }
 
   private static boolean isStretched(VirtualMember member) {

@@ -16,7 +16,7 @@ import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.TaskStatus;
-import io.github.election4j.core.driver.VirtualMember.Job;
+import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.simulation.Timeline;
 import io.github.election4j.spi.StartOptions;
@@ -39,34 +39,24 @@ class TaskPoliciesTest {
   private static final Optional<OnFailure> RETRY = Optional.of(OnFailure.retry());
   private static final Optional<OnFailure> RESIGN = Optional.of(OnFailure.resign());
 
-  private final Timeline timeline = new Timeline();
-  private final Map<String, VirtualMember> members = new LinkedHashMap<>();
+  private VirtualCluster cluster;
 
   /** The priorities fall from the first member, {@code m0}, to the last. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The tests let time pass instead.
   private void start(int size) {
     List<Member> all =
         IntStream.range(0, size)
             .mapToObj(i -> Member.of("m" + i, "m" + i).withPriority(size - i))
             .toList();
-    all.forEach(
-        self ->
-            members.put(
-                self.id(),
-                new VirtualMember(
-                    "policies", self, all, timeline, members, StartOptions.DEFAULTS)));
-    members.values().forEach(member -> member.driver.start(true));
+    cluster = VirtualCluster.of(all, StartOptions.DEFAULTS);
+cluster.startAll();
   }
 
   private void pass(long seconds) {
-    timeline.runUntil(timeline.now() + Duration.ofSeconds(seconds).toNanos());
+    cluster.pass(Duration.ofSeconds(seconds));
   }
 
   private VirtualMember leader() {
-    return members.values().stream()
-        .filter(member -> member.view.isActive())
-        .findAny()
-        .orElseThrow();
+    return cluster.active().getFirst();
   }
 
   private VirtualMember startAndElect(int size) {
@@ -76,7 +66,7 @@ class TaskPoliciesTest {
   }
 
   private int leaderships() {
-    return members.values().stream().mapToInt(member -> member.leaderships).sum();
+    return cluster.leaderships();
   }
 
   private static void resign(VirtualMember member) {
@@ -166,10 +156,10 @@ class TaskPoliciesTest {
   @DisplayName("fails everywhere leads twice in the first minute, and again later; members:")
   void failsEverywhere(int size) {
     start(size);
-    members.values().forEach(member -> member.register(failing(), RESIGN));
+    cluster.members().forEach(member -> member.register(failing(), RESIGN));
     pass(60);
     assertEquals(2 * size, leaderships());
-    for (VirtualMember member : members.values()) {
+    for (VirtualMember member : cluster.members()) {
       assertFalse(member.driver.isEligible());
       assertTrue(member.monitor.health().live());
       assertTrue(member.monitor.health().detail().contains("a task has failed"));
@@ -183,9 +173,9 @@ class TaskPoliciesTest {
   void reachesTheThird() {
     start(3);
     Job healthy = new Job();
-    members.get("m0").register(failing(), RESIGN);
-    members.get("m1").register(failing(), RESIGN);
-    members.get("m2").register(healthy, RESIGN);
+    cluster.member("m0").register(failing(), RESIGN);
+    cluster.member("m1").register(failing(), RESIGN);
+    cluster.member("m2").register(healthy, RESIGN);
     pass(2);
     assertTrue(healthy.running);
     pass(120);
@@ -265,14 +255,14 @@ class TaskPoliciesTest {
     Job healthy = new Job();
     first.register(hanging(1_000), NO_POLICY);
     first.register(healthy, NO_POLICY);
-    members.values().forEach(member -> member.driver.setEligible(member.equals(first)));
+    cluster.members().forEach(member -> member.driver.setEligible(member.equals(first)));
     pass(1);
     resign(first);
     pass(100);
     assertTrue(healthy.running);
     assertTrue(first.leaderships <= 5, () -> "runs began at " + healthy.starts);
 
-    members.values().forEach(member -> member.driver.setEligible(true));
+    cluster.members().forEach(member -> member.driver.setEligible(true));
     pass(130);
     assertNotSame(first, leader());
     assertFalse(first.driver.isEligible());

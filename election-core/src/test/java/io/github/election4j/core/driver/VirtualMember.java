@@ -1,9 +1,8 @@
 /*
  * Copyright 2026 The Election4j Authors
- * SPDX-License-Identifier: Apache-2.0
- */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.spi.Evidence;
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
@@ -37,219 +36,194 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import io.github.election4j.core.driver.VirtualTasks.Job;
+import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.VoteRecord;
+import java.lang.reflect.Proxy;
+import java.util.random.RandomGenerator;
 
-/** A driver with the default settings in virtual time, whose tasks follow a script. */
-final class VirtualMember {
+/** One member of a {@link VirtualCluster}: a disk, and the real driver of its latest process. */
+public final class VirtualMember {
 
-  private static final long LATENCY_NANOS = 500_000;
-
-  /** A task that fails or hangs as long as the test says. */
-  static final class Job {
-
-    /** When each run began, in milliseconds. */
-    final List<Long> starts = new ArrayList<>();
-
-    /** After how long a run throws; empty for one that works until its interrupt. */
-    Optional<Duration> failsAfter = Optional.empty();
-
-    Duration endsAfterInterrupt = Duration.ZERO;
-    boolean throwsWhenInterrupted;
-    boolean running;
-  }
-
-  final GroupDriver driver;
-  final Monitor monitor;
-  final PublishedView view;
-  final SimulatedPlatform platform;
+  GroupDriver driver;
+  Monitor monitor;
+  PublishedView view;
+  SimulatedPlatform platform;
   int leaderships;
 
   /** How long a request takes to reach this member. */
-  Duration latency = Duration.ofNanos(LATENCY_NANOS);
+  Duration latency;
 
   Duration fsync = Duration.ZERO;
 
-  private final Timeline timeline;
-  private final Map<String, VirtualMember> network;
-  private final PeerHandler handler;
-  private Job registering = new Job();
+  private final VirtualCluster cluster;
+  private final Member self;
+  private final Configuration founders;
+  private final RandomGenerator random;
+  private final VirtualTasks tasks;
+  private PeerHandler handler;
+  private Optional<VoteRecord> disk = Optional.empty();
+  private long disks = 1;
+  private boolean diskFull;
 
-  VirtualMember(
-      String group,
-      Member self,
-      List<Member> members,
-      Timeline timeline,
-      Map<String, VirtualMember> network,
-      StartOptions options) {
-    this.timeline = timeline;
-    this.network = network;
-    ElectionSettings settings = ElectionSettings.DEFAULTS.withGroup(group);
-    SplittableRandom random = new SplittableRandom(self.id().hashCode());
-    platform =
-        new SimulatedPlatform(timeline, new NodeClock(0, NodeClock.TRUE_RATE), random.split());
-    ElectionMachine machine =
-        new ElectionMachine(
-            new NodeIdentity(self, 1, Long.MIN_VALUE + self.id().hashCode())
-                .withFirstTermFromClock(options.firstTermFromClock()),
-            GroupDriver.machineSettings(settings, options),
-            Optional.empty(),
-            Configurations.bootstrap(members),
-            random);
+  /** The process exists, but takes no part before {@link #start}. */
+  VirtualMember(VirtualCluster cluster, Member self, Configuration founders) {
+    this.cluster = cluster;
+    this.self = self;
+    this.founders = founders;
+    random = cluster.setup().randoms().apply(self.id());
+    latency = cluster.setup().latency();
+    tasks = new VirtualTasks(cluster.timeline());
+    newProcess();
+  }
+
+  private void newProcess() {
+    VirtualCluster.Setup setup = cluster.setup();
+    ElectionSettings settings = setup.settings();
+    platform = new SimulatedPlatform(cluster.timeline(), cluster.newClock(), new SplittableRandom(disks));
+    NodeIdentity identity = new NodeIdentity(self, 0, 100 * disks + id().charAt(0) + 1_000L * id().substring(1).hashCode()).withFirstTermFromClock(setup.firstTermFromClock());
+    ElectionMachine machine = new ElectionMachine(identity, setup.machine(), disk, founders, random);
     LeaseMargin margin = new LeaseMargin();
     view = new PublishedView(machine.view(), platform, margin);
-    MemberLog log = MemberLog.beforeStart(group, self.id());
+    MemberLog log = MemberLog.beforeStart(settings.group(), id());
     Monitor.Sources sources =
-        new Monitor.Sources(
-            view,
-            margin,
-            machine.sender().identity(),
-            Map::of,
-            () -> new ElectionCounters.Events(0, 0),
-            observation -> {});
+        new Monitor.Sources(view, margin, machine.sender().identity(), Map::of, () -> new ElectionCounters.Events(0, 0), observation -> {});
     monitor = new Monitor(self, settings, machine.settings(), platform, log, sources);
     Outputs outputs =
         new Outputs(
-            new Wire(),
-            record -> write(),
-            new Launcher(registering),
-            (at, event, before) ->
-                leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,
-            monitor,
+            cluster.newTransport(this),
+            this::write,
+            tasks.launcher(),
+            (at, event, before) -> leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,
+            reportingToCluster(monitor),
             () -> {});
     driver = new GroupDriver(Environment.start(platform), machine, settings, view, outputs, log);
     monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort);
     handler = new PeerHandler(driver, settings, monitor, log);
   }
 
-  private CompletableFuture<Long> write() {
-    long nanos = fsync.toNanos();
-    if (nanos == 0) {
-      return CompletableFuture.completedFuture(nanos);
+  /** A listener that passes all calls on, and also shows each effect and step to the cluster. */
+  private GroupListener reportingToCluster(GroupListener listener) {
+    return (GroupListener)
+        Proxy.newProxyInstance(
+            GroupListener.class.getClassLoader(),
+            new Class<?>[] {GroupListener.class},
+            (proxy, method, arguments) -> {
+              switch (method.getName()) {
+                case "onEffect" -> cluster.onEffect(this, (Effect) arguments[0]);
+                case "onStepEnded" -> cluster.checkSafety();
+                default -> {}
+              }
+              return method.invoke(listener, arguments);
+            });
+  }
+
+  public String id() {
+    return self.id();
+  }
+
+  // ---- process
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The view shows the outcome.
+  void start(boolean eligible) {
+    driver.start(eligible);
+    cluster.settle();
+  }
+
+  /** Starts another process on the disk. The earlier one must have crashed. */
+  public void restart() {
+    newProcess();
+    start(true);
+  }
+
+  /** Takes an input now, and all that it causes without a delay. */
+  public void submit(Input input) {
+    platform.run(() -> driver.submit(input));
+    cluster.settle();
+  }
+
+  public void suspect(String peer) {
+    platform.run(() -> handler.suspect(peer, Evidence.CONNECTION_ENDED));
+    cluster.settle();
+  }
+
+  PeerHandler handler() {
+    return handler;
+  }
+
+  public void pause() {
+    platform.pause();
+  }
+
+  public void resume() {
+    platform.resume();
+  }
+
+  public boolean isRunning() {
+    return !platform.isKilled();
+  }
+
+  public boolean isPaused() {
+    return platform.isPaused();
+  }
+
+  public NodeView view() {
+    return view.current();
+  }
+
+  /** Also while it is paused, because it may act on its lease as soon as it goes on. */
+  public boolean isActive() {
+    return isRunning() && view().isActive(cluster.nowNanos());
+  }
+
+  // ---- tasks
+
+  Registration register(Job job, Optional<OnFailure> policy) {
+    return tasks.register(driver, job, policy);
+  }
+
+  /** Runs a task in each leadership that ignores its interrupt. */
+  public void holdTasks() {
+    Job job = new Job();
+    job.endsAfterInterrupt = Duration.ofHours(1);
+    register(job, Optional.empty());
+    cluster.settle();
+  }
+
+  // ---- disk
+
+  public Optional<VoteRecord> disk() {
+    return disk;
+  }
+
+  private CompletableFuture<Long> write(VoteRecord record) {
+    if (diskFull) {
+      return CompletableFuture.failedFuture(new IOException("the disk is full"));
     }
     CompletableFuture<Long> durable = new CompletableFuture<>();
-    timeline.after(nanos, () -> durable.complete(nanos));
+    long nanos = fsync.toNanos();
+    Runnable complete =
+        () -> {
+          disk = Optional.of(record);
+          durable.complete(nanos);
+        };
+    if (nanos == 0) {
+      complete.run();
+    } else {
+      platform.runAfter(nanos, complete);
+    }
     return durable;
   }
 
-  Registration register(Job job, Optional<OnFailure> policy) {
-    registering = job;
-    LeadershipTask failing =
-        leadership -> {
-          throw new IOException("on purpose");
-        };
-    return policy.isPresent()
-        ? driver.addTask(failing, policy.get())
-        : driver.addTask(failing, false);
+  public void wipe() {
+    disk = Optional.empty();
+    disks++;
   }
 
-  private final class Launcher implements TaskLauncher {
-
-    private final Job job;
-
-    Launcher(Job job) {
-      this.job = job;
-    }
-
-    @Override
-    public TaskLauncher withCallerContext() {
-      return new Launcher(registering);
-    }
-
-    @Override
-    public Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
-      return new ScriptedRun(job, task, leadership, onEnd);
-    }
-  }
-
-  private final class ScriptedRun implements TaskLauncher.Run {
-
-    private final Job job;
-    private final LeadershipTask task;
-    private final Leadership leadership;
-    private final Runnable onEnd;
-    private boolean ended;
-
-    ScriptedRun(Job job, LeadershipTask task, Leadership leadership, Runnable onEnd) {
-      this.job = job;
-      this.task = task;
-      this.leadership = leadership;
-      this.onEnd = onEnd;
-    }
-
-    @Override
-    public void start() {
-      job.running = true;
-      job.starts.add(timeline.now() / 1_000_000);
-      job.failsAfter.ifPresent(time -> timeline.after(time.toNanos(), () -> end(true)));
-    }
-
-    private void end(boolean fails) {
-      if (ended) {
-        return;
-      }
-      ended = true;
-      job.running = false;
-      try {
-        if (fails) {
-          task.run(leadership);
-        }
-      } catch (Exception escaped) {
-        throw new AssertionError("the tracker must take the failure", escaped);
-      }
-      onEnd.run();
-    }
-
-    @Override
-    public void interrupt() {
-      timeline.after(job.endsAfterInterrupt.toNanos(), () -> end(job.throwsWhenInterrupted));
-    }
-
-    @Override
-    public void interruptAsync() {
-      interrupt();
-    }
-
-    @Override
-    public void awaitInterrupt() {}
-
-    @Override
-    public boolean isCurrentThread() {
-      return false;
-    }
-  }
-
-  private final class Wire implements NonBlockingTransport {
-
-    @Override
-    public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
-      RequestHandler.Origin origin = new RequestHandler.Origin("", false, new Speaker.Untold());
-      RequestHandler.Answer answer =
-          new RequestHandler.Answer() {
-            @Override
-            public void reply(Reply reply) {
-              timeline.after(LATENCY_NANOS, () -> receiver.replied(reply));
-            }
-
-            @Override
-            public void refuse(String reason) {
-              timeline.after(LATENCY_NANOS, () -> receiver.failed(new IOException(reason)));
-            }
-          };
-      timeline.after(
-          network.get(member.id()).latency.toNanos(),
-          () -> network.get(member.id()).handler.receive((PeerRequest) request, origin, answer));
-    }
-
-    @Override
-    public void serve(RequestHandler requests) {
-      throw new IllegalStateException("requests are given to the driver itself");
-    }
-
-    @Override
-    public Reply call(Member member, Request request, Duration timeout) {
-      throw new IllegalStateException("this transport does not block");
-    }
-
-    @Override
-    public void close() {}
+  public void fillDisk() {
+    diskFull = true;
   }
 }

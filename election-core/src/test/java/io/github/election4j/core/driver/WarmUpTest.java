@@ -25,30 +25,27 @@ class WarmUpTest {
   /** Two of these, for the vote and the first heartbeat, outlast the configured lease. */
   private static final Duration COLD = Duration.ofMillis(80);
 
-  private final Timeline timeline = new Timeline();
-  private final Map<String, VirtualMember> members = new LinkedHashMap<>();
+  private VirtualCluster cluster;
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The tests let time pass instead.
+  
   private void start(Duration ceiling, Duration latency) {
     List<Member> all = List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(ceiling);
-    for (Member self : all) {
-      members.put(self.id(), new VirtualMember("cold", self, all, timeline, members, options));
-    }
-    setLatency(latency);
-    members.values().forEach(member -> member.driver.start(true));
+    cluster = VirtualCluster.of(all, options);
+setLatency(latency);
+    cluster.startAll();
   }
 
   private void setLatency(Duration latency) {
-    members.values().forEach(member -> member.latency = latency);
+    cluster.members().forEach(member -> member.latency = latency);
   }
 
   private void pass(Duration time) {
-    timeline.runUntil(timeline.now() + time.toNanos());
+    cluster.pass(time);
   }
 
   private VirtualMember leader() {
-    return members.values().stream().filter(each -> each.view.isActive()).findAny().orElseThrow();
+    return cluster.active().getFirst();
   }
 
   @Test
@@ -60,7 +57,7 @@ class WarmUpTest {
     pass(Duration.ofSeconds(3));
 
     assertEquals(1, leader().view.current().term());
-    members.values().forEach(member -> assertEquals(Timing.LOCAL, member.driver.times().timing()));
+    cluster.members().forEach(member -> assertEquals(Timing.LOCAL, member.driver.times().timing()));
   }
 
   @Test

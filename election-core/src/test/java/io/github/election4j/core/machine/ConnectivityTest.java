@@ -4,12 +4,15 @@
  */
 package io.github.election4j.core.machine;
 
+import java.time.Duration;
+import io.github.election4j.core.driver.VirtualCluster.Link;
+import io.github.election4j.core.driver.VirtualCluster.Message;
+import io.github.election4j.core.driver.VirtualMember;
+import io.github.election4j.core.driver.VirtualCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
-import io.github.election4j.core.machine.VirtualCluster.VirtualMessage;
-import io.github.election4j.core.machine.VirtualCluster.VirtualMessage.Link;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +55,7 @@ class ConnectivityTest {
       for (int seed = 0; seed < SEEDS; seed++) {
         VirtualCluster cluster = cluster(seed);
         connect(cluster, graph);
-        cluster.found(MachineDriver.membersOf("a", "b", "c"));
+        cluster.bootstrap(MachineDriver.membersOf("a", "b", "c"));
         checkLeader(cluster, graph, "graph %s, seed %d".formatted(words(graph), seed));
       }
       graphsWithLeader += hasConnectedPair(graph) ? 1 : 0;
@@ -68,13 +71,13 @@ class ConnectivityTest {
       for (String leader : IDS) {
         for (int seed = 0; seed < SEEDS_OF_EACH_LEADER; seed++) {
           VirtualCluster cluster = ledBy(leader, seed);
-          long term = cluster.node(leader).view().term();
+          long term = cluster.member(leader).view().term();
           String where = "graph %s, led by %s, seed %d".formatted(words(graph), leader, seed);
           connect(cluster, graph);
           checkLeader(cluster, graph, where);
           if (isConnected(graph, leader)) {
             assertEquals(List.of(leader), active(cluster), where);
-            assertEquals(term, cluster.node(leader).view().term(), where);
+            assertEquals(term, cluster.member(leader).view().term(), where);
           }
         }
       }
@@ -84,7 +87,7 @@ class ConnectivityTest {
   // ---- checks
 
   private static void checkLeader(VirtualCluster cluster, int graph, String where) {
-    cluster.pass(BOUND, true);
+    cluster.pass(Duration.ofMillis(BOUND));
     List<String> active = active(cluster);
     if (!hasConnectedPair(graph)) {
       assertEquals(List.of(), active, where);
@@ -93,18 +96,17 @@ class ConnectivityTest {
     assertEquals(1, active.size(), where + ": active " + active);
     String leader = active.getFirst();
     assertTrue(isConnected(graph, leader), where + ": " + leader + " is not connected");
-    long term = cluster.node(leader).view().term();
+    long term = cluster.member(leader).view().term();
     for (long passed = 0; passed < STAYS; passed += MachineDriver.HEARTBEAT) {
-      cluster.pass(MachineDriver.HEARTBEAT, true);
+      cluster.pass(Duration.ofMillis(MachineDriver.HEARTBEAT));
       assertEquals(List.of(leader), active(cluster), where);
     }
-    assertEquals(term, cluster.node(leader).view().term(), where);
+    assertEquals(term, cluster.member(leader).view().term(), where);
   }
 
   private static List<String> active(VirtualCluster cluster) {
-    return cluster.nodes().stream()
-        .filter(node -> node.isActive(cluster.nowNanos()))
-        .map(VirtualNode::id)
+    return cluster.active().stream()
+        .map(VirtualMember::id)
         .toList();
   }
 
@@ -144,10 +146,7 @@ class ConnectivityTest {
   // ---- clusters
 
   private static VirtualCluster cluster(long seed) {
-    return new VirtualCluster(
-        MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1),
-        id -> new SplittableRandom(31 * seed + id.charAt(0)),
-        new Silence());
+    return new VirtualCluster(MachineDriver.setup(MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1), id -> new SplittableRandom(31 * seed + id.charAt(0))), VirtualCluster.Observer.NONE);
   }
 
   private static VirtualCluster ledBy(String leader, long seed) {
@@ -157,25 +156,17 @@ class ConnectivityTest {
     // Only the wanted leader is connected with both others until it leads.
     cluster.cut(others.getFirst(), others.getLast());
     cluster.cut(others.getLast(), others.getFirst());
-    cluster.found(MachineDriver.membersOf("a", "b", "c"));
-    cluster.pass(BOUND, true);
+    cluster.bootstrap(MachineDriver.membersOf("a", "b", "c"));
+    cluster.pass(Duration.ofMillis(BOUND));
     if (!active(cluster).contains(leader)) {
       String led = active(cluster).getFirst();
-      cluster.step(led, new Input.ResignRequested(Optional.of(leader)));
-      cluster.pass(BOUND, true);
+      cluster.member(led).submit(new Input.ResignRequested(Optional.of(leader)));
+      cluster.pass(Duration.ofMillis(BOUND));
     }
     connect(cluster, GRAPHS - 1);
-    cluster.pass(BOUND, true);
+    cluster.pass(Duration.ofMillis(BOUND));
     assertEquals(List.of(leader), active(cluster));
     return cluster;
   }
 
-  private static final class Silence implements VirtualCluster.Narrator {
-    @Override
-    public void effect(
-        VirtualNode node, Effect effect, Optional<VirtualMessage> cause, long nowNanos) {}
-
-    @Override
-    public void lost(VirtualMessage message, long nowNanos) {}
-  }
 }

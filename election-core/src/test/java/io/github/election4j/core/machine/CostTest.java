@@ -4,11 +4,14 @@
  */
 package io.github.election4j.core.machine;
 
+import java.time.Duration;
+import io.github.election4j.core.driver.VirtualCluster.Link;
+import io.github.election4j.core.driver.VirtualCluster.Message;
+import io.github.election4j.core.driver.VirtualMember;
+import io.github.election4j.core.driver.VirtualCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Activation;
-import io.github.election4j.core.machine.VirtualCluster.FixedTimeout;
-import io.github.election4j.core.machine.VirtualCluster.VirtualMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,35 +28,39 @@ class CostTest {
   private final Map<String, Integer> counts = new TreeMap<>();
   private final VirtualCluster cluster =
       new VirtualCluster(
-          MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1),
-          id -> new FixedTimeout(() -> TIMEOUTS.get(id)),
+          MachineDriver.setup(MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1), id -> new FixedTimeout(() -> TIMEOUTS.get(id))),
           new Counting());
 
-  /** Notes what is asked, answered and written. */
-  private final class Counting implements VirtualCluster.Narrator {
+  /** Counts requests, replies, writes and timers. */
+  private final class Counting implements VirtualCluster.Observer {
+
     @Override
-    public void effect(
-        VirtualNode node, Effect effect, Optional<VirtualMessage> cause, long nowNanos) {
-      String what =
-          switch (effect) {
-            case Effect.Call call -> call.request().getClass().getSimpleName();
-            case Effect.Respond ignored -> "answers";
-            case Effect.Persist ignored -> "writes of " + node.id();
-            case Effect.ArmTimer ignored -> "timers of " + node.id();
-            default -> "";
-          };
-      counts.merge(what, 1, Integer::sum);
+    public void onEffect(VirtualMember member, Effect effect, long nowNanos) {
+      if (effect instanceof Effect.Persist) {
+        count("writes of " + member.id());
+      } else if (effect instanceof Effect.ArmTimer) {
+        count("timers of " + member.id());
+      }
     }
 
     @Override
-    public void lost(VirtualMessage message, long nowNanos) {
-      counts.merge("lost", 1, Integer::sum);
+    public void onSent(Message message, long nowNanos) {
+      count(message.isRequest() ? message.call().request().getClass().getSimpleName() : "answers");
+    }
+
+    @Override
+    public void onLost(Message message, long nowNanos) {
+      count("lost");
+    }
+
+    private void count(String kind) {
+      counts.merge(kind, 1, Integer::sum);
     }
   }
 
-  private void found() {
-    cluster.found(MachineDriver.membersOf("a", "b", "c"));
-    cluster.pass(1_000, true);
+  private void bootstrap() {
+    cluster.bootstrap(MachineDriver.membersOf("a", "b", "c"));
+    cluster.pass(Duration.ofMillis(1_000));
   }
 
   /** What was done meanwhile, of these kinds. */
@@ -68,13 +75,13 @@ class CostTest {
   @Test
   @DisplayName("an election after a kill costs a pre-vote, a vote, and two forced writes each")
   void afterAKill() {
-    found();
+    bootstrap();
     assertEquals(
         Map.of("PreVoteRequest", 2, "VoteRequest", 2, "writes of b", 2, "writes of c", 2),
         during(
             () -> {
               cluster.crash("a");
-              cluster.pass(300, true);
+              cluster.pass(Duration.ofMillis(300));
             },
             "PreVote",
             "Vote",
@@ -85,7 +92,7 @@ class CostTest {
   @Test
   @DisplayName("a hand-over costs a consent, a vote and a round of heartbeats, and no pre-vote")
   void handOver() {
-    found();
+    bootstrap();
     assertEquals(
         Map.of(
             "TimeoutNow",
@@ -104,8 +111,8 @@ class CostTest {
             2),
         during(
             () -> {
-              cluster.step("a", new Input.ResignRequested(Optional.of("b")));
-              cluster.pass(40, true);
+              cluster.member("a").submit(new Input.ResignRequested(Optional.of("b")));
+              cluster.pass(Duration.ofMillis(40));
             },
             "PreVote",
             "Vote",
@@ -119,12 +126,12 @@ class CostTest {
   @Test
   @DisplayName("a second at rest costs twenty rounds of heartbeats, and nothing is written")
   void atRest() {
-    found();
+    bootstrap();
     assertEquals(
         Map.of(
             "Heartbeat", 40, "answers", 40, "timers of a", 20, "timers of b", 5, "timers of c", 4),
         during(
-            () -> cluster.pass(1_000, true),
+            () -> cluster.pass(Duration.ofMillis(1_000)),
             "PreVote",
             "Heartbeat",
             "answers",

@@ -4,6 +4,11 @@
  */
 package io.github.election4j.core.machine;
 
+import java.util.random.RandomGenerator;
+import java.util.function.Function;
+import java.time.Duration;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
@@ -177,6 +182,11 @@ final class MachineDriver {
         0.1,
         minimumQuorum,
         activation);
+  }
+
+  /** For real drivers with these settings, whose messages take a millisecond. */
+  static VirtualCluster.Setup setup(MachineSettings settings, Function<String, RandomGenerator> randoms) {
+    return new VirtualCluster.Setup(ElectionSettings.DEFAULTS, settings, false, randoms, Duration.ofMillis(1));
   }
 
   // ---- driving

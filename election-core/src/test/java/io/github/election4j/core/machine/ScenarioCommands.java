@@ -4,12 +4,14 @@
  */
 package io.github.election4j.core.machine;
 
+import java.time.Duration;
+import io.github.election4j.core.driver.VirtualCluster.Link;
+import io.github.election4j.core.driver.VirtualCluster.Message;
+import io.github.election4j.core.driver.VirtualMember;
+import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
-import io.github.election4j.core.machine.VirtualCluster.FixedTimeout;
-import io.github.election4j.core.machine.VirtualCluster.VirtualMessage;
-import io.github.election4j.core.machine.VirtualCluster.VirtualMessage.Link;
 import io.github.election4j.wire.PeerRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,7 +39,7 @@ import java.util.function.BiConsumer;
  *   <li>{@code cut a->b}, {@code cut a-b}, {@code isolate a}, {@code heal a-b}, {@code heal}.
  *   <li>{@code crash a}, {@code restart a}, {@code wipe a} (its disk), {@code pause a}, {@code
  *       resume a}, {@code close a}, {@code fill-disk a}, {@code clock-jump a 5000}.
- *   <li>{@code resign a}, {@code resign a to b}, {@code hold-tasks a}, {@code tasks-ended a},
+ *   <li>{@code resign a}, {@code resign a to b}, {@code hold-tasks a}, 
  *       {@code tasks-overran a}, {@code reset a}, {@code evidence a about b}, {@code members a = a
  *       b c}.
  *   <li>{@code status} shows how each node sees itself.
@@ -48,14 +50,14 @@ final class ScenarioCommands {
   private static final long FIRST_TIMEOUT = 160;
   private static final long NEXT_TIMEOUT = 30;
   private static final long SETTLED = 400;
-  private static final int MOST_DELIVERIES = 1_000;
+  private static final int MAX_DELIVERIES = 1_000;
 
   private final ScenarioNarrator narrator = new ScenarioNarrator();
   private final Map<String, Long> timeouts = new HashMap<>();
   private int minimumQuorum = 1;
   private Activation activation = Activation.WHEN_EXCLUSIVE;
   private long yieldMillis;
-  private Optional<VirtualCluster> founded = Optional.empty();
+  private Optional<VirtualCluster> started = Optional.empty();
 
   /** Carries out a command, and gives what it caused. */
   List<String> run(String line) {
@@ -69,11 +71,11 @@ final class ScenarioCommands {
       case "yield-after" -> yieldMillis = Long.parseLong(rest.getFirst());
       case "cluster" -> {
         narrator.beBrief(true);
-        begin(rest, VirtualCluster::found);
+        begin(rest, VirtualCluster::bootstrap);
         narrator.beBrief(false);
       }
       case "meet" -> begin(rest, VirtualCluster::meet);
-      case "status" -> cluster().nodes().forEach(node -> shown.add(status(node)));
+      case "status" -> cluster().members().forEach(node -> shown.add(status(node)));
       default -> {
         if (!runOnTime(words.getFirst(), rest)
             && !runOnNetwork(words.getFirst(), rest)
@@ -95,25 +97,24 @@ final class ScenarioCommands {
     timeouts.put(words.substring(0, equals), Long.parseLong(words.substring(equals + 1)));
   }
 
-  private void begin(List<String> words, BiConsumer<VirtualCluster, List<Member>> founding) {
+  private void begin(List<String> words, BiConsumer<VirtualCluster, List<Member>> start) {
     List<Member> members = MachineDriver.membersOf(words.toArray(String[]::new));
     for (int i = 0; i < members.size(); i++) {
       timeouts.putIfAbsent(members.get(i).id(), FIRST_TIMEOUT + i * NEXT_TIMEOUT);
     }
     VirtualCluster cluster =
         new VirtualCluster(
-            MachineDriver.settings(activation, minimumQuorum, yieldMillis),
-            id -> new FixedTimeout(() -> timeouts.getOrDefault(id, MachineDriver.MAX_ELECTION)),
+            MachineDriver.setup(MachineDriver.settings(activation, minimumQuorum, yieldMillis), id -> new FixedTimeout(() -> timeouts.getOrDefault(id, MachineDriver.MAX_ELECTION))),
             narrator);
-    founded = Optional.of(cluster);
-    founding.accept(cluster, members);
+    started = Optional.of(cluster);
+    start.accept(cluster, members);
   }
 
   private VirtualCluster cluster() {
-    return founded.orElseThrow(() -> new AssertionError("expected the command 'cluster' before"));
+    return started.orElseThrow(() -> new AssertionError("expected the command 'cluster' before"));
   }
 
-  private String status(VirtualNode node) {
+  private String status(VirtualMember node) {
     if (!node.isRunning()) {
       return "       %s  is down".formatted(node.id());
     }
@@ -149,10 +150,10 @@ final class ScenarioCommands {
 
   private boolean runOnTime(String command, List<String> rest) {
     switch (command) {
-      case "tick" -> cluster().pass(Long.parseLong(rest.getFirst()), false);
+      case "tick" -> cluster().passWithoutMessages(Duration.ofMillis(Long.parseLong(rest.getFirst())));
       case "run" -> {
         narrator.beBrief(true);
-        cluster().pass(Long.parseLong(rest.getFirst()), true);
+        cluster().pass(Duration.ofMillis(Long.parseLong(rest.getFirst())));
         narrator.beBrief(false);
       }
       case "timeout" -> untilCampaign(rest.getFirst());
@@ -165,8 +166,8 @@ final class ScenarioCommands {
   }
 
   private void untilSettled(String id) {
-    cluster().pass(SETTLED, true);
-    if (!cluster().node(id).isActive(cluster().nowNanos())) {
+    cluster().pass(Duration.ofMillis(SETTLED));
+    if (!cluster().member(id).isActive()) {
       throw new AssertionError(id + " does not lead");
     }
     narrator.take();
@@ -178,14 +179,14 @@ final class ScenarioCommands {
       if (waited > 10 * MachineDriver.MAX_ELECTION) {
         throw new AssertionError(id + " does not campaign");
       }
-      cluster().pass(1, false);
+      cluster().passWithoutMessages(Duration.ofMillis(1));
     }
   }
 
   private long questions(String id) {
     return cluster().underWay().stream()
         .filter(message -> message.isRequest() && message.from().equals(id))
-        .filter(message -> !(message.request() instanceof PeerRequest.Heartbeat))
+        .filter(message -> !(message.call().request() instanceof PeerRequest.Heartbeat))
         .count();
   }
 
@@ -202,7 +203,7 @@ final class ScenarioCommands {
       }
       case "deliver-reversed" -> onLink(rest.getFirst()).reversed().forEach(cluster()::deliver);
       case "drop" -> {
-        List<VirtualMessage> dropped =
+        List<Message> dropped =
             rest.isEmpty() ? cluster().underWay() : onLink(rest.getFirst());
         dropped.forEach(cluster()::lose);
       }
@@ -225,10 +226,10 @@ final class ScenarioCommands {
   }
 
   private void deliverAll() {
-    for (int delivered = 0; delivered < MOST_DELIVERIES; delivered++) {
-      Optional<VirtualMessage> next =
+    for (int delivered = 0; delivered < MAX_DELIVERIES; delivered++) {
+      Optional<Message> next =
           cluster().underWay().stream()
-              .filter(message -> !cluster().node(message.to()).isPaused())
+              .filter(message -> !cluster().member(message.to()).isPaused())
               .findFirst();
       if (next.isEmpty()) {
         return;
@@ -238,7 +239,7 @@ final class ScenarioCommands {
     throw new AssertionError("the nodes do not stop talking");
   }
 
-  private List<VirtualMessage> onLink(String words) {
+  private List<Message> onLink(String words) {
     List<Link> links = links(words);
     return cluster().underWay().stream().filter(message -> links.contains(message.link())).toList();
   }
@@ -254,8 +255,8 @@ final class ScenarioCommands {
 
   private List<Link> allLinks() {
     List<Link> links = new ArrayList<>();
-    for (VirtualNode from : cluster().nodes()) {
-      for (VirtualNode to : cluster().nodes()) {
+    for (VirtualMember from : cluster().members()) {
+      for (VirtualMember to : cluster().members()) {
         if (from != to) {
           links.add(new Link(from.id(), to.id()));
         }
@@ -270,12 +271,13 @@ final class ScenarioCommands {
     switch (command) {
       case "join" -> cluster().join(MachineDriver.membersOf(rest.getFirst()).getFirst());
       case "crash" -> cluster().crash(rest.getFirst());
-      case "restart" -> cluster().start(rest.getFirst());
-      case "wipe" -> cluster().node(rest.getFirst()).wipe();
-      case "pause" -> cluster().node(rest.getFirst()).pause(true);
-      case "resume" -> cluster().node(rest.getFirst()).pause(false);
-      case "fill-disk" -> cluster().node(rest.getFirst()).fillDisk();
-      case "hold-tasks" -> cluster().holdTasks(rest.getFirst());
+      case "restart" -> cluster().member(rest.getFirst()).restart();
+      case "wipe" -> cluster().member(rest.getFirst()).wipe();
+      case "pause" -> cluster().member(rest.getFirst()).pause();
+      case "resume" -> cluster().member(rest.getFirst()).resume();
+      case "fill-disk" -> cluster().member(rest.getFirst()).fillDisk();
+      case "hold-tasks" -> cluster().member(rest.getFirst()).holdTasks();
+ case "evidence" -> cluster().member(rest.getFirst()).suspect(rest.get(2));
       default -> {
         return false;
       }
@@ -292,10 +294,10 @@ final class ScenarioCommands {
               case "resign" ->
                   new Input.ResignRequested(
                       rest.size() > 2 ? Optional.of(rest.get(2)) : Optional.empty());
-              case "tasks-ended" -> new Input.TasksEnded(termOf(rest.getFirst()));
+              
               case "tasks-overran" -> new Input.TasksOverran(termOf(rest.getFirst()));
               case "reset" -> new Input.ResetRequested();
-              case "evidence" -> new Input.PeerSuspected(rest.get(2));
+              
               case "proof" -> new Input.ProcessDead(rest.get(2), Long.parseLong(rest.get(3)));
               case "close" -> new Input.CloseRequested();
               case "clock-jump" ->
@@ -305,16 +307,16 @@ final class ScenarioCommands {
                       MachineDriver.membersOf(rest.subList(2, rest.size()).toArray(String[]::new)));
               default -> null;
             });
-    input.ifPresent(given -> cluster().step(rest.getFirst(), given));
+    input.ifPresent(given -> cluster().member(rest.getFirst()).submit(given));
     return input.isPresent();
   }
 
   private long termOf(String id) {
-    return cluster().node(id).view().term();
+    return cluster().member(id).view().term();
   }
 
   /** Writes down what the machines do, one line each; the same question to several is one line. */
-  static final class ScenarioNarrator implements VirtualCluster.Narrator {
+  static final class ScenarioNarrator implements VirtualCluster.Observer {
 
     private final List<String> lines = new ArrayList<>();
     private Optional<Question> question = Optional.empty();
@@ -342,16 +344,8 @@ final class ScenarioCommands {
     }
 
     @Override
-    public void effect(
-        VirtualNode node, Effect effect, Optional<VirtualMessage> cause, long nowNanos) {
+    public void onEffect(VirtualMember node, Effect effect, long nowNanos) {
       switch (effect) {
-        case Effect.Call call -> ask(nowNanos, node.id(), call);
-        case Effect.Respond respond ->
-            detail(
-                nowNanos,
-                node.id(),
-                "answers %s: %s"
-                    .formatted(cause.orElseThrow().asking(), ScenarioWords.of(respond.reply())));
         case Effect.Persist persist ->
             detail(nowNanos, node.id(), ScenarioWords.written(node.disk(), persist.record()));
         case Effect.Announce announce -> event(nowNanos, node.id(), announce.event());
@@ -366,7 +360,9 @@ final class ScenarioCommands {
                 nowNanos,
                 node.id(),
                 "members %s: %s".formatted(word(progress.outcome()), progress.detail()));
-        case Effect.ArmTimer ignored -> {}
+        case Effect.Call ignored -> {}
+ case Effect.Respond ignored -> {}
+ case Effect.ArmTimer ignored -> {}
         case Effect.ReplyRefused ignored -> {}
         case Effect.StopRepeating ignored -> {}
         case Effect.CallNonMember ignored -> {}
@@ -375,9 +371,16 @@ final class ScenarioCommands {
     }
 
     @Override
-    public void lost(VirtualMessage message, long nowNanos) {
+    public void onSent(Message message, long nowNanos) {
+      message.reply().ifPresentOrElse(
+          reply -> detail(nowNanos, message.from(), "answers %s: %s".formatted(message.to(), ScenarioWords.of(reply))),
+          () -> ask(nowNanos, message.from(), message.call()));
+    }
+
+    @Override
+    public void onLost(Message message, long nowNanos) {
       String words =
-          message.reply().map(ScenarioWords::of).orElse(ScenarioWords.of(message.request()));
+          message.reply().map(ScenarioWords::of).orElse(ScenarioWords.of(message.call().request()));
       detail(nowNanos, message.to(), "never hears from %s: %s".formatted(message.from(), words));
     }
 
@@ -402,7 +405,7 @@ final class ScenarioCommands {
       }
     }
 
-    private void ask(long nowNanos, String id, Effect.Call call) {
+    private void ask(long nowNanos, String id, VirtualCluster.Call call) {
       String words = ScenarioWords.of(call.request());
       if (brief) {
         return;
@@ -411,7 +414,7 @@ final class ScenarioCommands {
         endQuestion();
         question = Optional.of(new Question(nowNanos, id, words, new ArrayList<>()));
       }
-      question.orElseThrow().asked().add(call.peer());
+      question.orElseThrow().asked().add(call.callee());
     }
 
     private void endQuestion() {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Golden scenarios: commands in words, and beneath each, indented, what the machines do. {@code
+ * Golden scenarios: commands in words, and beneath each, indented, what real drivers do. {@code
  * -Dgolden.update} writes the files anew; keep a change only if the design explains every line of
  * its diff. {@link ScenarioCommands} lists the commands.
  */

@@ -118,7 +118,7 @@ class CountersTest {
   }
 
   static Stream<Arguments> defeats() {
-    Sender b = HandDrivenGroup.sender("b");
+    Sender b = PlayedPeers.sender("b");
     Configuration newer = HandDrivenGroup.FOUNDED.withId(new ConfigurationId(0, 3));
     return Stream.of(
         row(
@@ -159,8 +159,8 @@ class CountersTest {
   @Test
   @DisplayName("one that ends since another founder was given other members")
   void foundersDiffer() {
-    Configuration given = Configurations.bootstrap(HandDrivenGroup.MEMBERS);
-    Configuration others = Configurations.bootstrap(HandDrivenGroup.MEMBERS.subList(1, 3));
+    Configuration given = Configurations.bootstrap(PlayedPeers.MEMBERS);
+    Configuration others = Configurations.bootstrap(PlayedPeers.MEMBERS.subList(1, 3));
     try (HandDrivenGroup founder = new HandDrivenGroup(new TestStore(), given)) {
       // The founder waits for the answers of the others before it campaigns.
       for (int beat = 0; beat < 100; beat++) {
@@ -291,7 +291,7 @@ class CountersTest {
   @DisplayName("the replies that it refuses")
   void refusedReplies() {
     member.lead();
-    Sender b = HandDrivenGroup.sender("b");
+    Sender b = PlayedPeers.sender("b");
     member.answer(
         Heartbeat.class, new Sender("b", b.incarnation(), b.identity() + 1), Verdict.GRANTED, 1);
     assertEquals(Map.of(Refusal.OTHER_DISK, 1L), member.counters().messages().refusedReplies());

@@ -31,16 +31,16 @@ class ElectionCostTest {
   private static final Set<String> NEEDED =
       Set.of("election-timer", PlayedPeers.THREAD, "election-a-store");
 
-  private record Sent(Request request, String thread) {}
+  private record Sending(Request request, String thread) {}
 
-  private final List<Sent> sent = new CopyOnWriteArrayList<>();
+ private final List<Sending> sent = new CopyOnWriteArrayList<>();
 
   private final class Watched extends PlayedPeers {
 
     @Override
-    public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
-      sent.add(new Sent(request, Thread.currentThread().getName()));
-      super.send(member, request, timeout, receiver);
+    void onSent(Sent call) {
+      sent.add(new Sending(call.request(), Thread.currentThread().getName()));
+      super.onSent(call);
     }
   }
 
@@ -56,7 +56,7 @@ class ElectionCostTest {
 
       // Not whether it leads now: on a busy machine its lease may be over before anybody looks.
       Await.until("it was elected", this::hasSentHeartbeats, () -> election.status() + ", " + sent);
-      Set<String> others = new TreeSet<>(sent.stream().map(Sent::thread).toList());
+      Set<String> others = new TreeSet<>(sent.stream().map(Sending::thread).toList());
       others.removeAll(NEEDED);
       assertEquals(Set.of(), others, sent::toString);
     }

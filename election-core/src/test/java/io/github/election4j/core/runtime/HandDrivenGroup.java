@@ -4,6 +4,9 @@
  */
 package io.github.election4j.core.runtime;
 
+import static io.github.election4j.core.runtime.PlayedPeers.sender;
+import static io.github.election4j.core.runtime.PlayedPeers.MEMBERS;
+import io.github.election4j.core.runtime.PlayedPeers.Sent;
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
@@ -75,8 +78,6 @@ final class HandDrivenGroup implements AutoCloseable {
               new ElectionSettings.Lease(
                   ELECTION, 0.1, ElectionSettings.DEFAULTS.lease().activation()));
 
-  static final List<Member> MEMBERS =
-      List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
 
   /** Who leads is a matter of votes alone in a cluster that was founded long ago. */
   static final Configuration FOUNDED =
@@ -101,8 +102,6 @@ final class HandDrivenGroup implements AutoCloseable {
   /** How long the process stands still when it sends the next request. */
   private volatile Duration pause = Duration.ZERO;
 
-  /** A request that has left, and who waits for its reply. */
-  private record Sent(String peer, PeerRequest request, ReplyReceiver receiver) {}
 
   HandDrivenGroup(VoteStore store) {
     this(store, FOUNDED);
@@ -141,34 +140,20 @@ final class HandDrivenGroup implements AutoCloseable {
   }
 
   /** Keeps what is sent until the test answers it. */
-  private final class Played implements NonBlockingTransport {
+  private final class Played extends PlayedPeers {
 
     @Override
-    public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
+    void onSent(Sent call) {
       platform.pause(pause);
       pause = Duration.ZERO;
-      Sent call = new Sent(member.id(), (PeerRequest) request, receiver);
       everSent.add(call);
       sent.add(call);
-    }
-
-    @Override
-    public void serve(RequestHandler handler) {
-      throw new IllegalStateException("requests are given to the driver itself");
-    }
-
-    @Override
-    public Reply call(Member member, Request request, Duration timeout) {
-      throw new IllegalStateException("this transport does not block");
     }
 
     @Override
     public Map<String, Long> counters() {
       return Map.of("connections-accepted", 3L);
     }
-
-    @Override
-    public void close() {}
   }
 
   Components parts() {
@@ -233,9 +218,6 @@ final class HandDrivenGroup implements AutoCloseable {
 
   // ---- peers
 
-  static Sender sender(String id) {
-    return new Sender(id, 5, 1_000 + id.hashCode());
-  }
 
   /** The latest request of a kind that was sent to a peer and not answered yet. */
   private Sent sent(String peer, Class<? extends PeerRequest> kind) {
@@ -285,20 +267,10 @@ final class HandDrivenGroup implements AutoCloseable {
   }
 
   private void answer(Sent asked, Sender as, Verdict verdict, long term, Hints hints) {
-    asked.receiver().replied(reply(asked, as, verdict, term, hints));
+    asked.receiver().replied(asked.reply(as, verdict, term, hints));
     awaitTurn();
   }
 
-  private static PeerReply reply(Sent asked, Sender as, Verdict verdict, long term, Hints hints) {
-    ReplyHeader header =
-        new ReplyHeader(as, term, asked.request().header().round(), verdict, hints);
-    return switch (asked.request()) {
-      case PreVoteRequest ignored -> new PeerReply.PreVoteReply(header);
-      case VoteRequest ignored -> new PeerReply.VoteReply(header, 0);
-      case Heartbeat heartbeat -> new PeerReply.HeartbeatReply(header, heartbeat.configurationId());
-      case PeerRequest.TimeoutNow ignored -> new PeerReply.TimeoutNowReply(header);
-    };
-  }
 
   /**
    * Answers heartbeats to a peer until one may be repeated. The transport repeats that from now on;
@@ -314,8 +286,7 @@ final class HandDrivenGroup implements AutoCloseable {
       Sent asked = sent(peer, Heartbeat.class);
       long term = asked.request().header().term();
       if (asked.receiver().repeatEvery().isPositive()) {
-        PeerReply reply = reply(asked, sender(peer), Verdict.GRANTED, term, Hints.NONE);
-        beforeReply.accept(asked.receiver());
+        PeerReply reply = asked.grant(); beforeReply.accept(asked.receiver());
         asked.receiver().replied(reply, end);
         awaitTurn();
         return asked.receiver();

@@ -43,10 +43,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The peers of {@code a}: {@code b} leads and dies, {@code c} says yes to everything. */
+/** The peers of member {@code a}, and its transport. Unless {@link #onSent} is overridden, {@code c} grants everything and {@code b} refuses connects. */
 class PlayedPeers implements TransportProvider, NonBlockingTransport {
 
-  private static final List<Member> MEMBERS =
+  static final List<Member> MEMBERS =
       List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
 
   /** The name of the thread that brings all that comes. */
@@ -75,7 +75,7 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
         new Configuration(new ConfigurationId(1, 2), first.origin(), first.members());
     Heartbeat heartbeat =
         new Heartbeat(
-            new RequestHeader(new Sender("b", 5, 77), 1, 1),
+            new RequestHeader(sender("b"), 1, 1),
             150_000_000,
             later.id(),
             Optional.of(later));
@@ -90,31 +90,41 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
     peers.execute(() -> handler.join().suspect("b", Evidence.CONNECTION_ENDED));
   }
 
-  private static Reply consent(PeerRequest request) {
-    RequestHeader asked = request.header();
-    ReplyHeader header =
-        new ReplyHeader(
-            new Sender("c", 5, 78),
-            asked.term(),
-            asked.round(),
-            Verdict.GRANTED,
-            ReplyHeader.Hints.NONE);
-    return switch (request) {
-      case PreVoteRequest question -> new PreVoteReply(header);
-      case VoteRequest question -> new VoteReply(header, 0);
-      case Heartbeat heartbeat -> new HeartbeatReply(header, heartbeat.configurationId());
-      case TimeoutNow order -> new TimeoutNowReply(header);
-    };
+  static Sender sender(String id) {
+    return new Sender(id, 5, 1_000 + id.hashCode());
+  }
+
+  /** A request that has left, and who waits for its reply. */
+  record Sent(String peer, PeerRequest request, ReplyReceiver receiver) {
+
+    PeerReply grant() {
+      return reply(sender(peer), Verdict.GRANTED, request.header().term(), ReplyHeader.Hints.NONE);
+    }
+
+    PeerReply reply(Sender as, Verdict verdict, long term, ReplyHeader.Hints hints) {
+      ReplyHeader header = new ReplyHeader(as, term, request.header().round(), verdict, hints);
+      return switch (request) {
+        case PreVoteRequest ignored -> new PreVoteReply(header);
+        case VoteRequest ignored -> new VoteReply(header, 0);
+        case Heartbeat heartbeat -> new HeartbeatReply(header, heartbeat.configurationId());
+        case TimeoutNow ignored -> new TimeoutNowReply(header);
+      };
+    }
   }
 
   @Override
-  public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
+  public final void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
+    onSent(new Sent(member.id(), (PeerRequest) request, receiver));
+  }
+
+  /** Runs on the thread that sends. */
+  void onSent(Sent sent) {
     peers.execute(
         () -> {
-          if (member.id().equals("c")) {
-            receiver.replied(consent((PeerRequest) request));
+          if (sent.peer().equals("c")) {
+            sent.receiver().replied(sent.grant());
           } else {
-            receiver.failed(new ConnectException("Connection refused"));
+            sent.receiver().failed(new ConnectException("Connection refused"));
           }
         });
   }

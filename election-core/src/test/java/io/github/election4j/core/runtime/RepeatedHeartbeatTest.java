@@ -250,7 +250,7 @@ class RepeatedHeartbeatTest {
   @DisplayName("an observer renews no lease while its promotion is being written")
   void promotionOnSlowDisk() {
     TestStore disk = new TestStore();
-    List<Member> promoted = new ArrayList<>(HandDrivenGroup.MEMBERS);
+    List<Member> promoted = new ArrayList<>(PlayedPeers.MEMBERS);
     promoted.add(Member.of("d", "d"));
     try (HandDrivenGroup leader = new HandDrivenGroup(disk, foundedWith(promoted, Set.of("d")))) {
       leader.lead();
@@ -278,7 +278,7 @@ class RepeatedHeartbeatTest {
   @Test
   @DisplayName("a sole voter sends its observer heartbeats again after a stall has ended them")
   void soleVoterAfterStall() {
-    Configuration members = foundedWith(HandDrivenGroup.MEMBERS.subList(0, 2), Set.of("b"));
+    Configuration members = foundedWith(PlayedPeers.MEMBERS.subList(0, 2), Set.of("b"));
     try (HandDrivenGroup leader = new HandDrivenGroup(new TestStore(), members)) {
       Await.until(
           "it leads",
@@ -347,7 +347,7 @@ class RepeatedHeartbeatTest {
                     each.address(),
                     each.priority(),
                     !observers.contains(each.id()),
-                    each.id().equals("a") ? 99 : HandDrivenGroup.sender(each.id()).identity()));
+                    each.id().equals("a") ? 99 : PlayedPeers.sender(each.id()).identity()));
   }
 
   @Test

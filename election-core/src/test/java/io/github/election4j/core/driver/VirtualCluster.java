@@ -1,0 +1,357 @@
+/*
+ * Copyright 2026 The Election4j Authors
+package io.github.election4j.core.driver;
+
+import io.github.election4j.Activation;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.Effect;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.simulation.NodeClock;
+import io.github.election4j.core.simulation.SimulatedPlatform;
+import io.github.election4j.core.simulation.Timeline;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Speaker;
+import io.github.election4j.spi.StartOptions;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * Real drivers in virtual time, on one thread, over a network that the test controls. A call ends
+ * only by its reply or when a message is lost, so no timeout interferes with a script. After each
+ * step the guarantees of the design's section 1 are checked.
+ */
+public final class VirtualCluster {
+
+  /** Hears what happens, in order. */
+  public interface Observer {
+
+    Observer NONE = new Observer() {};
+
+    default void onEffect(VirtualMember member, Effect effect, long nowNanos) {}
+
+    default void onSent(Message message, long nowNanos) {}
+
+    default void onLost(Message message, long nowNanos) {}
+  }
+
+  /**
+   * What all members share.
+   *
+   * @param randoms gives each member the source of its election timeouts
+   * @param latency how long a message takes
+   */
+  public record Setup(ElectionSettings settings, MachineSettings machine, boolean firstTermFromClock, Function<String, RandomGenerator> randoms, Duration latency) {}
+
+  /** One direction between two members. */
+  public record Link(String from, String to) {}
+
+  /** A request, and the process that waits for its result. */
+  public record Call(String caller, String callee, PeerRequest request, SimulatedPlatform process, ReplyReceiver receiver) {}
+
+  /** The request of a call, or its reply. */
+  public record Message(Call call, Optional<PeerReply> reply, long dueAt) {
+
+    public boolean isRequest() {
+      return reply.isEmpty();
+    }
+
+    public String from() {
+      return isRequest() ? call.caller() : call.callee();
+    }
+
+    public String to() {
+      return isRequest() ? call.callee() : call.caller();
+    }
+
+    public Link link() {
+      return new Link(from(), to());
+    }
+  }
+
+  private final Timeline timeline = new Timeline();
+  private final Setup setup;
+  private final Observer observer;
+  private final Map<String, VirtualMember> members = new TreeMap<>();
+  private final List<Message> underWay = new ArrayList<>();
+  private final Set<Link> cuts = new HashSet<>();
+  private final Map<Long, String> leaders = new HashMap<>();
+
+  /** What the members' clocks read when the timeline begins. */
+  private long originNanos;
+
+  public VirtualCluster(Setup setup, Observer observer) {
+    this.setup = setup;
+    this.observer = observer;
+  }
+
+  /** Founders with the default settings, which have not started yet. */
+  static VirtualCluster of(List<Member> founders, StartOptions options) {
+    ElectionSettings settings = ElectionSettings.DEFAULTS;
+    VirtualCluster cluster =
+        new VirtualCluster(
+            new Setup(settings, GroupDriver.machineSettings(settings, options), options.firstTermFromClock(), id -> new SplittableRandom(id.hashCode()), Duration.ofNanos(500_000)),
+            Observer.NONE);
+    cluster.add(founders);
+    return cluster;
+  }
+
+  Setup setup() {
+    return setup;
+  }
+
+  Timeline timeline() {
+    return timeline;
+  }
+
+  NodeClock newClock() {
+    return new NodeClock(originNanos, NodeClock.TRUE_RATE);
+  }
+
+  /** What the members' clocks read. */
+  public long nowNanos() {
+    return originNanos + timeline.now();
+  }
+
+  // ---- members
+
+  private void add(List<Member> founders) {
+    Configuration first = Configurations.bootstrap(founders);
+    founders.forEach(member -> members.put(member.id(), new VirtualMember(this, member, first)));
+  }
+
+  void startAll() {
+    members().forEach(member -> member.start(true));
+  }
+
+  /** Starts founders that hear of each other at once. */
+  public void meet(List<Member> founders) {
+    add(founders);
+    startAll();
+  }
+
+  /**
+   * Starts founders whose first requests get lost, and whose wait for replies is over at time 0. So
+   * the timeouts choose the first leader.
+   */
+  public void bootstrap(List<Member> founders) {
+    originNanos = -setup.machine().bootstrapWaitNanos();
+    meet(founders);
+    members().forEach(member -> member.submit(new Input.EligibilityChanged(false)));
+    passWithoutMessages(Duration.ofNanos(-originNanos));
+    underWay().forEach(this::lose);
+    for (VirtualMember member : members()) {
+      member.submit(new Input.EligibilityChanged(true));
+      member.submit(new Input.ResetRequested());
+      member.submit(new Input.TimerFired());
+    }
+  }
+
+  public void join(Member member) {
+    members.put(member.id(), new VirtualMember(this, member, Configuration.NONE));
+    member(member.id()).start(true);
+  }
+
+  /** Ends a process. The calls that wait for its replies fail. */
+  public void crash(String id) {
+    member(id).platform.kill();
+    underWay.removeIf(message -> message.call().caller().equals(id));
+    underWay().stream().filter(message -> message.from().equals(id)).forEach(this::lose);
+  }
+
+  public VirtualMember member(String id) {
+    return Optional.ofNullable(members.get(id)).orElseThrow(() -> new AssertionError("no member '%s' in %s".formatted(id, members.keySet())));
+  }
+
+  public Collection<VirtualMember> members() {
+    return members.values();
+  }
+
+  public List<VirtualMember> active() {
+    return members().stream().filter(VirtualMember::isActive).toList();
+  }
+
+  /** The leaderships of all members so far. */
+  int leaderships() {
+    return members().stream().mapToInt(member -> member.leaderships).sum();
+  }
+
+  // ---- network
+
+  public void cut(String from, String to) {
+    cuts.add(new Link(from, to));
+  }
+
+  public void heal(String from, String to) {
+    cuts.remove(new Link(from, to));
+  }
+
+  public List<Message> underWay() {
+    return List.copyOf(underWay);
+  }
+
+  /** A message for a paused member stays under way. */
+  public void deliver(Message message) {
+    VirtualMember receiver = member(message.to());
+    if (cuts.contains(message.link()) || !receiver.isRunning()) {
+      lose(message);
+    } else if (!receiver.isPaused()) {
+      underWay.remove(message);
+      Call call = message.call();
+      message.reply().ifPresentOrElse(
+          reply -> call.process().run(() -> call.receiver().replied(reply)),
+          () -> receiver.handler().receive(call.request(), originOf(call), new Answer(message)));
+      settle();
+    }
+  }
+
+  /** No member poses as another here, so each learns all that only members may know. */
+  private static RequestHandler.Origin originOf(Call call) {
+    return new RequestHandler.Origin("where it is", false, new Speaker.Proved(Set.of(call.caller()), false));
+  }
+
+  public void duplicate(Message message) {
+    underWay.add(message);
+  }
+
+  public void lose(Message message) {
+    underWay.remove(message);
+    fail(message);
+    settle();
+  }
+
+  private void fail(Message message) {
+    observer.onLost(message, nowNanos());
+    message.call().process().run(() -> message.call().receiver().failed(new IOException("lost")));
+  }
+
+  private void send(Message message) {
+    observer.onSent(message, nowNanos());
+    if (members.containsKey(message.to())) {
+      underWay.add(message);
+    }
+  }
+
+  NonBlockingTransport newTransport(VirtualMember caller) {
+    return new NonBlockingTransport() {
+      @Override
+      public void send(Member callee, Request request, Duration timeout, ReplyReceiver receiver) {
+        Call call = new Call(caller.id(), callee.id(), (PeerRequest) request, caller.platform, receiver);
+        Duration latency = members.containsKey(callee.id()) ? member(callee.id()).latency : setup.latency();
+        VirtualCluster.this.send(new Message(call, Optional.empty(), timeline.now() + latency.toNanos()));
+      }
+
+      @Override
+      public void serve(RequestHandler requests) {
+        throw new IllegalStateException("requests are given to the driver itself");
+      }
+
+      @Override
+      public Reply call(Member callee, Request request, Duration timeout) {
+        throw new IllegalStateException("this transport does not block");
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  private final class Answer implements RequestHandler.Answer {
+
+    private final Message request;
+
+    Answer(Message request) {
+      this.request = request;
+    }
+
+    @Override
+    public void reply(Reply reply) {
+      long dueAt = timeline.now() + setup.latency().toNanos();
+      send(new Message(request.call(), Optional.of((PeerReply) reply), dueAt));
+    }
+
+    @Override
+    public void refuse(String reason) {
+      fail(request);
+    }
+  }
+
+  // ---- time
+
+  /** Lets time pass. Timers fire, and messages arrive, when they are due. */
+  public void pass(Duration time) {
+    long end = timeline.now() + time.toNanos();
+    while (true) {
+      Optional<Message> next =
+          underWay.stream().filter(message -> !member(message.to()).isPaused()).min(Comparator.comparingLong(Message::dueAt));
+      if (next.isPresent() && next.get().dueAt() <= timeline.now()) {
+        deliver(next.get());
+      } else if (timeline.now() < end) {
+        timeline.runUntil(Math.min(Math.min(end, timeline.nextTime()), next.map(Message::dueAt).orElse(end)));
+      } else {
+        break;
+      }
+    }
+    checkSafety();
+    settle();
+  }
+
+  public void passWithoutMessages(Duration time) {
+    timeline.runUntil(timeline.now() + time.toNanos());
+    checkSafety();
+    settle();
+  }
+
+  /** Runs what is due now, and throws if a check has failed. */
+  void settle() {
+    timeline.runUntil(timeline.now());
+  }
+
+  // ---- checks
+
+  void onEffect(VirtualMember member, Effect effect) {
+    observer.onEffect(member, effect, nowNanos());
+  }
+
+  void checkSafety() {
+    for (VirtualMember member : members()) {
+      if (member.isRunning() && member.view().role() == Role.LEADER) {
+        String first = leaders.computeIfAbsent(member.view().term(), term -> member.id());
+        if (!first.equals(member.id())) {
+          report("two leaders in term %d: %s and %s".formatted(member.view().term(), first, member.id()));
+        }
+      }
+    }
+    if (setup.machine().activation() == Activation.WHEN_EXCLUSIVE && active().size() > 1) {
+      report("active at the same instant: " + active().stream().map(VirtualMember::id).toList());
+    }
+  }
+
+  /** Through the timeline, because the driver would catch an exception and only fail the member. */
+  private void report(String violation) {
+    timeline.fail(new IllegalStateException("at %d ms: %s".formatted(nowNanos() / 1_000_000, violation)));
+  }
+}

@@ -1,0 +1,154 @@
+/*
+ * Copyright 2026 The Election4j Authors
+package io.github.election4j.core.driver;
+
+import io.github.election4j.ElectionCounters;
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
+import io.github.election4j.Member;
+import io.github.election4j.OnFailure;
+import io.github.election4j.Registration;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.monitor.LeaseMargin;
+import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.core.simulation.NodeClock;
+import io.github.election4j.core.simulation.SimulatedPlatform;
+import io.github.election4j.core.simulation.Timeline;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Speaker;
+import io.github.election4j.spi.StartOptions;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+
+/** The tasks of a {@link VirtualMember}. They have no threads, and follow a script. */
+final class VirtualTasks {
+
+  /** A task that fails or hangs as long as the test says. */
+  static final class Job {
+
+    /** When each run began, in milliseconds. */
+    final List<Long> starts = new ArrayList<>();
+
+    /** After how long a run throws; empty for one that works until its interrupt. */
+    Optional<Duration> failsAfter = Optional.empty();
+
+    Duration endsAfterInterrupt = Duration.ZERO;
+    boolean throwsWhenInterrupted;
+    boolean running;
+  }
+
+  private final Timeline timeline;
+  private Job registering = new Job();
+
+  VirtualTasks(Timeline timeline) {
+    this.timeline = timeline;
+  }
+
+  TaskLauncher launcher() {
+    return new Launcher(registering);
+  }
+
+  Registration register(GroupDriver driver, Job job, Optional<OnFailure> policy) {
+    registering = job;
+    LeadershipTask failing =
+        leadership -> {
+          throw new IOException("on purpose");
+        };
+    return policy.isPresent()
+        ? driver.addTask(failing, policy.get())
+        : driver.addTask(failing, false);
+  }
+
+  private final class Launcher implements TaskLauncher {
+
+    private final Job job;
+
+    Launcher(Job job) {
+      this.job = job;
+    }
+
+    @Override
+    public TaskLauncher withCallerContext() {
+      return new Launcher(registering);
+    }
+
+    @Override
+    public Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+      return new ScriptedRun(job, task, leadership, onEnd);
+    }
+  }
+
+  private final class ScriptedRun implements TaskLauncher.Run {
+
+    private final Job job;
+    private final LeadershipTask task;
+    private final Leadership leadership;
+    private final Runnable onEnd;
+    private boolean ended;
+
+    ScriptedRun(Job job, LeadershipTask task, Leadership leadership, Runnable onEnd) {
+      this.job = job;
+      this.task = task;
+      this.leadership = leadership;
+      this.onEnd = onEnd;
+    }
+
+    @Override
+    public void start() {
+      job.running = true;
+      job.starts.add(timeline.now() / 1_000_000);
+      job.failsAfter.ifPresent(time -> timeline.after(time.toNanos(), () -> end(true)));
+    }
+
+    private void end(boolean fails) {
+      if (ended) {
+        return;
+      }
+      ended = true;
+      job.running = false;
+      try {
+        if (fails) {
+          task.run(leadership);
+        }
+      } catch (Exception escaped) {
+        throw new AssertionError("the tracker must take the failure", escaped);
+      }
+      onEnd.run();
+    }
+
+    @Override
+    public void interrupt() {
+      timeline.after(job.endsAfterInterrupt.toNanos(), () -> end(job.throwsWhenInterrupted));
+    }
+
+    @Override
+    public void interruptAsync() {
+      interrupt();
+    }
+
+    @Override
+    public void awaitInterrupt() {}
+
+    @Override
+    public boolean isCurrentThread() {
+      return false;
+    }
+  }
+
+}
