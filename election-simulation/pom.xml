@@ -56,7 +56,7 @@
   </build>
 
   <profiles>
-    <!-- A release compiles no tests, so the core has no test jar. Its profile, which is empty here, switches this one off. -->
+    <!-- A release compiles no tests, so there are no test jars. Its profile, which is empty here, switches this one off. -->
     <profile>
       <id>with-tests</id>
       <activation>
@@ -66,6 +66,13 @@
         <dependency>
           <groupId>io.github.election4j</groupId>
           <artifactId>election-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.github.election4j</groupId>
+          <artifactId>election-transport-socket</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.simulation;
 
+import io.github.election4j.transport.socket.io.SimulatedChannel;
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
@@ -108,7 +109,7 @@ final class FaultInjector {
       case SLOW_LINK -> eitherLink(at, other.number()).slowDownFor(nanos);
       case RESET ->
           network.channelsOf(at).stream()
-              .filter(channel -> channel.leadsTo(other.number()))
+              .filter(channel -> channel.leadsTo(Network.addressOf(other.number())))
               .forEach(SimulatedChannel::reset);
       case UNREACHABLE, FIREWALL -> {
         network
@@ -183,7 +184,7 @@ final class FaultInjector {
   private void resetAtPeers(int host) {
     for (Host peer : hosts) {
       network.channelsOf(peer.number()).stream()
-          .filter(channel -> channel.leadsTo(host))
+          .filter(channel -> channel.leadsTo(Network.addressOf(host)))
           .forEach(SimulatedChannel::reset);
     }
   }

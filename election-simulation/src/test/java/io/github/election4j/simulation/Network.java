@@ -4,6 +4,11 @@
  */
 package io.github.election4j.simulation;
 
+import java.util.Arrays;
+import java.io.IOException;
+import io.github.election4j.transport.socket.io.SimulatedServerChannel;
+import io.github.election4j.transport.socket.io.SimulatedChannel;
+import io.github.election4j.transport.socket.io.SimulatedTcp;
 import io.github.election4j.transport.socket.io.Address;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -18,16 +23,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The links between all hosts, and the sockets that each host has open. Hosts are numbered from 0.
+ * The links between all hosts, and TCP on them. Hosts are numbered from 0.
  */
-final class Network {
+final class Network implements SimulatedTcp.Conditions {
 
   static final int PORT = 7400;
 
+  /** The small one fills in a stall. */
+  private static final List<Integer> WINDOWS = List.of(300, 4_096, 65_536);
+
+  private static final int PARTIAL_ONE_IN = 8;
+
   private final RunContext run;
   private final List<List<Link>> links = new ArrayList<>();
-  private final Map<InetSocketAddress, SimulatedServerChannel> listeners = new LinkedHashMap<>();
-  private final Set<SimulatedChannel> channels = new LinkedHashSet<>();
+  private final SimulatedTcp tcp = new SimulatedTcp(this);
 
   Network(RunContext run, int hosts) {
     this.run = run;
@@ -59,8 +68,38 @@ final class Network {
     return links.get(from).get(to);
   }
 
-  Pipe newPipe(int from, int to) {
-    return new Pipe(run, link(from, to));
+  SimulatedTcp tcp() {
+    return tcp;
+  }
+
+  @Override
+  public SimulatedTcp.Pipe newPipe(InetSocketAddress from, InetSocketAddress to) {
+    return new Pipe(run, link(hostOf(from), hostOf(to)));
+  }
+
+  @Override
+  public Optional<IOException> connectFailure(InetSocketAddress from, InetSocketAddress to) {
+    return link(hostOf(from), hostOf(to)).connectFailure();
+  }
+
+  @Override
+  public int nextWindow() {
+    return run.dice().oneOf(WINDOWS);
+  }
+
+  @Override
+  public int readLimit(int waiting) {
+    return run.dice().oneIn(PARTIAL_ONE_IN) ? 1 + run.dice().below(waiting) : Integer.MAX_VALUE;
+  }
+
+  @Override
+  public int writeLength(int room) {
+    return run.dice().oneIn(PARTIAL_ONE_IN) ? run.dice().below(room + 1) : room;
+  }
+
+  @Override
+  public void onWritten(byte[] bytes) {
+    run.trace().digest(Arrays.hashCode(bytes));
   }
 
   /** The links from and to a host. */
@@ -71,35 +110,13 @@ final class Network {
         .toList();
   }
 
-  void listen(SimulatedServerChannel server) throws BindException {
-    if (listeners.putIfAbsent(server.localAddress(), server) != null) {
-      throw new BindException("Address already in use");
-    }
-  }
-
-  Optional<SimulatedServerChannel> listenerAt(InetSocketAddress address) {
-    return Optional.ofNullable(listeners.get(address));
-  }
-
-  void remove(SimulatedServerChannel server) {
-    listeners.remove(server.localAddress(), server);
-  }
-
-  void add(SimulatedChannel channel) {
-    channels.add(channel);
-  }
-
-  void remove(SimulatedChannel channel) {
-    channels.remove(channel);
-  }
-
   List<SimulatedChannel> channelsOf(int host) {
-    return channels.stream().filter(channel -> channel.host() == host).toList();
+    return tcp.channelsAt(addressOf(host));
   }
 
   /** Closes the sockets of a process that has ended. A host without power tells no peer. */
   void closeSockets(int host, boolean powered) {
     channelsOf(host).forEach(powered ? SimulatedChannel::close : SimulatedChannel::vanish);
-    listenerAt(addressOf(host)).ifPresent(SimulatedServerChannel::close);
+    tcp.boundAt(addressOf(host)).ifPresent(SimulatedServerChannel::close);
   }
 }

@@ -4,13 +4,14 @@
  */
 package io.github.election4j.simulation;
 
+import io.github.election4j.transport.socket.io.SimulatedTcp;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
  * Carries the segments of one direction of one connection over a link, in order and without loss.
  */
-final class Pipe {
+final class Pipe implements SimulatedTcp.Pipe {
 
   private final RunContext run;
   private final Link link;
@@ -23,7 +24,7 @@ final class Pipe {
     this.link = link;
   }
 
-  void send(Runnable arrival) {
+  @Override public void send(int bytes, Runnable arrival) {
     inFlight.add(new Segment(run.now() + link.nextDelay(), arrival));
     if (inFlight.size() == 1) {
       scheduleFirst();

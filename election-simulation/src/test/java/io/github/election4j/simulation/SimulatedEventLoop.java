@@ -44,12 +44,10 @@ final class SimulatedEventLoop implements EventLoop {
 
   @Override
   public ServerChannel bind(InetSocketAddress address, Deadline retryUntil) throws IOException {
-    SimulatedServerChannel server = new SimulatedServerChannel(network, thread, address);
-    network.listen(server);
-    return server;
-  }
+    return network.tcp().bind(thread, address);
+ }
 
-  @Override
+@Override
   public void start(Consumer<String> onFailure) {}
 
   @Override
@@ -85,7 +83,7 @@ final class SimulatedEventLoop implements EventLoop {
     if (!process.isAlive()) {
       throw new IOException("the process has ended");
     }
-    return new SimulatedChannel(run, network, thread, host);
+    return network.tcp().open(thread, Network.addressOf(host));
   }
 
   @Override
@@ -103,10 +101,8 @@ final class SimulatedEventLoop implements EventLoop {
   public void shutdown() {
     thread.execute(
         () -> {
-          network.channelsOf(host).stream()
-              .filter(channel -> channel.belongsTo(thread))
-              .forEach(Channel::close);
-          thread.end();
+          network.tcp().closeAll(thread);
+thread.end();
         });
   }
 

@@ -4,6 +4,9 @@
  */
 package io.github.election4j.transport.socket.io;
 
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.Executor;
+import java.io.UncheckedIOException;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -28,7 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Processes and TCP connections on the calling thread, in virtual time. Reads and writes move a
+ * Processes on the calling thread, in virtual time, over {@link SimulatedTcp}. Reads and writes move a
  * random number of bytes. Every host name resolves to loopback.
  */
 public final class VirtualNetwork implements SocketPlatform, Resolver {
@@ -36,13 +39,16 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
   private static final long LATENCY_NANOS = 100_000;
   private static final int MAX_CHUNK_BYTES = 40;
 
+ /** Small, so that a slow connection soon takes no more. */
+ private static final int WINDOW_BYTES = 256;
+
   private final TimerQueue events = new TimerQueue();
-  private final Map<InetSocketAddress, Listener> listeners = new HashMap<>();
+  private final SimulatedTcp tcp = new SimulatedTcp(new Conditions());
   private final SplittableRandom random;
   private final Map<InetSocketAddress, IOException> connectErrors = new HashMap<>();
   private final Set<InetAddress> remoteHosts = new HashSet<>();
   private final Set<String> unknownNames = new HashSet<>();
-  private final Map<InetSocketAddress, byte[]> impostors = new HashMap<>();
+  
   private boolean namesResolve = true;
   private boolean partialWrites = true;
   private int connects;
@@ -72,12 +78,13 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
   /** Closes the connections that a port has accepted, as a dying process does before its port. */
   public void reset(InetSocketAddress address) {
-    listeners.get(address).accepted.forEach(Channel::close);
+    tcp.channelsAt(address).forEach(Channel::close);
   }
 
   /** Lets a port close each connection as soon as it is made, and report the time of that. */
   public void resetNewConnections(InetSocketAddress address, LongConsumer onConnect) {
-    listeners.get(address).onConnect = Optional.of(onConnect);
+    ServerChannel port = tcp.boundAt(address).orElseThrow();
+    tcp.intercept(address, new Closer(port::isListening, channel -> onConnect.accept(now)));
   }
 
   /** Lets each connect to an address fail. */
@@ -87,7 +94,17 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
   /** Answers each connection to an address with these bytes, and closes it. */
   public void answerWith(InetSocketAddress address, byte[] bytes) {
-    impostors.put(address, bytes.clone());
+    tcp.intercept(address, new Closer(() -> true, channel -> writeAll(channel, ByteBuffer.wrap(bytes))));
+  }
+
+  private static void writeAll(Channel channel, ByteBuffer bytes) {
+    try {
+      while (bytes.hasRemaining()) {
+        channel.write(bytes);
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
   }
 
   /** Lets each write take all its bytes, so that the last frame before a close arrives. */
@@ -112,11 +129,11 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
   /** Undoes {@link #failConnects}, {@link #answerWith} and {@link #failLookups}. */
   public void repair() {
     connectErrors.clear();
-    impostors.clear();
+    tcp.endInterceptions();
     namesResolve = true;
   }
 
-  /** The connects that have begun. */
+  /** The connects that have reached their address. */
   public int connects() {
     return connects;
   }
@@ -184,7 +201,7 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
   private final class Loop implements EventLoop {
 
-    private final List<Channel> channels = new ArrayList<>();
+ private final Executor executor = this::execute;
     private final ByteBuffer buffer = ByteBuffer.allocate(16 << 10);
     private boolean terminated;
 
@@ -210,14 +227,10 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
       if (!isLocal(address.getAddress())) {
         throw new BindException("Cannot assign requested address");
       }
-      Listener listener = new Listener(this, address);
-      if (listeners.putIfAbsent(address, listener) != null) {
-        throw new BindException("Address already in use");
-      }
-      return listener;
-    }
+      return tcp.bind(executor, address);
+ }
 
-    @Override
+@Override
     public void start(Consumer<String> onFailure) {}
 
     @Override
@@ -242,7 +255,7 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
     @Override
     public Channel openChannel() {
-      return new End(this, new InetSocketAddress(InetAddress.getLoopbackAddress(), ++lastPort));
+      return tcp.open(executor, new InetSocketAddress(InetAddress.getLoopbackAddress(), ++lastPort));
     }
 
     @Override
@@ -259,7 +272,7 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
     public void shutdown() {
       execute(
           () -> {
-            channels.forEach(Channel::close);
+            tcp.closeAll(executor);
             terminated = true;
           });
     }
@@ -270,211 +283,60 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
     }
   }
 
-  private final class Listener implements ServerChannel {
-
-    private final Loop loop;
-    private final InetSocketAddress address;
-    private final Queue<Channel> waiting = new ArrayDeque<>();
-    private final List<Channel> accepted = new ArrayList<>();
-    private Optional<ChannelHandler> handler = Optional.empty();
-    private Optional<LongConsumer> onConnect = Optional.empty();
-
-    Listener(Loop loop, InetSocketAddress address) {
-      this.loop = loop;
-      this.address = address;
-    }
-
-    private void add(Channel channel) {
-      if (onConnect.isPresent()) {
-        onConnect.get().accept(now);
-        channel.close();
-      } else {
-        waiting.add(channel);
-        loop.execute(this::poll);
-      }
-    }
-
-    private void poll() {
-      if (handler.isPresent() && !waiting.isEmpty()) {
-        ChannelHandler.guard(handler.get(), () -> handler.get().onReady(true, false));
-        loop.execute(this::poll);
-      }
-    }
+  /** Closes each connection as soon as it is made. */
+  private record Closer(BooleanSupplier listening, Consumer<Channel> beforeClose) implements SimulatedTcp.Listener {
 
     @Override
-    public InetSocketAddress localAddress() {
-      return address;
-    }
-
-    @Override
-    public void setAccepting(ChannelHandler acceptor, boolean accepting) {
-      handler = accepting ? Optional.of(acceptor) : Optional.empty();
-      loop.execute(this::poll);
-    }
-
-    @Override
-    public Optional<Channel> accept() {
-      Optional<Channel> next = Optional.ofNullable(waiting.poll());
-      next.ifPresent(accepted::add);
-      return next;
+    public Executor loop() {
+      return Runnable::run;
     }
 
     @Override
     public boolean isListening() {
-      return equals(listeners.get(address));
+      return listening.getAsBoolean();
     }
 
     @Override
-    public void close() {
-      listeners.remove(address, this);
+    public void add(SimulatedChannel connected) {
+      beforeClose.accept(connected);
+      connected.close();
     }
   }
 
-  /** One end of a connection. */
-  private final class End implements Channel {
-
-    private final Loop loop;
-    private final InetSocketAddress address;
-    private final Queue<Byte> input = new ArrayDeque<>();
-    private Optional<End> other = Optional.empty();
-    private Optional<IOException> connectError = Optional.empty();
-    private ChannelHandler handler;
-    private long busyUntil;
-    private boolean wantsRead;
-    private boolean wantsWrite;
-    private boolean polling;
-    private boolean inputEnded;
-    private boolean open = true;
-
-    End(Loop loop, InetSocketAddress address) {
-      this.loop = loop;
-      this.address = address;
-      loop.channels.add(this);
-    }
-
-    private void pollSoon() {
-      if (!polling) {
-        polling = true;
-        loop.at(now + 1_000 + nanosPerByte, this::poll);
-      }
-    }
-
-    private void poll() {
-      polling = false;
-      boolean readable = wantsRead && (inputEnded || !input.isEmpty());
-      if (open && (readable || wantsWrite)) {
-        ChannelHandler.guard(handler, () -> handler.onReady(readable, wantsWrite));
-        pollSoon();
-      }
-    }
-
-    private void deliver(Consumer<End> arrival) {
-      other.ifPresent(
-          end ->
-              events.add(
-                  now + LATENCY_NANOS,
-                  () -> {
-                    arrival.accept(end);
-                    end.pollSoon();
-                  }));
-    }
+  private final class Conditions implements SimulatedTcp.Conditions {
 
     @Override
-    public void register(ChannelHandler first) {
-      handler = first;
-    }
+    public SimulatedTcp.Pipe newPipe(InetSocketAddress from, InetSocketAddress to) {
+      return new SimulatedTcp.Pipe() {
+        private long busyUntil;
 
-    @Override
-    public boolean connect(InetSocketAddress remote) {
-      connects++;
-      connectError = Optional.ofNullable(connectErrors.get(remote));
-      byte[] answer = impostors.get(remote);
-      if (answer != null) {
-        other = Optional.of(new End(loop, remote));
-        other.get().open = false;
-        for (byte next : answer) {
-          input.add(next);
+        @Override
+        public void send(int bytes, Runnable arrival) {
+          busyUntil = Math.max(busyUntil, now) + bytes * nanosPerByte;
+          events.add(busyUntil + LATENCY_NANOS, arrival);
         }
-        inputEnded = true;
-      }
-      boolean intercepted = answer != null || connectError.isPresent();
-      loop.at(now + LATENCY_NANOS, () -> arriveAt(intercepted ? null : listeners.get(remote)));
-      return false;
-    }
-
-    private void arriveAt(Listener listener) {
-      if (open && listener != null) {
-        other = Optional.of(new End(listener.loop, listener.address));
-        other.get().other = Optional.of(this);
-        listener.add(other.get());
-      }
-      if (open) {
-        ChannelHandler.guard(handler, () -> handler.onReady(false, false));
-      }
+      };
     }
 
     @Override
-    public boolean finishConnect() throws IOException {
-      if (other.isEmpty()) {
-        throw connectError.orElseGet(() -> new ConnectException("Connection refused"));
-      }
-      return true;
+    public Optional<IOException> connectFailure(InetSocketAddress from, InetSocketAddress to) {
+      connects++;
+      return Optional.ofNullable(connectErrors.get(to));
     }
 
     @Override
-    public void setInterest(boolean read, boolean write) {
-      wantsRead = read;
-      wantsWrite = write;
-      pollSoon();
+    public int nextWindow() {
+      return WINDOW_BYTES;
     }
 
     @Override
-    public int read(ByteBuffer target) {
-      int count = Math.min(input.size(), 1 + random.nextInt(MAX_CHUNK_BYTES));
-      for (int i = 0; i < count; i++) {
-        target.put(input.remove());
-      }
-      return count == 0 && inputEnded ? -1 : count;
+    public int readLimit(int waiting) {
+      return 1 + random.nextInt(MAX_CHUNK_BYTES);
     }
 
     @Override
-    public void write(ByteBuffer source) throws IOException {
-      if (!open) {
-        throw new IOException("closed");
-      }
-      if (now < busyUntil) {
-        return;
-      }
-      List<Byte> chunk = new ArrayList<>();
-      int most = partialWrites ? random.nextInt(MAX_CHUNK_BYTES) : source.remaining();
-      for (int left = most; left > 0 && source.hasRemaining(); left--) {
-        chunk.add(source.get());
-      }
-      busyUntil = now + chunk.size() * nanosPerByte;
-      deliver(end -> end.input.addAll(chunk));
-    }
-
-    @Override
-    public InetSocketAddress localAddress() {
-      return address;
-    }
-
-    @Override
-    public InetSocketAddress remoteAddress() {
-      return other.orElseThrow().address;
-    }
-
-    @Override
-    public boolean isOpen() {
-      return open;
-    }
-
-    @Override
-    public void close() {
-      if (open) {
-        open = false;
-        deliver(end -> end.inputEnded = true);
-      }
+    public int writeLength(int room) {
+      return partialWrites ? Math.min(room, random.nextInt(MAX_CHUNK_BYTES)) : room;
     }
   }
 }

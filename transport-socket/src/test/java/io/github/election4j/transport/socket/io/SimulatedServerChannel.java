@@ -2,37 +2,35 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.simulation;
+package io.github.election4j.transport.socket.io;
 
-import io.github.election4j.transport.socket.io.Channel;
-import io.github.election4j.transport.socket.io.ChannelHandler;
-import io.github.election4j.transport.socket.io.ServerChannel;
+import java.util.concurrent.Executor;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 
 /** A listening socket. Connects succeed from the bind on, also while its process is paused. */
-final class SimulatedServerChannel implements ServerChannel {
+public final class SimulatedServerChannel implements ServerChannel, SimulatedTcp.Listener {
 
-  private final Network network;
-  private final SimulatedThread loop;
+  private final SimulatedTcp tcp;
+  private final Executor loop;
   private final InetSocketAddress address;
   private final Queue<Channel> waiting = new ArrayDeque<>();
 
   private Optional<ChannelHandler> acceptor = Optional.empty();
 
-  SimulatedServerChannel(Network network, SimulatedThread loop, InetSocketAddress address) {
-    this.network = network;
+  SimulatedServerChannel(SimulatedTcp tcp, Executor loop, InetSocketAddress address) {
+    this.tcp = tcp;
     this.loop = loop;
     this.address = address;
   }
 
-  SimulatedThread loop() {
+  @Override public Executor loop() {
     return loop;
   }
 
-  void add(Channel connected) {
+  @Override public void add(SimulatedChannel connected) {
     waiting.add(connected);
     loop.execute(this::poll);
   }
@@ -63,12 +61,12 @@ final class SimulatedServerChannel implements ServerChannel {
 
   @Override
   public boolean isListening() {
-    return network.listenerAt(address).filter(this::equals).isPresent();
+    return tcp.boundAt(address).filter(this::equals).isPresent();
   }
 
   @Override
   public void close() {
-    network.remove(this);
+    tcp.remove(this);
     waiting.forEach(Channel::close);
     waiting.clear();
   }

@@ -2,10 +2,9 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.simulation;
+package io.github.election4j.transport.socket.io;
 
-import io.github.election4j.transport.socket.io.Channel;
-import io.github.election4j.transport.socket.io.ChannelHandler;
+import java.util.concurrent.Executor;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -20,23 +19,18 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /** One end of a TCP connection. Reads and writes may move only a part of their bytes. */
-final class SimulatedChannel implements Channel {
+public final class SimulatedChannel implements Channel {
 
-  /** The bytes that may be unread before a write takes no more. The small one fills in a stall. */
-  private static final List<Integer> WINDOWS = List.of(300, 4_096, 65_536);
-
-  private static final int PARTIAL_ONE_IN = 8;
-
-  private final RunContext run;
-  private final Network network;
-  private final SimulatedThread loop;
-  private final int host;
+  private final SimulatedTcp tcp;
+  private final SimulatedTcp.Conditions conditions;
+  private final Executor loop;
+  private final InetSocketAddress local;
   private final int window;
   private final Queue<ByteBuffer> input = new ArrayDeque<>();
 
   private Optional<ChannelHandler> handler = Optional.empty();
   private Optional<InetSocketAddress> remote = Optional.empty();
-  private Optional<Pipe> output = Optional.empty();
+  private Optional<SimulatedTcp.Pipe> output = Optional.empty();
   private Optional<SimulatedChannel> peer = Optional.empty();
 
   /** What a read, a write or the end of a connect throws. */
@@ -50,25 +44,20 @@ final class SimulatedChannel implements Channel {
   private boolean polling;
   private boolean open = true;
 
-  SimulatedChannel(RunContext run, Network network, SimulatedThread loop, int host) {
-    this.run = run;
-    this.network = network;
+  SimulatedChannel(SimulatedTcp tcp, Executor loop, InetSocketAddress local) {
+    this.tcp = tcp;
     this.loop = loop;
-    this.host = host;
-    window = run.dice().oneOf(WINDOWS);
-    network.add(this);
+    this.local = local;
+    conditions = tcp.conditions();
+    window = conditions.nextWindow();
   }
 
-  int host() {
-    return host;
+  boolean belongsTo(Executor otherLoop) {
+    return loop.equals(otherLoop);
   }
 
-  boolean belongsTo(SimulatedThread thread) {
-    return loop.equals(thread);
-  }
-
-  boolean leadsTo(int otherHost) {
-    return peer.filter(other -> other.host == otherHost).isPresent();
+  public boolean leadsTo(InetSocketAddress address) {
+    return peer.filter(other -> other.local.equals(address)).isPresent();
   }
 
   @Override
@@ -78,13 +67,13 @@ final class SimulatedChannel implements Channel {
 
   @Override
   public boolean connect(InetSocketAddress address) {
-    setRemote(address).send(() -> onConnectArrived(address));
+    setRemote(address).send(0, () -> onConnectArrived(address));
     return false;
   }
 
-  private Pipe setRemote(InetSocketAddress address) {
+  private SimulatedTcp.Pipe setRemote(InetSocketAddress address) {
     remote = Optional.of(address);
-    output = Optional.of(network.newPipe(host, Network.hostOf(address)));
+    output = Optional.of(conditions.newPipe(local, address));
     return output.get();
   }
 
@@ -92,24 +81,21 @@ final class SimulatedChannel implements Channel {
     if (!open) {
       return;
     }
-    int target = Network.hostOf(address);
-    Optional<IOException> onTheWay = network.link(host, target).connectFailure();
-    Optional<SimulatedServerChannel> listener = network.listenerAt(address);
-    if (onTheWay.isPresent() || listener.isEmpty()) {
+    Optional<IOException> onTheWay = conditions.connectFailure(local, address);
+ Optional<SimulatedTcp.Listener> listener = tcp.listenerAt(address);
+if (onTheWay.isPresent() || listener.isEmpty()) {
       IOException reason = onTheWay.orElseGet(() -> new ConnectException("Connection refused"));
-      network
-          .newPipe(target, host)
-          .send(
+      conditions.newPipe(address, local).send(0,
               () -> {
                 failure = Optional.of(reason);
                 onConnectEnded();
               });
       return;
     }
-    SimulatedChannel accepted = new SimulatedChannel(run, network, listener.get().loop(), target);
+    SimulatedChannel accepted = tcp.open(listener.get().loop(), address);
     peer = Optional.of(accepted);
     accepted.peer = Optional.of(this);
-    accepted.setRemote(localAddress()).send(this::onConnectEnded);
+    accepted.setRemote(localAddress()).send(0, this::onConnectEnded);
     listener.get().add(accepted);
   }
 
@@ -174,11 +160,8 @@ final class SimulatedChannel implements Channel {
     if (input.isEmpty()) {
       return inputEnded ? -1 : 0;
     }
-    int limit =
-        run.dice().oneIn(PARTIAL_ONE_IN)
-            ? 1 + run.dice().below(input.element().remaining())
-            : target.remaining();
-    int count = 0;
+    int limit = conditions.readLimit(input.element().remaining());
+int count = 0;
     while (!input.isEmpty() && count < limit && target.hasRemaining()) {
       ByteBuffer first = input.element();
       int length = Math.min(first.remaining(), Math.min(limit - count, target.remaining()));
@@ -197,13 +180,13 @@ final class SimulatedChannel implements Channel {
   public void write(ByteBuffer source) throws IOException {
     requireUsable();
     int room = Math.min(source.remaining(), window - unreadByPeer);
-    int length = run.dice().oneIn(PARTIAL_ONE_IN) ? run.dice().below(room + 1) : room;
+    int length = conditions.writeLength(room);
     if (length > 0) {
       byte[] bytes = new byte[length];
       source.get(bytes);
       unreadByPeer += length;
-      run.trace().digest(Arrays.hashCode(bytes));
-      sendToPeer(other -> other.onBytes(ByteBuffer.wrap(bytes)));
+      conditions.onWritten(bytes);
+      sendToPeer(length, other -> other.onBytes(ByteBuffer.wrap(bytes)));
     }
   }
 
@@ -212,12 +195,12 @@ final class SimulatedChannel implements Channel {
       input.add(bytes);
       pollIfReady();
     } else {
-      sendToPeer(SimulatedChannel::reset);
+      sendToPeer(0, SimulatedChannel::reset);
     }
   }
 
-  private void sendToPeer(Consumer<SimulatedChannel> arrival) {
-    peer.ifPresent(other -> output.orElseThrow().send(() -> arrival.accept(other)));
+  private void sendToPeer(int bytes, Consumer<SimulatedChannel> arrival) {
+    peer.ifPresent(other -> output.orElseThrow().send(bytes, () -> arrival.accept(other)));
   }
 
   private void requireUsable() throws IOException {
@@ -230,7 +213,7 @@ final class SimulatedChannel implements Channel {
   }
 
   /** A reset has arrived. The other end learns of it only when it sends. */
-  void reset() {
+  public void reset() {
     if (failure.isEmpty()) {
       failure = Optional.of(new SocketException("Connection reset"));
       pollIfReady();
@@ -244,7 +227,7 @@ final class SimulatedChannel implements Channel {
 
   @Override
   public InetSocketAddress localAddress() {
-    return Network.addressOf(host);
+    return local;
   }
 
   @Override
@@ -261,14 +244,14 @@ final class SimulatedChannel implements Channel {
   @Override
   public void close() {
     if (open && failure.isEmpty()) {
-      sendToPeer(input.isEmpty() ? SimulatedChannel::onInputEnded : SimulatedChannel::reset);
+      sendToPeer(0, input.isEmpty() ? SimulatedChannel::onInputEnded : SimulatedChannel::reset);
     }
     vanish();
   }
 
   /** Closes without telling the other end. */
-  void vanish() {
+  public void vanish() {
     open = false;
-    network.remove(this);
+    tcp.remove(this);
   }
 }
