@@ -5,7 +5,7 @@ import statistics
 import time
 
 ORDERLY_GAP_SECONDS = 1
-FOUNDING_SLACK_SECONDS = 10
+BOOTSTRAP_SLACK_SECONDS = 10
 
 # How much slower than with disks the median failover may be. It covers the scatter of a few kills.
 FAILOVER_SLACK_SECONDS = 0.1
@@ -30,20 +30,20 @@ class Steps:
         """Returns the violations of safety, which no load of the machine excuses."""
         cluster = self.cluster
         print(f'{"step":<28}{"took":>7}{"load":>6}  result')
-        self.founding('0 to 3, the first start', lambda: cluster.apply(self.staleness))
+        self.bootstrap('0 to 3, the first start', lambda: cluster.apply(self.staleness))
         self.orderly('rolling update of 3', cluster.update)
         self.orderly('3 to 8', lambda: cluster.scale(8))
         self.orderly('8 to 1', lambda: cluster.scale(1))
         self.orderly('rolling update of 1', cluster.update)
         self.orderly('1 to 2', lambda: cluster.scale(2))
-        self.founding('kill the leader of 2', lambda: cluster.kill(1))
+        self.bootstrap('kill the leader of 2', lambda: cluster.kill(1))
         self.orderly('2 to 3', lambda: cluster.scale(3))
         without_disks = self.failovers('kill the leader of 3')
-        self.founding('kill two of 3', lambda: cluster.kill(2))
-        self.founding('kill and delete two of 3', lambda: cluster.lose(2))
-        self.founding('Recreate', cluster.recreate)
+        self.bootstrap('kill two of 3', lambda: cluster.kill(2))
+        self.bootstrap('kill and delete two of 3', lambda: cluster.lose(2))
+        self.bootstrap('Recreate', cluster.recreate)
         self.orderly('3 to 0', lambda: cluster.scale(0))
-        self.founding('0 to 3', lambda: cluster.scale(3))
+        self.bootstrap('0 to 3', lambda: cluster.scale(3))
         self.orderly('3 to 0', lambda: cluster.scale(0))
         # Members with disks begin at term 1, so the verdict comes before them.
         violations = cluster.activity.violations()
@@ -67,13 +67,13 @@ class Steps:
         gaps = self.cluster.activity.gaps(began)
         self.report(name, began, f'gaps {listed(gaps)}', max(gaps, default=0) <= ORDERLY_GAP_SECONDS)
 
-    def founding(self, name, action):
+    def bootstrap(self, name, action):
         """The time counts from the step's last change of the DNS answer, or from the step's start if the answer stays."""
         began = self.take(action)
         activity = self.cluster.activity
         active = next(each.first for each in activity.leaderships() if each.first > began)
         delay = active - max(began, self.cluster.names.changed_at)
-        limit = self.wait + FOUNDING_SLACK_SECONDS
+        limit = self.wait + BOOTSTRAP_SLACK_SECONDS
         result = f'gaps {listed(activity.gaps(began))}; active {delay:.1f} s after the list was right, limit {limit:.1f} s'
         self.report(name, began, result, delay <= limit)
 

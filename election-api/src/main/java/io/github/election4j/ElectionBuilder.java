@@ -174,7 +174,7 @@ public final class ElectionBuilder {
    * refused.
    *
    * <p>At most one leader is active <b>if the list names every process that runs,</b> apart from
-   * the {@linkplain #replicaStaleness staleness}. A cluster is founded only when every listed
+   * the {@linkplain #replicaStaleness staleness}. A cluster is bootstrapped only when every listed
    * process has answered, and has run for that long. The same holds after most voters have crashed
    * together.
    *
@@ -235,7 +235,7 @@ public final class ElectionBuilder {
 
   /**
    * Sets how far the list of replicas may lag behind the running processes, through all caches. The
-   * founding of a cluster waits this long. A value that is too short can make two leaders active.
+   * bootstrap of a cluster waits this long. A value that is too short can make two leaders active.
    *
    * @param longest by default 0 for a fixed list and 70 s for a supplier. For a DNS name it is 40 s
    *     more than the JVM's address cache ({@code networkaddress.cache.ttl}), so usually 70 s too

@@ -44,7 +44,7 @@ final class FaultInjector {
     impostor = new Impostor(run, network, names, hosts.size());
   }
 
-  /** In most runs the groups are founded before the first fault. */
+  /** In most runs the groups are bootstrapped before the first fault. */
   void start() {
     run.timeline().after(dice.oneIn(4) ? 0 : SECOND, this::injectNext);
     run.timeline().at(Plan.FAULTS_END_NANOS, run.preemption()::disarm);

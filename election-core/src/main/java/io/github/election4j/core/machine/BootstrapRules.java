@@ -141,10 +141,10 @@ final class BootstrapRules {
    * that shows a cluster ends this node's bootstrap, however many founders agree with it.
    */
   void onAnswer(String peer, ReplyHeader reply, long nowNanos) {
-    boolean founding =
+    boolean mayBootstrap =
         BootstrapState.isBeforeFirstElection(state.configuration())
             || discoveredBootstrap.isAsking(peer);
-    if (!founding) {
+    if (!mayBootstrap) {
       return;
     }
     Optional<String> evidence = evidenceOfCluster(peer, reply);

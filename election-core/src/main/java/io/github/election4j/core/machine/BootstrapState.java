@@ -110,7 +110,7 @@ record BootstrapState(
   private static VoteRecord withCorrectedFounders(VoteRecord stored, Configuration given) {
     boolean bound =
         isDiscovered(stored.configuration()) && hasElectedLeader(stored.configuration());
-    // Safety: the other discovered members may have founded a cluster since they were asked.
+    // Safety: the other discovered members may have bootstrapped a cluster since they were asked.
     boolean unasked =
         isDiscovered(stored.configuration()) && isBeforeFirstElection(stored.configuration());
     boolean corrected =

@@ -156,7 +156,7 @@ final class Reconfiguration {
   /**
    * Records the identities of the state directories, so that a wiped disk is recognised (design,
    * section 5 rule 13, Lost state directory). The voters stay the same. The first new version also
-   * ends the founding.
+   * ends the bootstrap.
    */
   private Configuration withIdentities(Leader leading) {
     return state

@@ -68,7 +68,7 @@ public final class Recovery {
         members.stream().map(Configurations::newcomer).toList());
   }
 
-  /** A cluster of unknown origin is founded anew. */
+  /** A cluster of unknown origin is bootstrapped anew. */
   private static long originOf(VoteRecord old, List<Member> members) {
     long origin = old.configuration().origin();
     return origin == Configuration.UNKNOWN_ORIGIN

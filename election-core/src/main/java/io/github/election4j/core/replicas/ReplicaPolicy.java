@@ -36,7 +36,7 @@ public final class ReplicaPolicy {
   private static final long MAX_PROPOSAL_NANOS = 10_000_000_000L;
 
   private final AddressBook book;
-  private final Founding founding;
+  private final ReplicaBootstrap bootstrap;
   private final Inquiries inquiries;
   private final String listName;
 
@@ -88,7 +88,7 @@ public final class ReplicaPolicy {
     long longest = Math.max(stalenessNanos, settings.maxPromiseNanos());
     emptyAfterNanos = (long) (longest * (1 + settings.maxClockDrift()));
     book = new AddressBook(self, stalenessNanos, emptyAfterNanos);
-    founding = new Founding(book, emptyAfterNanos);
+    bootstrap = new ReplicaBootstrap(book, emptyAfterNanos);
     inquiries = new Inquiries(book);
     members = new MemberChoice(book);
   }
@@ -184,7 +184,7 @@ public final class ReplicaPolicy {
   public Decision review(NodeStatus status, boolean tasksRunning, long nowNanos) {
     observe(status, nowNanos);
     book.forgetUnused(status.configuration(), nowNanos);
-    // Founding treats this replica as it does the others.
+    // ReplicaBootstrap treats this replica as it does the others.
     book.self().onResult(Optional.of(report(status, false, nowNanos)), nowNanos);
     if (restartReason.isEmpty() && !leaving) {
       restartReason = reasonToRestart(status, nowNanos);
@@ -257,7 +257,7 @@ public final class ReplicaPolicy {
         : early || caretaker || othersChange;
   }
 
-  /** Looks for a leader, or for the others to found a cluster with. */
+  /** Looks for a leader, or for the others to bootstrap a cluster with. */
   private void search(NodeStatus status, List<Decision.Action> actions, long nowNanos) {
     Optional<Address> known = leaderOf(status).or(() -> reportedLeader(nowNanos)).map(book::of);
     if (known.isPresent()) {
@@ -270,9 +270,9 @@ public final class ReplicaPolicy {
         && !isLeaderlessForLong(status, nowNanos)) {
       return;
     }
-    boolean proposer = !status.hasCluster() && !leaving && founding.isProposer();
+    boolean proposer = !status.hasCluster() && !leaving && bootstrap.isProposer();
     lookUp(
-        proposer && founding.needsLookup(nowNanos) ? 0 : LOOKUP_INTERVAL_NANOS, actions, nowNanos);
+        proposer && bootstrap.needsLookup(nowNanos) ? 0 : LOOKUP_INTERVAL_NANOS, actions, nowNanos);
     if (status.hasCluster() && status.leader().isEmpty()) {
       ask(
           inquiries.of(LostMajority.needed(status).stream().map(book::of).toList(), nowNanos),
@@ -294,7 +294,7 @@ public final class ReplicaPolicy {
 
   private void propose(
       NodeStatus status, boolean proposer, List<Decision.Action> actions, long nowNanos) {
-    List<ConfigurationMember> founders = proposer ? founding.founders(nowNanos) : List.of();
+    List<ConfigurationMember> founders = proposer ? bootstrap.founders(nowNanos) : List.of();
     if (!founders.isEmpty()) {
       actions.add(new Decision.Submit(new Input.FoundersChosen(founders)));
     } else if (status.isBootstrapping() && nowNanos - origin.nanos > MAX_PROPOSAL_NANOS) {
@@ -457,7 +457,7 @@ public final class ReplicaPolicy {
       return "This replica has found no cluster, and cannot use %s: %s."
           .formatted(listName, lookupFailure.get());
     }
-    return "This replica has found no leader among the addresses of %s. To found a cluster it waits %s."
-        .formatted(listName, founding.obstacle(nowNanos).orElse("for the first election"));
+    return "This replica has found no leader among the addresses of %s. To bootstrap a cluster it waits %s."
+        .formatted(listName, bootstrap.obstacle(nowNanos).orElse("for the first election"));
   }
 }

@@ -27,7 +27,7 @@ record Report(
 
   /** The verdicts are the codes on the wire. */
   enum State {
-    /** It has no cluster, but not for long enough to found one. */
+    /** It has no cluster, but not for long enough to bootstrap one. */
     STARTING(Verdict.UNAVAILABLE),
     /** It has had no cluster for longer than the staleness (design, section 8 rule 5). */
     EMPTY(Verdict.NOT_A_VOTER),

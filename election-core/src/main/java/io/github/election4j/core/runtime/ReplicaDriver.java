@@ -158,7 +158,7 @@ public final class ReplicaDriver implements Steering {
         left.complete(null);
       }
     } catch (RuntimeException bug) {
-      // The member must fail: with a broken policy it would block the next founding of all others.
+      // The member must fail: with a broken policy it would block the next bootstrap of all others.
       parts.log().warning("Internal error; please report it", bug);
       driver.submit(new Input.Failed("internal error in the choice of members: " + bug));
     }

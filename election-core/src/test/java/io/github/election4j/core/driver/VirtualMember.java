@@ -84,7 +84,7 @@ public final class VirtualMember {
     VirtualCluster.Setup setup = cluster.setup();
     ElectionSettings settings = setup.settings();
     platform = new SimulatedPlatform(cluster.timeline(), cluster.newClock(), new SplittableRandom(disks));
-    NodeIdentity identity = new NodeIdentity(self, 0, 100 * disks + id().charAt(0) + 1_000L * id().substring(1).hashCode()).withFirstTermFromClock(setup.firstTermFromClock());
+    NodeIdentity identity = new NodeIdentity(self, 0, 100 * disks + id().hashCode()).withFirstTermFromClock(setup.firstTermFromClock());
     ElectionMachine machine = new ElectionMachine(identity, setup.machine(), disk, founders, random);
     LeaseMargin margin = new LeaseMargin();
     view = new PublishedView(machine.view(), platform, margin);

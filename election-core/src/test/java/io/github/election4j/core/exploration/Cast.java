@@ -23,7 +23,7 @@ record Cast(List<Integer> priorities, int voters, MachineSettings settings, Set<
     this(priorities, voters, settings, Set.of());
   }
 
-  static Cast founded(MachineSettings settings, Integer... priorities) {
+  static Cast bootstrapped(MachineSettings settings, Integer... priorities) {
     return new Cast(List.of(priorities), priorities.length, settings);
   }
 

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 @DisplayName("What is said to founders that were given different members")
 class BootstrapMessagesTest {
 
-  private static final Configuration ONE = founding("a", "b", "c");
-  private static final Configuration OTHER = founding("a", "b", "d");
+  private static final Configuration ONE = bootstrap("a", "b", "c");
+  private static final Configuration OTHER = bootstrap("a", "b", "d");
 
-  private static Configuration founding(String... ids) {
+  private static Configuration bootstrap(String... ids) {
     List<Member> members = Stream.of(ids).map(id -> Member.of(id, id)).toList();
     return Configurations.bootstrap(members);
   }

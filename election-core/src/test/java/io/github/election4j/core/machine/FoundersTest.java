@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The first election of a cluster: design, section 5 rule 12. */
-@DisplayName("While a cluster is founded")
+@DisplayName("While a cluster is bootstrapped")
 class FoundersTest {
 
   /** What b was given, who is one of ours: c is missing, and d is there. */
@@ -297,7 +297,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founded cluster tells no addresses, and nothing is said of them")
+  @DisplayName("a bootstrapped cluster tells no addresses, and nothing is said of them")
   void addressesThatAreNotTold() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     MachineDriver b = MachineDriver.of("b", "d");
@@ -345,11 +345,11 @@ class FoundersTest {
 
   // ---- who comes late
 
-  /** What runs already: it was founded with another address of c. */
+  /** What runs already: it was bootstrapped with another address of c. */
   private static Configuration running(Configuration list) {
-    Configuration founded =
+    Configuration bootstrapped =
         Configurations.bootstrap(List.of(Member.of("a", "a:1"), Member.of("c", "c:7")));
-    return founded.withMembers(new ConfigurationId(1, 3), list.members());
+    return bootstrapped.withMembers(new ConfigurationId(1, 3), list.members());
   }
 
   @Test
@@ -427,7 +427,7 @@ class FoundersTest {
   @Test
   @DisplayName("a list on record that was confirmed is not given up")
   void confirmedListStays() {
-    Configuration confirmed = OTHERS.withId(MachineDriver.FOUNDED);
+    Configuration confirmed = OTHERS.withId(MachineDriver.BOOTSTRAPPED);
     VoteRecord kept = new VoteRecord(VoteRecord.Ballot.NONE, confirmed, 0, 7, 99);
 
     MachineDriver a = founder(Activation.WHEN_EXCLUSIVE, Optional.of(kept), "a", "b", "c");
@@ -456,7 +456,7 @@ class FoundersTest {
   void overForAFollower() {
     MachineDriver b = founder("b", "a", "c");
     preVote(b, "c", OTHERS);
-    Configuration confirmed = b.configuration().withId(MachineDriver.FOUNDED);
+    Configuration confirmed = b.configuration().withId(MachineDriver.BOOTSTRAPPED);
 
     PeerReply reply =
         b.request(
@@ -531,10 +531,10 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("who belongs to a founded cluster is believed, though it does not tell its start")
+  @DisplayName("who belongs to a bootstrapped cluster is believed, though it does not tell its start")
   void startUntold() {
-    Configuration founded = listOf("b", "d").withId(new ConfigurationId(1, 2));
-    MachineDriver a = toldAfterALaterStart(new Sender("b", 0, 0), 1, founded);
+    Configuration bootstrapped = listOf("b", "d").withId(new ConfigurationId(1, 2));
+    MachineDriver a = toldAfterALaterStart(new Sender("b", 0, 0), 1, bootstrapped);
     a.grantPreVote("c");
 
     assertEquals(1, warnings(a).size());
@@ -545,7 +545,7 @@ class FoundersTest {
   @DisplayName("the identities of state directories are told to nobody with another list")
   void tellsNoIdentity() {
     Configuration confirmed =
-        listOf("a", "b", "c").withId(MachineDriver.FOUNDED).mapMembers(m -> m.withIdentity(41));
+        listOf("a", "b", "c").withId(MachineDriver.BOOTSTRAPPED).mapMembers(m -> m.withIdentity(41));
     MachineDriver a =
         founder(
             Activation.WHEN_EXCLUSIVE,

@@ -38,7 +38,7 @@ final class MachineDriver {
   static final long MAX_ELECTION = 300;
   static final long PROMISE = 150;
   static final long HAND_OVER = 1_300;
-  static final ConfigurationId FOUNDED = new ConfigurationId(0, 2);
+  static final ConfigurationId BOOTSTRAPPED = new ConfigurationId(0, 2);
 
   static final long LEASE = 122;
 
@@ -76,12 +76,12 @@ final class MachineDriver {
 
   static MachineDriver of(
       List<Member> members, MachineSettings settings, Optional<VoteRecord> loaded) {
-    return new MachineDriver(members, founded(members), settings, loaded);
+    return new MachineDriver(members, bootstrapped(members), settings, loaded);
   }
 
   /** A first configuration that was confirmed long ago, which is what most rules are about. */
-  static Configuration founded(List<Member> members) {
-    return Configurations.bootstrap(members).withId(FOUNDED);
+  static Configuration bootstrapped(List<Member> members) {
+    return Configurations.bootstrap(members).withId(BOOTSTRAPPED);
   }
 
   static MachineDriver of(List<Member> members) {
@@ -96,7 +96,7 @@ final class MachineDriver {
   static MachineDriver restarted(VoteRecord.Ballot ballot, long longestPromise, String... ids) {
     List<Member> members = membersOf(ids);
     VoteRecord record =
-        new VoteRecord(ballot, founded(members), longestPromise * MILLISECOND, 7, 99);
+        new VoteRecord(ballot, bootstrapped(members), longestPromise * MILLISECOND, 7, 99);
     return of(members, settings(Activation.WHEN_EXCLUSIVE, 1), Optional.of(record));
   }
 

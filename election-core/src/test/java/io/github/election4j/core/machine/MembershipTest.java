@@ -242,7 +242,7 @@ class MembershipTest {
         new PeerReply.HeartbeatReply(
             new ReplyHeader(
                 wiped, a.term(), before.header().round(), Verdict.GRANTED, ReplyHeader.Hints.NONE),
-            MachineDriver.FOUNDED));
+            MachineDriver.BOOTSTRAPPED));
     a.acknowledge("b");
     a.pass(MachineDriver.HEARTBEAT);
     assertTrue(a.lastCall("c", PeerRequest.Heartbeat.class).configuration().isPresent());
@@ -272,7 +272,7 @@ class MembershipTest {
                 before.header().round(),
                 Verdict.UNAVAILABLE,
                 ReplyHeader.Hints.NONE),
-            MachineDriver.FOUNDED));
+            MachineDriver.BOOTSTRAPPED));
     a.pass(MachineDriver.HEARTBEAT);
     assertTrue(a.lastCall("c", PeerRequest.Heartbeat.class).configuration().isEmpty());
   }

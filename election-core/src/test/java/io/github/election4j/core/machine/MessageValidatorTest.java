@@ -130,7 +130,7 @@ class MessageValidatorTest {
     Configuration alone =
         new Configuration(
             new ConfigurationId(3, 4),
-            MachineDriver.founded(founders).origin(),
+            MachineDriver.bootstrapped(founders).origin(),
             Configurations.bootstrap(forged).members());
     VoteRecord record = new VoteRecord(new VoteRecord.Ballot(3, Optional.empty()), alone, 0, 7, 99);
     MachineDriver a =

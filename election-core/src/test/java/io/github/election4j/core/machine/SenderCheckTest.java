@@ -104,7 +104,7 @@ class SenderCheckTest {
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 5));
 
     assertEquals(Verdict.NOT_A_MEMBER, a.request(voteOf(a.peer("d"), 3, newer)).header().verdict());
-    assertEquals(MachineDriver.FOUNDED, a.configurationId());
+    assertEquals(MachineDriver.BOOTSTRAPPED, a.configurationId());
     assertEquals(0, a.term());
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A member is")
 class HealthCheckTest {
 
-  private static final Configuration FOUNDED =
+  private static final Configuration BOOTSTRAPPED =
       Configurations.bootstrap(
           List.of(Member.of("a", "place-1"), Member.of("b", "place-2").asObserver()));
 
@@ -41,7 +41,7 @@ class HealthCheckTest {
   @Test
   @DisplayName("not ready while it hears nothing of a leader that others know")
   void leaderUnheard() {
-    NodeView view = view(Role.FOLLOWER, Lease.NONE, FOUNDED);
+    NodeView view = view(Role.FOLLOWER, Lease.NONE, BOOTSTRAPPED);
     assertEquals(Condition.LEADER_UNHEARD, HealthCheck.condition(view, true, 10));
     assertEquals(Condition.WELL, HealthCheck.condition(view, false, 10));
     assertLiveAndNotReady(new ElectionHealth(Condition.LEADER_UNHEARD, ""));
@@ -50,7 +50,7 @@ class HealthCheckTest {
   @Test
   @DisplayName("not ready as a leader that is not active yet, or not any more")
   void leaderNotActive() {
-    NodeView view = view(Role.LEADER, new Lease(true, 20, 30), FOUNDED);
+    NodeView view = view(Role.LEADER, new Lease(true, 20, 30), BOOTSTRAPPED);
     assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
     assertEquals(Condition.WELL, HealthCheck.condition(view, false, 20));
     assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 30));
@@ -60,7 +60,7 @@ class HealthCheckTest {
   @Test
   @DisplayName("not ready before founders that have found one another have agreed")
   void gathering() {
-    Configuration gathered = new Configuration(FOUNDED.id(), -1, FOUNDED.members());
+    Configuration gathered = new Configuration(BOOTSTRAPPED.id(), -1, BOOTSTRAPPED.members());
     NodeView view = view(Role.FOLLOWER, Lease.NONE, gathered);
     assertEquals(Condition.LEADER_NOT_ACTIVE, HealthCheck.condition(view, false, 10));
   }

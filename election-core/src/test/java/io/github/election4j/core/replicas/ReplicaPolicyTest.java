@@ -154,8 +154,8 @@ class ReplicaPolicyTest {
   }
 
   @Test
-  @DisplayName("founds a cluster with all listed processes, and only after the staleness")
-  void founds() {
+  @DisplayName("bootstraps a cluster with all listed processes, and only after the staleness")
+  void bootstraps() {
     listed = "ab";
     reports('b', Report.State.EMPTY, Optional.empty());
 
@@ -166,7 +166,7 @@ class ReplicaPolicyTest {
   }
 
   @Test
-  @DisplayName("founds by a lookup that begins after the last report")
+  @DisplayName("bootstraps by a lookup that begins after the last report")
   void looksUpAgain() {
     listed = "ab";
     reports('b', Report.State.STARTING, Optional.empty());
@@ -188,7 +188,7 @@ class ReplicaPolicyTest {
     "abc, for a reply from c",
     "'', it is empty"
   })
-  @DisplayName("founds none unless it is listed and all answer, and says what it waits for")
+  @DisplayName("bootstraps none unless it is listed and all answer, and says what it waits for")
   void waits(String list, String reason) {
     listed = list;
     reports('b', Report.State.EMPTY, Optional.empty());

@@ -119,7 +119,7 @@ class CountersTest {
 
   static Stream<Arguments> defeats() {
     Sender b = PlayedPeers.sender("b");
-    Configuration newer = HandDrivenGroup.FOUNDED.withId(new ConfigurationId(0, 3));
+    Configuration newer = HandDrivenGroup.BOOTSTRAPPED.withId(new ConfigurationId(0, 3));
     return Stream.of(
         row(
             "the votes do not come in time",

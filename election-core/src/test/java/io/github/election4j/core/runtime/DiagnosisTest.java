@@ -159,7 +159,7 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("tells a member that joins alone that nobody has founded or added it")
+  @DisplayName("tells a member that joins alone that nobody has bootstrapped or added it")
   void loneJoiner() {
     Recorder recorder = new Recorder();
     try (Election joiner =

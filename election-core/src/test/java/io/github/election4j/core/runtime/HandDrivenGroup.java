@@ -79,8 +79,8 @@ final class HandDrivenGroup implements AutoCloseable {
                   ELECTION, 0.1, ElectionSettings.DEFAULTS.lease().activation()));
 
 
-  /** Who leads is a matter of votes alone in a cluster that was founded long ago. */
-  static final Configuration FOUNDED =
+  /** Who leads is a matter of votes alone in a cluster that was bootstrapped long ago. */
+  static final Configuration BOOTSTRAPPED =
       Configurations.bootstrap(MEMBERS)
           .withId(new ConfigurationId(0, 2))
           .mapMembers(
@@ -104,7 +104,7 @@ final class HandDrivenGroup implements AutoCloseable {
 
 
   HandDrivenGroup(VoteStore store) {
-    this(store, FOUNDED);
+    this(store, BOOTSTRAPPED);
   }
 
   HandDrivenGroup(VoteStore store, Configuration first) {

@@ -107,7 +107,7 @@ class RepeatedHeartbeatTest {
     Repeated first = follow();
     member.ask(member.preVoteRequest("b", 8));
     Repeated second = member.hear(member.heartbeat("b", 7));
-    Configuration newer = HandDrivenGroup.FOUNDED.withId(new ConfigurationId(7, 3));
+    Configuration newer = HandDrivenGroup.BOOTSTRAPPED.withId(new ConfigurationId(7, 3));
     member.ask(member.preVoteRequest("c", 8, newer));
 
     assertTrue(first.ended && second.ended);
@@ -252,7 +252,7 @@ class RepeatedHeartbeatTest {
     TestStore disk = new TestStore();
     List<Member> promoted = new ArrayList<>(PlayedPeers.MEMBERS);
     promoted.add(Member.of("d", "d"));
-    try (HandDrivenGroup leader = new HandDrivenGroup(disk, foundedWith(promoted, Set.of("d")))) {
+    try (HandDrivenGroup leader = new HandDrivenGroup(disk, bootstrappedWith(promoted, Set.of("d")))) {
       leader.lead();
       leader.answer("b", Heartbeat.class, Verdict.GRANTED);
       leader.answer("d", Heartbeat.class, Verdict.GRANTED);
@@ -278,7 +278,7 @@ class RepeatedHeartbeatTest {
   @Test
   @DisplayName("a sole voter sends its observer heartbeats again after a stall has ended them")
   void soleVoterAfterStall() {
-    Configuration members = foundedWith(PlayedPeers.MEMBERS.subList(0, 2), Set.of("b"));
+    Configuration members = bootstrappedWith(PlayedPeers.MEMBERS.subList(0, 2), Set.of("b"));
     try (HandDrivenGroup leader = new HandDrivenGroup(new TestStore(), members)) {
       Await.until(
           "it leads",
@@ -337,9 +337,9 @@ class RepeatedHeartbeatTest {
   }
 
   /** A confirmed configuration in which the identity of each member is known. */
-  private static Configuration foundedWith(List<Member> members, Set<String> observers) {
+  private static Configuration bootstrappedWith(List<Member> members, Set<String> observers) {
     return Configurations.bootstrap(members)
-        .withId(HandDrivenGroup.FOUNDED.id())
+        .withId(HandDrivenGroup.BOOTSTRAPPED.id())
         .mapMembers(
             each ->
                 new ConfigurationMember(

@@ -97,7 +97,7 @@ class SiblingGroupsTest {
   @DisplayName("rank the founders of expectMembers, and keep a witness")
   void searchRanks() {
     List<Member> founders = members("a", "b", "w");
-    // The witness starts last, so no group is founded before its siblings search.
+    // The witness starts last, so no group is bootstrapped before its siblings search.
     for (Member self : founders) {
       for (String group : GROUPS) {
         ElectionBuilder builder =

@@ -140,7 +140,7 @@ final class FaultyCluster extends Cluster {
 
   /**
    * Whether a node may lose its disk at any time: there are quorums of the founders without it for
-   * ever, whose configuration it starts with again. Else they could found anew while they hear
+   * ever, whose configuration it starts with again. Else they could bootstrap anew while they hear
    * nobody.
    */
   boolean canAlwaysDoWithoutDiskOf(SimulatedNode node) {

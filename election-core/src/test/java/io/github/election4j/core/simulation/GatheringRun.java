@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * Processes that were given no list of founders find one another, each of them others than the rest
- * at first. They found one cluster and never two, whatever is lost and whoever crashes; who is not
+ * at first. They bootstrap one cluster and never two, whatever is lost and whoever crashes; who is not
  * of the founders joins.
  */
 final class GatheringRun extends FoundersRun {
@@ -30,7 +30,7 @@ final class GatheringRun extends FoundersRun {
   private final GatheringPlan found;
   private final SplittableRandom random;
 
-  private OptionalLong foundedOrigin = OptionalLong.empty();
+  private OptionalLong bootstrappedOrigin = OptionalLong.empty();
 
   GatheringRun(GatheringPlan found) {
     this(found, new SplittableRandom(found.seed()));
@@ -56,8 +56,8 @@ final class GatheringRun extends FoundersRun {
     }
     timeline().runUntil(GatheringPlan.CALM);
     network().heal();
-    if (!comesTrue(this::isFounded, LEADER_WITHIN)) {
-      throw new Violation(Invariant.LEADER_IN_TIME, "nobody has founded a cluster: " + this);
+    if (!comesTrue(this::isBootstrapped, LEADER_WITHIN)) {
+      throw new Violation(Invariant.LEADER_IN_TIME, "nobody has bootstrapped a cluster: " + this);
     }
   }
 
@@ -88,13 +88,13 @@ final class GatheringRun extends FoundersRun {
   @Override
   void look(SimulatedNode node) {
     long origin = node.view().cluster().configuration().origin();
-    if (foundedOrigin.orElse(origin) != origin) {
+    if (bootstrappedOrigin.orElse(origin) != origin) {
       throw new Violation(
           Invariant.ONE_ACTIVE_LEADER,
           "%s is active in a second cluster: %s".formatted(node.id(), this));
     }
     for (SimulatedNode other : nodes()) {
-      if (foundedOrigin.isEmpty()
+      if (bootstrappedOrigin.isEmpty()
           && node.view().cluster().configuration().names(other.id())
           && !isBound(other, origin)) {
         throw new Violation(
@@ -102,7 +102,7 @@ final class GatheringRun extends FoundersRun {
             "%s is active without %s: %s".formatted(node.id(), other.id(), this));
       }
     }
-    foundedOrigin = OptionalLong.of(origin);
+    bootstrappedOrigin = OptionalLong.of(origin);
   }
 
   private static boolean isBound(SimulatedNode node, long origin) {
@@ -114,18 +114,18 @@ final class GatheringRun extends FoundersRun {
   }
 
   /** One is active, and all founders follow; the others have no list but theirs. */
-  private boolean isFounded() {
+  private boolean isBootstrapped() {
     Optional<SimulatedNode> leader = nodes().stream().filter(this::isActive).findFirst();
     return leader.isPresent()
         && nodes().stream().allMatch(node -> agrees(node.view(), node.id(), leader.get()));
   }
 
   private static boolean agrees(NodeView view, String id, SimulatedNode leader) {
-    Configuration founded = leader.view().cluster().configuration();
+    Configuration bootstrapped = leader.view().cluster().configuration();
     Configuration held = view.cluster().configuration();
-    return founded.member(id).map(ConfigurationMember::voter).orElse(false)
+    return bootstrapped.member(id).map(ConfigurationMember::voter).orElse(false)
         ? view.leader().filter(known -> known.id().equals(leader.id())).isPresent()
-        : held.equals(Configuration.NONE) || held.origin() == founded.origin();
+        : held.equals(Configuration.NONE) || held.origin() == bootstrapped.origin();
   }
 
   @Override

@@ -33,7 +33,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("the expected number founds one cluster, whatever is lost and whoever crashes")
+  @DisplayName("the expected number bootstraps one cluster, whatever is lost and whoever crashes")
   void anyNumber() {
     for (long seed = 1; seed <= RUNS; seed++) {
       new GatheringRun(GatheringPlan.random(seed)).run();

@@ -35,7 +35,7 @@ public final class Orchestrator {
   private static final long MAX_ORDERLY_GAP_NANOS = SECOND;
 
   /**
-   * How much longer than the wait for the staleness a founding may take, once the list is right.
+   * How much longer than the wait for the staleness a bootstrap may take, once the list is right.
    */
   private static final long RECOVERY_NANOS = 10 * SECOND;
 
@@ -100,7 +100,7 @@ public final class Orchestrator {
     await(sole::isActive, RECOVERY_NANOS, Invariant.ELIGIBLE_LEADS);
   }
 
-  /** A fixed list founds a cluster only when all of its processes run. */
+  /** A fixed list bootstraps a cluster only when all of its processes run. */
   private void scaleForCalm() {
     if (plan.source() != Source.NAME) {
       pods.scale(plan.hosts());
@@ -118,7 +118,7 @@ public final class Orchestrator {
   private void awaitLeader() {
     long listIsRight = plan.settings().handOver().closeTimeout().toNanos() + plan.stalenessNanos();
     long wait = Math.max(plan.stalenessNanos(), plan.stretchUpTo().toNanos());
-    // A founding needs the replies of all at once, and the network may go on losing messages.
+    // A bootstrap needs the replies of all at once, and the network may go on losing messages.
     long retries = plan.hosts() * SECOND / 2;
     await(
         () -> leader().isPresent(),
@@ -172,7 +172,7 @@ public final class Orchestrator {
 
   private void onEvent(Pod pod, ElectionEvent event) {
     if (event instanceof ElectionEvent.RoleChanged changed && changed.to() == Role.CANDIDATE) {
-      disturbFounding(pod);
+      disturbBootstrap(pod);
     }
     if (event instanceof ElectionEvent.TaskOverrun) {
       // Such a leader releases nothing, so the next one is elected as after a crash.
@@ -245,15 +245,15 @@ public final class Orchestrator {
   }
 
   /** A fault at a random time would seldom come between a founder's agreement and its binding. */
-  private void disturbFounding(Pod candidate) {
-    boolean founds =
+  private void disturbBootstrap(Pod candidate) {
+    boolean bootstraps =
         candidate
             .process()
             .filter(
                 process ->
                     process.view().cluster().configuration().id().equals(ConfigurationId.FIRST))
             .isPresent();
-    if (founds
+    if (bootstraps
         && timeline.now() < faultsEnd
         && plan.faults().contains(Fault.KILL)
         && random.nextBoolean()) {

@@ -35,7 +35,7 @@ public record ReplicaPlan(
     ElectionSettings settings,
     Duration stretchUpTo) {
 
-  /** Low enough that the wall clocks, which drift with their processes, agree within a founding. */
+  /** Low enough that the wall clocks, which drift with their processes, agree within a bootstrap. */
   public static final double DRIFT = 0.02;
 
   static final int MAX_REPLICAS = 12;

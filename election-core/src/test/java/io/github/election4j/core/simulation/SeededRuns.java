@@ -13,7 +13,7 @@ public final class SeededRuns implements MutantSearch {
   public Result run(Mutant.Ground ground, long seed) {
     Run run =
         switch (ground) {
-          case FOUNDERS -> new FoundingRun(FoundingRun.FoundingPlan.random(seed));
+          case FOUNDERS -> new BootstrapRun(BootstrapRun.BootstrapPlan.random(seed));
           case GATHERING -> new GatheringRun(GatheringRun.GatheringPlan.random(seed));
           case EMPTY_START -> new EmptyStartRun(seed);
           case SURVIVORS -> new SurvivorsRun(seed);

@@ -57,8 +57,8 @@ final class TroubledNode {
   }
 
   /**
-   * A founder comes back with an empty disk, and with what it was given when it founded the
-   * cluster: alone, perhaps. It hears the leader before it could found another one.
+   * A founder comes back with an empty disk, and with what it was given when it bootstrapped the
+   * cluster: alone, perhaps. It hears the leader before it could bootstrap another one.
    */
   void loseDisk() {
     SimulatedNode leader = cluster.agreedLeader().orElseThrow();

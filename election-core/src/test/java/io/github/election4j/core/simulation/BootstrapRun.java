@@ -20,10 +20,10 @@ import java.util.stream.Stream;
 /**
  * Founders that were given other lists come up one after another, over a network that only delays.
  * Two of them are never active at once, except where no founder that both name could be asked; who
- * leads a founded cluster leads on; and where nobody does, somebody does when all are started again
+ * leads a bootstrapped cluster leads on; and where nobody does, somebody does when all are started again
  * with one list.
  */
-final class FoundingRun extends FoundersRun {
+final class BootstrapRun extends FoundersRun {
 
   /** There and back within the time that a winner waits, and that a lease lasts. */
   private static final long SLOW_LINK = 40 * Nanos.MILLISECOND;
@@ -34,19 +34,19 @@ final class FoundingRun extends FoundersRun {
   /** Once all have the same list there is a leader within so long. */
   private static final long LEADER_WITHIN = 60 * HEARTBEAT;
 
-  private final FoundingPlan lists;
+  private final BootstrapPlan lists;
   private final Map<SimulatedNode, Long> startedAt = new HashMap<>();
-  private final Map<SimulatedNode, Long> founded = new HashMap<>();
+  private final Map<SimulatedNode, Long> bootstrapped = new HashMap<>();
   private boolean isOneCluster;
 
   /** The origins of pairs of clusters that nobody could keep apart when the later one began. */
   private final Set<Set<Long>> beyondReach = new HashSet<>();
 
-  FoundingRun(FoundingPlan lists) {
+  BootstrapRun(BootstrapPlan lists) {
     this(lists, new SplittableRandom(lists.seed()));
   }
 
-  private FoundingRun(FoundingPlan lists, SplittableRandom random) {
+  private BootstrapRun(BootstrapPlan lists, SplittableRandom random) {
     super(lists.size(), lists.latestNanos(), random, false);
     this.lists = lists;
     if (lists.slow()) {
@@ -64,10 +64,10 @@ final class FoundingRun extends FoundersRun {
       timeline().at(lists.startNanos().get(index), () -> start(founder, list));
     }
     timeline().runUntil(lists.lastStartNanos() + SETTLING);
-    if (founded.isEmpty()) {
+    if (bootstrapped.isEmpty()) {
       correct();
     } else if (!lists.slow()) {
-      founded.forEach(this::requireLeading);
+      bootstrapped.forEach(this::requireLeading);
       nodes().forEach(this::requireJoined);
     }
   }
@@ -92,14 +92,14 @@ final class FoundingRun extends FoundersRun {
     if (leader.view().role() != Role.LEADER || leader.view().term() != term) {
       throw new Violation(
           Invariant.QUIET_WHEN_WELL,
-          "%s had founded a cluster in term %d: %s".formatted(leader.id(), term, this));
+          "%s had bootstrapped a cluster in term %d: %s".formatted(leader.id(), term, this));
     }
   }
 
   /** Whoever belongs to a cluster that runs joins it, though it was given another list. */
   private void requireJoined(SimulatedNode node) {
     List<String> naming =
-        founded.keySet().stream()
+        bootstrapped.keySet().stream()
             .filter(leader -> leader.view().cluster().configuration().names(node.id()))
             .map(SimulatedNode::id)
             .toList();
@@ -124,7 +124,7 @@ final class FoundingRun extends FoundersRun {
         .filter(other -> other != node && isActive(other))
         .forEach(other -> requireApart(node, other));
     if (node.view().cluster().configuration().id().version() > 1) {
-      founded.putIfAbsent(node, node.view().term());
+      bootstrapped.putIfAbsent(node, node.view().term());
     }
   }
 
@@ -168,7 +168,7 @@ final class FoundingRun extends FoundersRun {
     return lists + " " + inWords();
   }
 
-  record FoundingPlan(
+  record BootstrapPlan(
       long seed, List<List<Integer>> lists, List<Long> startNanos, long latestNanos, boolean slow) {
 
     private static final int FEWEST = 2;
@@ -184,7 +184,7 @@ final class FoundingRun extends FoundersRun {
      * order of their indexes. All orders are among them: a list in another order of starts is
      * another list in this one.
      */
-    static FoundingPlan of(int founders, long split, int gaps) {
+    static BootstrapPlan of(int founders, long split, int gaps) {
       List<List<Integer>> lists = new ArrayList<>();
       List<Long> starts = new ArrayList<>();
       long rest = split;
@@ -196,7 +196,7 @@ final class FoundingRun extends FoundersRun {
         start += node == 0 ? 0 : GAPS[(gaps >> (2 * (node - 1))) & 3];
         starts.add(start);
       }
-      return new FoundingPlan(split * 31 + gaps, lists, starts, PROMPT, false);
+      return new BootstrapPlan(split * 31 + gaps, lists, starts, PROMPT, false);
     }
 
     /** The sets of the others, but for the empty one. */
@@ -225,7 +225,7 @@ final class FoundingRun extends FoundersRun {
     }
 
     /** Two or three lists, so that some founders have the same one, and any moments. */
-    static FoundingPlan random(long seed) {
+    static BootstrapPlan random(long seed) {
       SplittableRandom random = new SplittableRandom(seed);
       int founders = FEWEST + random.nextInt(MOST - FEWEST + 1);
       List<List<Integer>> drawn = drawLists(founders, random);
@@ -239,7 +239,7 @@ final class FoundingRun extends FoundersRun {
         starts.add(random.nextInt(3) > 0 ? 0 : random.nextLong(2 * Nanos.SECOND));
       }
       long latest = random.nextInt(4) == 0 ? LATE : PROMPT;
-      return new FoundingPlan(seed, lists, starts, latest, random.nextBoolean());
+      return new BootstrapPlan(seed, lists, starts, latest, random.nextBoolean());
     }
 
     /** Any lists; or each without another member; or with one common member alone. */

@@ -7,7 +7,7 @@ package io.github.election4j.core.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.core.simulation.FoundingRun.FoundingPlan;
+import io.github.election4j.core.simulation.BootstrapRun.BootstrapPlan;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
@@ -21,22 +21,22 @@ import org.junit.jupiter.api.Test;
  */
 @DisplayName("Of founders that were given other lists")
 @Tag("proof")
-class FoundingTest {
+class BootstrapTest {
 
   private static final int DEFAULT_RUNS = 100;
-  private static final long RUNS = Long.getLong("founding.runs", DEFAULT_RUNS);
+  private static final long RUNS = Long.getLong("bootstrap.runs", DEFAULT_RUNS);
 
   /** One in so many of the splits of four, prime to the number of lists. */
-  private static final long EVERY = Long.getLong("founding.every", 97);
+  private static final long EVERY = Long.getLong("bootstrap.every", 97);
 
   @Test
   @Tag("thorough")
   @DisplayName("two or three never lead twice, whatever the lists and the order")
   void twoOrThree() {
     for (int founders = 2; founders <= 3; founders++) {
-      for (long split = 0; split < FoundingPlan.splits(founders); split++) {
+      for (long split = 0; split < BootstrapPlan.splits(founders); split++) {
         for (int gaps = 0; gaps < 1 << (2 * (founders - 1)); gaps++) {
-          new FoundingRun(FoundingPlan.of(founders, split, gaps)).run();
+          new BootstrapRun(BootstrapPlan.of(founders, split, gaps)).run();
         }
       }
     }
@@ -49,9 +49,9 @@ class FoundingTest {
     SplittableRandom random = new SplittableRandom(4);
     for (long run = 0; run < RUNS; run++) {
       int founders = 4 + random.nextInt(2);
-      long split = random.nextLong(FoundingPlan.splits(founders));
+      long split = random.nextLong(BootstrapPlan.splits(founders));
       int gaps = random.nextInt(1 << (2 * (founders - 1)));
-      new FoundingRun(FoundingPlan.of(founders, split, gaps)).run();
+      new BootstrapRun(BootstrapPlan.of(founders, split, gaps)).run();
     }
   }
 
@@ -59,16 +59,16 @@ class FoundingTest {
   @DisplayName("four never lead twice, whatever the lists; all of them with -Dfounding.every=1")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
-    for (long split = 0; split < FoundingPlan.splits(4); split += EVERY) {
-      new FoundingRun(FoundingPlan.of(4, split, random.nextInt(1 << 6))).run();
+    for (long split = 0; split < BootstrapPlan.splits(4); split += EVERY) {
+      new BootstrapRun(BootstrapPlan.of(4, split, random.nextInt(1 << 6))).run();
     }
   }
 
   @Test
   @DisplayName("one that starts late hears a leader whose other heartbeats are repeated")
   void lateFounderWhileHeartbeatsAreRepeated() {
-    assertEquals(Optional.empty(), new FoundingRun(FoundingPlan.random(492)).violation());
-    assertEquals(Optional.empty(), new FoundingRun(FoundingPlan.random(1067)).violation());
+    assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(492)).violation());
+    assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(1067)).violation());
   }
 
   @Test
@@ -76,7 +76,7 @@ class FoundingTest {
   void anyNumber() {
     long beyondReach = 0;
     for (long seed = 1; seed <= RUNS; seed++) {
-      FoundingRun run = new FoundingRun(FoundingPlan.random(seed));
+      BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed));
       run.run();
       beyondReach += run.wasBeyondReach() ? 1 : 0;
     }

@@ -13,16 +13,16 @@ import java.util.Optional;
 
 /**
  * Decides whether this replica may propose a first configuration (design, section 8 rule 5, A
- * cluster is founded only by all).
+ * cluster is bootstrapped only by all).
  */
-final class Founding {
+final class ReplicaBootstrap {
 
   private final AddressBook book;
 
   /** How long a process runs before it reports {@code EMPTY}, for messages. */
   private final long emptyAfterNanos;
 
-  Founding(AddressBook book, long emptyAfterNanos) {
+  ReplicaBootstrap(AddressBook book, long emptyAfterNanos) {
     this.book = book;
     this.emptyAfterNanos = emptyAfterNanos;
   }
@@ -71,7 +71,7 @@ final class Founding {
   }
 
   /**
-   * What a founding waits for, as the end of a sentence. Empty if this replica knows of nothing.
+   * What a bootstrap waits for, as the end of a sentence. Empty if this replica knows of nothing.
    */
   Optional<String> obstacle(long nowNanos) {
     List<Address> listed = book.listed();
@@ -101,7 +101,7 @@ final class Founding {
                 .formatted(address.member.address()));
       }
     }
-    return listed.stream().anyMatch(Founding::isEligible)
+    return listed.stream().anyMatch(ReplicaBootstrap::isEligible)
         ? Optional.empty()
         : Optional.of("until a listed process is eligible");
   }
