@@ -65,7 +65,8 @@
 
     <!-- For each JVM that lives for seconds, the most tests' too: it is over before an optimised method has earned what it cost. -->
     <quick.jvm>-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/quick.options</quick.jvm>
-    <tests.jvm>"${quick.jvm}" "-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties"</tests.jvm>
+    <quiet.log>-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties</quiet.log>
+    <tests.jvm>"${quick.jvm}" "${quiet.log}"</tests.jvm>
     <argLine>${tests.jvm}</argLine>
 
     <junit.version>6.1.3</junit.version>

@@ -87,7 +87,7 @@
             </goals>
             <configuration>
               <groups>proof</groups>
-              <argLine>${proof.jvm}</argLine>
+              <argLine>${proof.jvm} "${quiet.log}"</argLine>
               <!-- Changed machines are loaded beside the real one, by a loader of their own. -->
               <useModulePath>false</useModulePath>
               <!-- They wait for nothing: one for each processor. -->

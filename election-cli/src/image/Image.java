@@ -188,6 +188,15 @@ final class Image {
     List<String> roots = List.of(args[2].split(","));
     List<String> jars = List.of(args).subList(3, args.length);
 
+    Path stamp = image.resolveSibling("image.sha256");
+    Path launcher = image.resolve("bin").resolve(command);
+    String inputs = digest(List.of(args), jars);
+    if (Files.exists(launcher) && Files.exists(stamp) && Files.readString(stamp).equals(inputs)) {
+      // The script "election" builds again if a source is newer than the launcher.
+      Files.setLastModifiedTime(launcher, FileTime.from(Instant.now()));
+      return;
+    }
+    Files.deleteIfExists(stamp);
     delete(image);
     // A cache is of one image: Java warns at each start if it is of another.
     for (String cache : List.of("election.aot", "operator.aot", "tls.aot")) {
@@ -201,7 +210,20 @@ final class Image {
     Files.writeString(image.resolve("conf/out-of-memory.txt"), OUT_OF_MEMORY);
     // Before writeLauncher: the script "election" takes an image with a launcher as complete.
     requireStarts(image, roots.get(0));
-    writeLauncher(image.resolve("bin").resolve(command), roots.get(0));
+    writeLauncher(launcher, roots.get(0));
+    Files.writeString(stamp, inputs);
+  }
+
+  /** Covers all that an image is made of, so that an unchanged one is not linked again. */
+  private static String digest(List<String> arguments, List<String> jars) throws Exception {
+    MessageDigest digest = MessageDigest.getInstance("SHA-256");
+    String jdk = System.getProperty("java.home") + " " + Runtime.version();
+    digest.update((jdk + arguments).getBytes(StandardCharsets.UTF_8));
+    digest.update(Files.readAllBytes(Path.of(System.getProperty("jdk.launcher.sourcefile"))));
+    for (String jar : jars) {
+      digest.update(Files.readAllBytes(Path.of(jar)));
+    }
+    return HexFormat.of().formatHex(digest.digest());
   }
 
   /** Returns the required options, and each optional one that this JVM takes silently. */

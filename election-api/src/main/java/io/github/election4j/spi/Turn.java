@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 public final class Turn {
 
   /** Short beside a lease: messages that leave later may come too late. */
-  private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** Not thread-local variables: those are slow to reach when cold. */
   private static final Map<Thread, Turn> CURRENT = new ConcurrentHashMap<>();
@@ -69,7 +69,7 @@ public final class Turn {
       return;
     }
     turn.last.add(action);
-    if (System.nanoTime() - turn.sinceNanos > LONGEST_NANOS) {
+    if (System.nanoTime() - turn.sinceNanos > MAX_NANOS) {
       List<Runnable> due = List.copyOf(turn.last);
       turn.last.clear();
       due.forEach(Runnable::run);

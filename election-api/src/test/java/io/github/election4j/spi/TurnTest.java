@@ -4,6 +4,8 @@
  */
 package io.github.election4j.spi;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -15,7 +17,9 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A turn")
 class TurnTest {
 
-  private final List<String> done = new ArrayList<>();
+  private static final int TURNS = 1_000;
+
+private final List<String> done = new ArrayList<>();
 
   // One object, because equal actions run once.
   @SuppressWarnings("UnnecessaryLambda")
@@ -24,8 +28,9 @@ class TurnTest {
   @Test
   @DisplayName("runs an action once at its end, also one that a nested turn has added")
   void atEnd() {
-    // On a cold or busy machine a turn may last so long that it has an end in between.
-    for (int attempt = 0; attempt < 1_000 && !done.equals(List.of("work", "last")); attempt++) {
+    int single = 0;
+    long begun = System.nanoTime();
+    for (int turn = 0; turn < TURNS; turn++) {
       done.clear();
       Turn.take(
           () -> {
@@ -33,8 +38,11 @@ class TurnTest {
             Turn.take(() -> Turn.atEnd(last));
             done.add("work");
           });
+      single += done.equals(List.of("work", "last")) ? 1 : 0;
     }
-    assertEquals(List.of("work", "last"), done);
+    // A turn that lasts for MAX_NANOS has an end in between, as on a cold or busy machine.
+    long longTurns = (System.nanoTime() - begun) / Turn.MAX_NANOS;
+    assertTrue(single >= TURNS - longTurns, "%d single ends, %d long turns".formatted(single, longTurns));
   }
 
   @Test

@@ -53,12 +53,17 @@ class SystemSchedulerTest {
   @Test
   @DisplayName("runs all that is due in one turn, so its messages leave together")
   void oneTurn() {
-    // On a cold or busy machine a turn may last so long that it has an end in between.
-    for (int attempt = 0; attempt < 1_000 && order.size() != 4; attempt++) {
+    int turns = 1_000;
+    int single = 0;
+    long begun = System.nanoTime();
+    for (int turn = 0; turn < turns; turn++) {
       order.clear();
       takeTurn();
+      single += order.equals(List.of("a", "b", "c", "write")) ? 1 : 0;
     }
-    assertEquals(List.of("a", "b", "c", "write"), order);
+    // A turn that lasts for MAX_NANOS has an end in between, as on a cold or busy machine.
+    long longTurns = (System.nanoTime() - begun) / TaskBatch.MAX_NANOS;
+    assertTrue(single >= turns - longTurns, "%d single writes, %d long turns".formatted(single, longTurns));
   }
 
   private void takeTurn() {

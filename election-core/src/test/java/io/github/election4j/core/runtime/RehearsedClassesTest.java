@@ -40,21 +40,15 @@ class RehearsedClassesTest {
 
   private static final String OURS = "io.github.election4j.";
 
-  /** A machine that is busy with other tests may cut a rehearsal short. */
-  private static final int ATTEMPTS = 3;
 
   @TempDir private Path directory;
 
   @Test
   @DisplayName("a process that has rehearsed loads no class of the library, and links none of it")
   void rehearsed(TestReporter reporter) throws Exception {
-    List<String> ours = List.of("not tried yet");
-    for (int attempt = 0; attempt < ATTEMPTS && !ours.isEmpty(); attempt++) {
-      List<String> met = met(true);
-      reporter.publishEntry("met after a rehearsal", met.toString());
-      ours = met.stream().filter(RehearsedClassesTest::isOurs).toList();
-    }
-    assertEquals(List.of(), ours);
+    List<String> met = met(true);
+    reporter.publishEntry("met after a rehearsal", met.toString());
+    assertEquals(List.of(), met.stream().filter(RehearsedClassesTest::isOurs).toList());
   }
 
   @Test

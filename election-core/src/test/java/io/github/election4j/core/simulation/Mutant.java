@@ -21,7 +21,10 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
   private static final Path TABLE =
       Path.of("src/test/resources/io/github/election4j/core/simulation/faults.txt");
 
-  public enum Ground {
+  /** Stands for any string literal, so that rewording a message leaves a fault as it is. */
+ static final String ANY_STRING = "\"...\"";
+
+public enum Ground {
     CLUSTER,
     FOUNDERS,
     GATHERING,
@@ -37,7 +40,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     String apply(String source) {
       String pattern =
           Arrays.stream(original.split("\\s+"))
-              .map(Pattern::quote)
+              .map(Edit::patternOf)
               .collect(Collectors.joining("\\s+"));
       Matcher matcher = Pattern.compile(pattern).matcher(source);
       List<String> found = matcher.results().map(MatchResult::group).toList();
@@ -47,6 +50,10 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
                 .formatted(file, original, found.size()));
       }
       return matcher.replaceFirst(Matcher.quoteReplacement(mutated));
+    }
+
+    private static String patternOf(String word) {
+      return Pattern.quote(word).replace(ANY_STRING, "\\E\"[^\"]*\"\\Q");
     }
   }
 
@@ -70,6 +77,9 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
       } else if (text.startsWith("=>")) {
         all.getLast().edits.add(new Edit(original[0], original[1], text.substring(2).strip()));
       } else if (line.startsWith(" ")) {
+        if (text.replace(ANY_STRING, "").contains("\"")) {
+          throw new IllegalStateException("'%s' quotes a message; expected %s in its place".formatted(text, ANY_STRING));
+        }
         original = text.split(": ", 2);
       } else {
         all.add(new Mutant(ground, text, new ArrayList<>()));

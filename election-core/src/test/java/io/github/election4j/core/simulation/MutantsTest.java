@@ -97,5 +97,6 @@ class MutantsTest {
 
     assertEquals("x if ($) { c;", edit.apply("x if (a)\n   {\tb;"));
     assertThrows(IllegalStateException.class, () -> edit.apply("if (b) { b"));
+    assertEquals("x ;", new Edit("X", "fail(\"...\")", "").apply("x fail(\"in any words\");"));
   }
 }

@@ -33,15 +33,6 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A refusal that may prove a process dead")
 class RefusalTest {
 
-  /** The refusal of the first start, before any evidence. */
-  private static final List<String> FIRST_TOLD = List.of("b 1 after 0");
-
-  /**
-   * On a busy machine a port may close later than the connections that came by it. Who connects
-   * once more in between is told first that a connection has ended.
-   */
-  private static final int ATTEMPTS = 5;
-
   private static void awaitEvidence(Node watcher) throws Exception {
     Await.until(
         "the refusal was evidence: " + watcher.suspicions,
@@ -51,18 +42,6 @@ class RefusalTest {
   @Test
   @DisplayName("counts at the address where the present incarnation was met, also behind a name")
   void countsWhereTheIncarnationWasMet() throws Exception {
-    requireFirstTold(RefusalTest::refusalsOfAClosedMember);
-  }
-
-  private static void requireFirstTold(Callable<List<String>> told) throws Exception {
-    List<String> refusals = List.of();
-    for (int attempt = 0; attempt < ATTEMPTS && !refusals.equals(FIRST_TOLD); attempt++) {
-      refusals = told.call();
-    }
-    assertEquals(FIRST_TOLD, refusals);
-  }
-
-  private static List<String> refusalsOfAClosedMember() throws Exception {
     try (Node a = Node.serve("a");
         Node b = Node.serve("b")) {
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());
@@ -70,7 +49,9 @@ class RefusalTest {
       assertEquals(1, a.callUntilAnswered(named, 1));
       b.freePort();
       awaitEvidence(a);
-      return List.copyOf(a.refusals);
+      // VirtualTimeTest checks that it precedes all evidence: here that depends on the scheduler.
+      assertEquals(1, a.refusals.size(), a.refusals::toString);
+ assertTrue(a.refusals.element().startsWith("b 1 "), a.refusals::toString);
     }
   }
 
