@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class Providers {
 
   /** Gives up a loader after this many failures. */
-  private static final int MOST_FAILURES = 100;
+  private static final int MAX_FAILURES = 100;
 
   private final Map<Class<?>, Found<?>> found = new HashMap<>();
 
@@ -160,7 +160,7 @@ final class Providers {
   private static <S> void collect(
       ServiceLoader<S> loader, Function<S, String> nameOf, Set<Class<?>> seen, Found<S> found) {
     Iterator<ServiceLoader.Provider<S>> providers = loader.stream().iterator();
-    for (int failures = 0; failures < MOST_FAILURES; ) {
+    for (int failures = 0; failures < MAX_FAILURES; ) {
       try {
         if (!providers.hasNext()) {
           return;

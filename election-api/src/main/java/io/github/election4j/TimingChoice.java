@@ -148,7 +148,7 @@ final class TimingChoice {
 
     static final Scale ONE = new Scale(Duration.ofMillis(1), Duration.ofMillis(1));
 
-    private static final BigInteger MOST_NANOS = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final BigInteger MAX_NANOS = BigInteger.valueOf(Long.MAX_VALUE);
 
     boolean isAtLeast(Scale other) {
       return product(to, other.from).compareTo(product(other.to, from)) >= 0;
@@ -164,7 +164,7 @@ final class TimingChoice {
 
     Duration of(Duration time) {
       return isPlausible(time) && !to.equals(from)
-          ? Duration.ofNanos(product(time, to).divide(nanos(from)).min(MOST_NANOS).longValue())
+          ? Duration.ofNanos(product(time, to).divide(nanos(from)).min(MAX_NANOS).longValue())
           : time;
     }
 

@@ -21,7 +21,7 @@ final class BeanObserver implements ElectionObserver {
   private static final Pattern SPECIAL = Pattern.compile("[,=:\"*?\\n]");
 
   /** More members with the same id are a fault to report. */
-  private static final int MOST_INSTANCES = 1_000;
+  private static final int MAX_INSTANCES = 1_000;
 
   private final ElectionBean bean;
   private final MBeanServer server;
@@ -40,7 +40,7 @@ final class BeanObserver implements ElectionObserver {
       try {
         return new BeanObserver(bean, server, server.registerMBean(bean, name).getObjectName());
       } catch (InstanceAlreadyExistsException taken) {
-        if (instance == MOST_INSTANCES) {
+        if (instance == MAX_INSTANCES) {
           throw taken;
         }
       }

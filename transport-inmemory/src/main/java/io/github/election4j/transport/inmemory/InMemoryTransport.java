@@ -206,29 +206,29 @@ final class InMemoryTransport implements Transport {
       return;
     }
     Meeting met = meetings.get(member.id());
-    tell(
-        told -> {
+    notifyHandler(
+        requests -> {
           if (met != null && met.address.equals(member.address())) {
-            told.refused(member.id(), met.incarnation);
+            requests.refused(member.id(), met.incarnation);
           }
-          told.suspect(member.id(), Evidence.CONNECT_REFUSED);
+          requests.suspect(member.id(), Evidence.CONNECT_REFUSED);
         });
     throw new ConnectException("connection refused");
   }
 
   private void suspect(String suspectedId, Evidence evidence) {
-    tell(told -> told.suspect(suspectedId, evidence));
+    notifyHandler(requests -> requests.suspect(suspectedId, evidence));
   }
 
   /** Tells the handler, on a thread of its own, so that nobody waits for it. */
-  private void tell(Consumer<RequestHandler> telling) {
+  private void notifyHandler(Consumer<RequestHandler> notification) {
     network.start(
         "election-inmemory-" + address() + "-evidence",
         () -> {
           try {
             handle(
                 serving -> {
-                  telling.accept(serving);
+                  notification.accept(serving);
                   return true;
                 });
           } catch (RequestRefusedException logged) {

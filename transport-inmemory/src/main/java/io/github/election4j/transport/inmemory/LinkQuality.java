@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 public record LinkQuality(
     Duration minDelay, Duration jitter, double loss, double duplication, Reordering reordering) {
 
-  private static final Duration LONGEST_DELAY = Duration.ofHours(1);
+  private static final Duration MAX_DELAY = Duration.ofHours(1);
 
   /** A link on which each message arrives exactly once, without delay. */
   public static final LinkQuality PERFECT =
@@ -97,7 +97,7 @@ public record LinkQuality(
   }
 
   private static void requireDelay(String what, Duration delay) {
-    if (delay.isNegative() || delay.compareTo(LONGEST_DELAY) > 0) {
+    if (delay.isNegative() || delay.compareTo(MAX_DELAY) > 0) {
       throw new IllegalArgumentException(
           "%s is %d ms; expected 0 to 1 hour"
               .formatted(what, TimeUnit.MILLISECONDS.convert(delay)));

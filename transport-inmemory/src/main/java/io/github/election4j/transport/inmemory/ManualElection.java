@@ -519,7 +519,7 @@ public final class ManualElection implements Election {
       try {
         ElectionEvent event = events.poll();
         if (event != null) {
-          listeners.forEach(listener -> listener.tell(event));
+          listeners.forEach(listener -> listener.deliver(event));
         }
       } finally {
         delivery.unlock();
@@ -534,7 +534,7 @@ public final class ManualElection implements Election {
       this.listener = listener;
     }
 
-    void tell(ElectionEvent event) {
+    void deliver(ElectionEvent event) {
       try {
         listener.onEvent(Instant.now(), event);
       } catch (Exception failure) {
