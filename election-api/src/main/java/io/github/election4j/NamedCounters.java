@@ -1,5 +1,7 @@
 /*
  * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
 package io.github.election4j;
 
 import static java.util.Objects.requireNonNull;
@@ -82,7 +84,13 @@ public final class NamedCounters {
     table.add("evidence", "messages.evidence", messages.evidence());
     table.add("refused", "messages.refusedRequests", messages.refusedRequests());
     table.add("refused-replies", "messages.refusedReplies", messages.refusedReplies());
-    return new NamedCounters(List.copyOf(table.entries), messages.transport());
+    return new NamedCounters(List.copyOf(table.entries), withoutNulls(messages.transport()));
+  }
+
+  private static Map<String, Long> withoutNulls(Map<String, Long> counters) {
+    Map<String, Long> copy = new LinkedHashMap<>(counters);
+    copy.entrySet().removeIf(counter -> counter.getKey() == null || counter.getValue() == null);
+    return copy;
   }
 
   /**

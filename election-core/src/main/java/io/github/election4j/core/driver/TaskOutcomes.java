@@ -51,7 +51,7 @@ final class TaskOutcomes {
       // The number keeps the log from folding different failures into one line.
       log.inTerm(run.term())
           .tryWarning(
-              "task failed with " + thrown.getClass().getName(), "%s failed with %s (failure %d)"
+              subject(job) + " " + thrown.getClass().getName(), "%s failed with %s (failure %d)"
                   .formatted(subject(job), thrown.getClass().getName(), failures.incrementAndGet()),
               thrown);
     }

@@ -1,5 +1,7 @@
 /*
  * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
 package io.github.election4j.core.log;
 
 import io.github.election4j.core.log.LogLine.Source;
@@ -16,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Counts repeated lines instead of writing them, so that one problem does not hide the others. The
- * caller names the topic of each line, and only lines of one member and topic are compared:
+ * caller names the topic of each line, and only lines of one member, level and topic are compared:
  *
  * <ul>
  *   <li>A line that follows another group's within {@link #QUIET_NANOS} is counted, unless it has
@@ -86,6 +88,14 @@ final class RepeatFilter {
       return written == 0 || nowNanos - sinceNanos >= PERIOD_NANOS;
     }
 
+    /** Goes on counting what was counted. One warning that recurs leaves room for others. */
+    Warnings nextPeriod(long nowNanos) {
+      Repeats counted = repeats.orElseThrow();
+      return counted.identical()
+          ? new Warnings(Set.of(keyOf(counted.latest())), 1, Optional.empty(), nowNanos)
+          : new Warnings(keys, written, Optional.empty(), nowNanos);
+    }
+
     Warnings with(LogLine line) {
       String key = keyOf(line);
       boolean known = keys.contains(key);
@@ -141,7 +151,7 @@ final class RepeatFilter {
   }
 
   Decision decide(String topic, LogLine line, long nowNanos) {
-    String key = line.source().member() + ' ' + topic;
+    String key = line.source().member() + ' ' + line.level() + ' ' + topic;
     if (topics.size() >= MAX_TOPICS && !topics.containsKey(key)) {
       return Decision.WRITE;
     }
@@ -178,8 +188,7 @@ final class RepeatFilter {
     Warnings warnings = topic.warnings;
     if (warnings.repeats().isPresent() && (all || warnings.isOver(nowNanos))) {
       due.add(new Count(warnings.repeats().get().count(), warnings.sinceNanos()));
-      // Another period begins, in which the same warnings are still counted.
-      warnings = new Warnings(warnings.keys(), warnings.written(), Optional.empty(), nowNanos);
+      warnings = warnings.nextPeriod(nowNanos);
     }
     if (all) {
       warnings = new Warnings(Set.of(), warnings.written(), Optional.empty(), warnings.sinceNanos());

@@ -280,7 +280,7 @@ public final class OperatorMessages {
       case ElectionEvent.Stopped last ->
           last.failure()
               .ifPresentOrElse(
-                  failure -> log.warning(failure, "This member has stopped: " + failure + "."),
+                  failure -> log.warning("stopped", "This member has stopped: " + failure + "."),
                   () -> log.debug(() -> "This member was closed."));
       default -> log.debug(event::toString);
     }

@@ -85,7 +85,7 @@ public final class VoteSlots implements Closeable {
    * @throws IOException if no save is readable, or if the file shows that a save was lost
    */
   public VoteSlots(Path path, VoteFile file) throws IOException {
-    this(path, file, warning -> MemberLog.withoutMember().warning(warning));
+    this(path, file, warning -> MemberLog.withoutMember().warning("vote file damaged", warning));
   }
 
   /** Opens the file, and reports possibly lost saves to {@code warnings} instead of the log. */

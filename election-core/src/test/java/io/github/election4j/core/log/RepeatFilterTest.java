@@ -1,5 +1,7 @@
 /*
  * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
 package io.github.election4j.core.log;
 
 import static io.github.election4j.core.log.RepeatFilter.Decision.COUNT_AS_OTHER_GROUP;
@@ -97,6 +99,25 @@ class RepeatFilterTest {
     assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x", PERIOD_NANOS + 1));
     assertEquals(List.of("x (and 1 more times since)"), counts(2 * PERIOD_NANOS));
     assertEquals(WRITE, warning("t", "g", "x", 3 * PERIOD_NANOS));
+  }
+
+  @Test
+  @DisplayName("has room for other warnings in the next minute, although one recurs")
+  void recurring() {
+    for (int text = 0; text < MAX_WARNINGS; text++) {
+      assertEquals(WRITE, warning("t", "g", "x" + text, 0));
+    }
+    assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x0", 1));
+    assertEquals(1, counts(PERIOD_NANOS).size());
+    assertEquals(COUNT_AS_REPEAT, warning("t", "g", "x0", PERIOD_NANOS));
+    assertEquals(WRITE, warning("t", "g", "new", PERIOD_NANOS));
+  }
+
+  @Test
+  @DisplayName("does not count a warning as one of another group's INFO lines")
+  void levels() {
+    assertEquals(WRITE, info("t", "g", 0));
+    assertEquals(WRITE, warning("t", "h", "x", 1));
   }
 
   @Test
