@@ -52,7 +52,9 @@ module io.github.election4j {
   exports io.github.election4j;
   exports io.github.election4j.spi;
   exports io.github.election4j.wire;
-  exports io.github.election4j.report to io.github.election4j.cli, io.github.election4j.core;
+  exports io.github.election4j.report to
+      io.github.election4j.cli,
+      io.github.election4j.core;
   exports io.github.election4j.settings to
       io.github.election4j.cli;
 

@@ -104,7 +104,8 @@ public final class NamedCounters {
   public NamedCounters with(String name, long count) {
     if (!WireLimits.isName(requireNonNull(name, "name")) || count < 0) {
       throw new IllegalArgumentException(
-          "counter '%s' is %d; expected a name that is valid as a member's id, and at least 0".formatted(name, count));
+          "counter '%s' is %d; expected a name that is valid as a member's id, and at least 0"
+              .formatted(name, count));
     }
     List<Entry> more = new ArrayList<>(own);
     more.add(new Entry(name, name, count, false));
@@ -143,7 +144,8 @@ public final class NamedCounters {
     for (Entry entry : own) {
       byPath.put(entry.path(), entry.value() / (entry.isTime() ? 1e9 : 1));
     }
-    transport.forEach((name, count) -> byPath.put("messages.transport." + name, count.doubleValue()));
+    transport.forEach(
+        (name, count) -> byPath.put("messages.transport." + name, count.doubleValue()));
     return Collections.unmodifiableMap(byPath);
   }
 

@@ -64,15 +64,29 @@ class NamedCountersTest {
   }
 
   private static String text(Map<String, Long> numbers) {
-    return numbers.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).collect(Collectors.joining(", "));
+    return numbers.entrySet().stream()
+        .map(each -> each.getKey() + " " + each.getValue())
+        .collect(Collectors.joining(", "));
   }
 
   private static ElectionCounters each(Map<String, Long> transport) {
     return new ElectionCounters(
-        new Elections(1, 2, Map.of(Defeat.TIMED_OUT, 3L), new Answers(4, Map.of(Verdict.STALE_TERM, 5L)), new Answers(6, Map.of(Verdict.LEADER_ALIVE, 7L))),
-        new Leaderships(Map.of(Gain.HANDED_OVER, 8L), Map.of(Loss.LEASE_ENDED, 9L), new Absence(micros(10), micros(11), micros(12))),
+        new Elections(
+            1,
+            2,
+            Map.of(Defeat.TIMED_OUT, 3L),
+            new Answers(4, Map.of(Verdict.STALE_TERM, 5L)),
+            new Answers(6, Map.of(Verdict.LEADER_ALIVE, 7L))),
+        new Leaderships(
+            Map.of(Gain.HANDED_OVER, 8L),
+            Map.of(Loss.LEASE_ENDED, 9L),
+            new Absence(micros(10), micros(11), micros(12))),
         new Heartbeats(13, 14, 15, 16),
-        new Messages(Map.of(Refusal.NO_MEMBER, 22L), Map.of(Refusal.OTHER_DISK, 23L), Map.of(Evidence.CONNECT_REFUSED, 24L), transport),
+        new Messages(
+            Map.of(Refusal.NO_MEMBER, 22L),
+            Map.of(Refusal.OTHER_DISK, 23L),
+            Map.of(Evidence.CONNECT_REFUSED, 24L),
+            transport),
         new Writes(17, micros(18), micros(19)),
         new Events(20, 21));
   }
@@ -87,12 +101,23 @@ class NamedCountersTest {
   @DisplayName("have each number under its path in the records")
   void byPath() throws ReflectiveOperationException {
     ElectionCounters counters = each(Map.of("over-limit-x", 25L));
-    Map<String, Double> expected = new HashMap<>(Map.of("tasks.failures", 27.0, "tasks.failing", 1.0, "tasks.hanging", 0.0, "tasks.runsCutShort", 28.0));
+    Map<String, Double> expected =
+        new HashMap<>(
+            Map.of(
+                "tasks.failures",
+                27.0,
+                "tasks.failing",
+                1.0,
+                "tasks.hanging",
+                0.0,
+                "tasks.runsCutShort",
+                28.0));
     collect("", counters, expected);
     assertEquals(expected, named(counters).byPath());
   }
 
-  private static void collect(String path, Object value, Map<String, Double> numbers) throws ReflectiveOperationException {
+  private static void collect(String path, Object value, Map<String, Double> numbers)
+      throws ReflectiveOperationException {
     switch (value) {
       case Record parts -> {
         for (RecordComponent part : parts.getClass().getRecordComponents()) {
@@ -122,13 +147,16 @@ class NamedCountersTest {
   @Test
   @DisplayName("leave out what a transport counts under no name, or under one of ours")
   void customTransport() {
-    assertEquals(named(each(Map.of())).byName(), named(each(Map.of("no name", 1L, "x", -1L, "writes", 99L))).byName());
+    assertEquals(
+        named(each(Map.of())).byName(),
+        named(each(Map.of("no name", 1L, "x", -1L, "writes", 99L))).byName());
   }
 
   @Test
   @DisplayName("travel with times and eligibility under the released keys, and come apart again")
   void report() {
-    Map<String, Long> sent = new MemberReport(Map.of("writes", 1L), Optional.of(TIMES), List.of("task-hangs")).encode();
+    Map<String, Long> sent =
+        new MemberReport(Map.of("writes", 1L), Optional.of(TIMES), List.of("task-hangs")).encode();
     assertEquals(
         "writes 1, heartbeat-interval-micros 150000, election-timeout-min-micros 500000,"
             + " election-timeout-max-micros 1000000, rpc-timeout-micros 500000,"
@@ -144,7 +172,9 @@ class NamedCountersTest {
   @Test
   @DisplayName("cannot make a member look ineligible")
   void forged() {
-    assertEquals(Map.of(), new MemberReport(Map.of("not-eligible-x", 1L), Optional.empty(), List.of()).encode());
+    assertEquals(
+        Map.of(),
+        new MemberReport(Map.of("not-eligible-x", 1L), Optional.empty(), List.of()).encode());
   }
 
   private static <K extends Enum<K>> Map<K, Long> all(Class<K> type) {
@@ -172,7 +202,9 @@ class NamedCountersTest {
             new Messages(all(Refusal.class), all(Refusal.class), all(Evidence.class), transport),
             some.writes(),
             some.events());
-    Map<String, Long> sent = new MemberReport(named(counters).byName(), Optional.of(TIMES), List.of("task-hangs")).encode();
+    Map<String, Long> sent =
+        new MemberReport(named(counters).byName(), Optional.of(TIMES), List.of("task-hangs"))
+            .encode();
     assertEquals(WireLimits.MAX_COUNTERS, sent.size());
     assertTrue(sent.containsKey("of-transport-20"), sent::toString);
     assertEquals(List.of("task-hangs"), MemberReport.decode(sent).ineligibility());

@@ -4,22 +4,22 @@
  */
 package io.github.election4j.report;
 
-import java.util.concurrent.TimeUnit;
-import java.util.Collections;
-import java.time.temporal.ChronoUnit;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The counters, times and eligibility of a member. The released {@code PeersReply} has only a map of
- * numbers for them, so {@link #encode} and {@link #decode} convert at the wire, and no other code
- * knows the keys of times and eligibility. Immutable.
+ * The counters, times and eligibility of a member. The released {@code PeersReply} has only a map
+ * of numbers for them, so {@link #encode} and {@link #decode} convert at the wire, and no other
+ * code knows the keys of times and eligibility. Immutable.
  */
 public final class MemberReport {
 
@@ -28,17 +28,28 @@ public final class MemberReport {
   private static final String MAX_TIMEOUT = "election-timeout-max-micros";
   private static final String RPC_TIMEOUT = "rpc-timeout-micros";
   private static final String PROMISE = "lease-promise-micros";
-  private static final List<String> TIME_KEYS = List.of(HEARTBEAT, MIN_TIMEOUT, MAX_TIMEOUT, RPC_TIMEOUT, PROMISE);
+  private static final List<String> TIME_KEYS =
+      List.of(HEARTBEAT, MIN_TIMEOUT, MAX_TIMEOUT, RPC_TIMEOUT, PROMISE);
 
   /** Followed by the reason. The value is 1. */
   private static final String NOT_ELIGIBLE = "not-eligible-";
 
   /** The times in force. Not a {@link Timing}, whose checks a peer's numbers need not pass. */
-  public record Times(Duration heartbeatInterval, Duration minElectionTimeout, Duration maxElectionTimeout, Duration rpcTimeout, Duration promise) {
+  public record Times(
+      Duration heartbeatInterval,
+      Duration minElectionTimeout,
+      Duration maxElectionTimeout,
+      Duration rpcTimeout,
+      Duration promise) {
 
     /** Takes the times that belong to a promise. */
     public static Times of(Timing timing, Duration promise) {
-      return new Times(timing.heartbeatInterval(), timing.minElectionTimeout(), timing.maxElectionTimeout(), timing.rpcTimeout(), promise);
+      return new Times(
+          timing.heartbeatInterval(),
+          timing.minElectionTimeout(),
+          timing.maxElectionTimeout(),
+          timing.rpcTimeout(),
+          promise);
     }
   }
 
@@ -47,7 +58,8 @@ public final class MemberReport {
   private final List<String> ineligibility;
 
   /** Leaves out any counter with a key of the times or of eligibility, such as a transport's. */
-  public MemberReport(Map<String, Long> counters, Optional<Times> times, List<String> ineligibility) {
+  public MemberReport(
+      Map<String, Long> counters, Optional<Times> times, List<String> ineligibility) {
     this.counters.putAll(counters);
     this.counters.keySet().removeIf(key -> TIME_KEYS.contains(key) || key.startsWith(NOT_ELIGIBLE));
     this.times = times;
@@ -64,7 +76,13 @@ public final class MemberReport {
     }
     Optional<Times> times =
         numbers.keySet().containsAll(TIME_KEYS)
-            ? Optional.of(new Times(time(numbers, HEARTBEAT), time(numbers, MIN_TIMEOUT), time(numbers, MAX_TIMEOUT), time(numbers, RPC_TIMEOUT), time(numbers, PROMISE)))
+            ? Optional.of(
+                new Times(
+                    time(numbers, HEARTBEAT),
+                    time(numbers, MIN_TIMEOUT),
+                    time(numbers, MAX_TIMEOUT),
+                    time(numbers, RPC_TIMEOUT),
+                    time(numbers, PROMISE)))
             : Optional.empty();
     return new MemberReport(numbers, times, reasons);
   }
@@ -73,7 +91,9 @@ public final class MemberReport {
     return Duration.of(numbers.getOrDefault(key, 0L), ChronoUnit.MICROS);
   }
 
-  /** The numbers for a {@code PeersReply}. If they do not all fit, the last counters are left out. */
+  /**
+   * The numbers for a {@code PeersReply}. If they do not all fit, the last counters are left out.
+   */
   public Map<String, Long> encode() {
     Map<String, Long> state = new LinkedHashMap<>();
     times.ifPresent(
@@ -103,7 +123,9 @@ public final class MemberReport {
     return times;
   }
 
-  /** Why the member may not lead, such as {@code task-hangs}. A newer member may have other reasons. */
+  /**
+   * Why the member may not lead, such as {@code task-hangs}. A newer member may have other reasons.
+   */
   public List<String> ineligibility() {
     return ineligibility;
   }

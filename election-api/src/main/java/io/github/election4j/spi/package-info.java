@@ -18,7 +18,10 @@
  *   <li>A transport reports through {@link io.github.election4j.spi.Speaker}, {@link
  *       io.github.election4j.spi.Evidence}, {@link io.github.election4j.spi.ForeignPeerException}
  *       and {@link io.github.election4j.spi.RequestRefusedException}.
- *   <li>{@link io.github.election4j.spi.ServedHandler} and {@link io.github.election4j.spi.Turn} are optional helpers. A provider that has settings of its own reads them from a {@link io.github.election4j.spi.PropertySource}, with the parsers of {@link io.github.election4j.spi.PropertyValues}.
+ *   <li>{@link io.github.election4j.spi.ServedHandler} and {@link io.github.election4j.spi.Turn}
+ *       are optional helpers. A provider that has settings of its own reads them from a {@link
+ *       io.github.election4j.spi.PropertySource}, with the parsers of {@link
+ *       io.github.election4j.spi.PropertyValues}.
  * </ul>
  *
  * <h2>For vote stores</h2>

@@ -4,10 +4,9 @@
  */
 package io.github.election4j.spi;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.Collections;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +18,7 @@ class TurnTest {
 
   private static final int TURNS = 1_000;
 
-private final List<String> done = new ArrayList<>();
+  private final List<String> done = new ArrayList<>();
 
   // One object, because equal actions run once.
   @SuppressWarnings("UnnecessaryLambda")
@@ -42,7 +41,8 @@ private final List<String> done = new ArrayList<>();
     }
     // A turn that lasts for MAX_NANOS has an end in between, as on a cold or busy machine.
     long longTurns = (System.nanoTime() - begun) / Turn.MAX_NANOS;
-    assertTrue(single >= TURNS - longTurns, "%d single ends, %d long turns".formatted(single, longTurns));
+    assertTrue(
+        single >= TURNS - longTurns, "%d single ends, %d long turns".formatted(single, longTurns));
   }
 
   @Test

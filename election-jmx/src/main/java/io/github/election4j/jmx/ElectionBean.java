@@ -9,7 +9,6 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
-import io.github.election4j.TaskStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

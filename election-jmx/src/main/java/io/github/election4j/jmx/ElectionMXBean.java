@@ -201,8 +201,9 @@ public interface ElectionMXBean {
   List<String> getMembers();
 
   /**
-   * Returns the counters of the member since its start: those of {@link io.github.election4j.NamedCounters#byPath()}, such as {@code heartbeats.sent} and
-   * {@code elections.lost.TIMED_OUT}. A kind that has not occurred is missing.
+   * Returns the counters of the member since its start: those of {@link
+   * io.github.election4j.NamedCounters#byPath()}, such as {@code heartbeats.sent} and {@code
+   * elections.lost.TIMED_OUT}. A kind that has not occurred is missing.
    *
    * @return counts, and times in seconds
    */

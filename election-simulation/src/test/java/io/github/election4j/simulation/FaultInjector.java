@@ -4,11 +4,11 @@
  */
 package io.github.election4j.simulation;
 
-import io.github.election4j.transport.socket.io.SimulatedChannel;
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.transport.socket.io.SimulatedChannel;
 import java.util.List;
 import java.util.Optional;
 

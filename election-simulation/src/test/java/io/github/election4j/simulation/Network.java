@@ -4,27 +4,20 @@
  */
 package io.github.election4j.simulation;
 
-import java.util.Arrays;
-import java.io.IOException;
-import io.github.election4j.transport.socket.io.SimulatedServerChannel;
-import io.github.election4j.transport.socket.io.SimulatedChannel;
-import io.github.election4j.transport.socket.io.SimulatedTcp;
 import io.github.election4j.transport.socket.io.Address;
-import java.net.BindException;
+import io.github.election4j.transport.socket.io.SimulatedChannel;
+import io.github.election4j.transport.socket.io.SimulatedServerChannel;
+import io.github.election4j.transport.socket.io.SimulatedTcp;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * The links between all hosts, and TCP on them. Hosts are numbered from 0.
- */
+/** The links between all hosts, and TCP on them. Hosts are numbered from 0. */
 final class Network implements SimulatedTcp.Conditions {
 
   static final int PORT = 7400;

@@ -24,7 +24,8 @@ final class Pipe implements SimulatedTcp.Pipe {
     this.link = link;
   }
 
-  @Override public void send(int bytes, Runnable arrival) {
+  @Override
+  public void send(int bytes, Runnable arrival) {
     inFlight.add(new Segment(run.now() + link.nextDelay(), arrival));
     if (inFlight.size() == 1) {
       scheduleFirst();

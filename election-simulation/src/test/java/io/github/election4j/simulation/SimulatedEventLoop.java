@@ -45,9 +45,9 @@ final class SimulatedEventLoop implements EventLoop {
   @Override
   public ServerChannel bind(InetSocketAddress address, Deadline retryUntil) throws IOException {
     return network.tcp().bind(thread, address);
- }
+  }
 
-@Override
+  @Override
   public void start(Consumer<String> onFailure) {}
 
   @Override
@@ -102,7 +102,7 @@ final class SimulatedEventLoop implements EventLoop {
     thread.execute(
         () -> {
           network.tcp().closeAll(thread);
-thread.end();
+          thread.end();
         });
   }
 

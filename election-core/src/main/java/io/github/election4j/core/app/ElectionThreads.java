@@ -182,7 +182,9 @@ public final class ElectionThreads {
     try {
       scheduler.executeBlocking(name, loader, body);
     } catch (RuntimeException | Error noThread) {
-      log.tryWarning("no thread", "Could not start thread " + name + "; retrying. Check the limits on threads and memory",
+      log.tryWarning(
+          "no thread",
+          "Could not start thread " + name + "; retrying. Check the limits on threads and memory",
           noThread);
       scheduler.schedule(RETRY_NANOS, () -> submit(name, body));
     }

@@ -85,7 +85,8 @@ final class Subscriber {
       ended = true;
       closed = true;
       log.warning(
-          "plug-in not started: " + name, "Monitoring plug-in %s could not start: %s".formatted(name, failure.getMessage()),
+          "plug-in not started: " + name,
+          "Monitoring plug-in %s could not start: %s".formatted(name, failure.getMessage()),
           failure);
     }
     return !closed;
@@ -100,7 +101,8 @@ final class Subscriber {
     } catch (InterruptedException ignored) {
       // The application's code has left the flag set. That must not end the subscription.
     } catch (Throwable noMemory) {
-      log.tryWarning("event not delivered", "Could not deliver an event to %s".formatted(name), noMemory);
+      log.tryWarning(
+          "event not delivered", "Could not deliver an event to %s".formatted(name), noMemory);
     }
   }
 
@@ -145,7 +147,10 @@ final class Subscriber {
       observer.observe(at, observation);
     } catch (Throwable failure) {
       Object event = observation instanceof Observation.Happened it ? it.event() : observation;
-      log.warning("exception in a subscriber: " + failure.getClass().getName(), "Exception in %s at event %s".formatted(name, event), failure);
+      log.warning(
+          "exception in a subscriber: " + failure.getClass().getName(),
+          "Exception in %s at event %s".formatted(name, event),
+          failure);
     }
   }
 

@@ -20,7 +20,7 @@ public final class Eligibility {
     /** The application has said so. */
     APPLICATION("application"),
 
- /** A task has failed, and its policy keeps the member out for a while. */
+    /** A task has failed, and its policy keeps the member out for a while. */
     TASK_FAILED("task-failed"),
     /** A task of an earlier leadership has not ended, so it could not run in a new one. */
     TASK_HANGS("task-hangs");

@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.driver;
 
-import java.util.Set;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.LeadershipTask;
@@ -14,7 +13,6 @@ import io.github.election4j.Role;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
-import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
@@ -33,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -88,7 +87,6 @@ public final class GroupDriver {
   private final Outputs outputs;
   private final PublishedView view;
   private final MachineSettings machineSettings;
-  
 
   private final SuspensionDetector suspensions;
   private final TimerPolicy timer;
@@ -129,7 +127,7 @@ public final class GroupDriver {
     this.outputs = outputs;
     this.view = view;
     machineSettings = machine.settings();
-    
+
     Scheduler scheduler = environment.scheduler();
     GroupListener listener = outputs.listener();
     RepetitionRules rules = machine.repetition();
@@ -138,7 +136,7 @@ public final class GroupDriver {
         new DriverContext(platform, scheduler, executor, settings, log, listener, this::process);
     // A shorter suspension ends within the lease.
     suspensions = new SuspensionDetector(platform, machineSettings.leaseNanos() / 2);
-    
+
     peers =
         new PeerDirectory(
             machine.self().id(), machine.isReplica(), outputs.transport(), listener, log);
@@ -152,7 +150,14 @@ public final class GroupDriver {
         new PeerClient(
             context, outputs.transport(), rules, peers, campaigns, heartbeats, stretcher);
     replies = new ReplyRepeater(platform, rules);
-    timer = new TimerPolicy(context, view, stretcher, new TimerPolicy.Beats(heartbeats, replies, client), campaigns, new TimerSteps());
+    timer =
+        new TimerPolicy(
+            context,
+            view,
+            stretcher,
+            new TimerPolicy.Beats(heartbeats, replies, client),
+            campaigns,
+            new TimerSteps());
     requests = new PendingRequests(rules, replies, peers, listener);
     eligibility = new Eligibility(context::submit, listener::onEligibilityChanged);
     tasks =

@@ -5,7 +5,6 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.Effect;
@@ -39,7 +38,9 @@ public interface GroupListener {
   /** An event is about to be dispatched to the application. */
   void onEvent(ElectionEvent event, Cause cause);
 
-  /** Precedes {@link #onEvent} for a warning. The log counts repeated lines by their {@code topic}. */
+  /**
+   * Precedes {@link #onEvent} for a warning. The log counts repeated lines by their {@code topic}.
+   */
   default void onWarning(String topic, ElectionEvent.Warning warning) {}
 
   /** The write of the latest {@link Effect.Persist} has ended. On any thread. */

@@ -59,7 +59,8 @@ public final class PeerHandler {
                 request.header().sender().id(), describe(origin.speaker()), origin.address());
     listener.onSpeakerRefused(request, origin.address());
     if (warned.compareAndSet(false, true)) {
-      log.warning("other speaker", "Request refused: " + reason + ". Further ones are only counted.");
+      log.warning(
+          "other speaker", "Request refused: " + reason + ". Further ones are only counted.");
     } else {
       log.debug(() -> reason);
     }

@@ -69,7 +69,7 @@ final class Stretcher {
     measuredNanos = settings.promiseNanos();
     leader = new FollowedLeader(machine, delays);
     ceiling = timesOf(settings.maxPromiseNanos()).timing();
- inForce = new TimesInForce(settings.promiseNanos(), configured);
+    inForce = new TimesInForce(settings.promiseNanos(), configured);
   }
 
   // ---- signs of delay
@@ -214,7 +214,10 @@ final class Stretcher {
     }
     leader.onStep(input, nowNanos);
     if (promiseInForceNanos != inForce.promiseNanos()) {
-      listener.count(promiseInForceNanos > inForce.promiseNanos() ? Counter.TIMES_STRETCHED : Counter.TIMES_SHORTENED);
+      listener.count(
+          promiseInForceNanos > inForce.promiseNanos()
+              ? Counter.TIMES_STRETCHED
+              : Counter.TIMES_SHORTENED);
       inForce = timesOf(promiseInForceNanos);
       listener.onTimesChanged(inForce);
     }
@@ -240,5 +243,4 @@ final class Stretcher {
   private TimesInForce timesOf(long promiseNanos) {
     return TimesInForce.of(promiseNanos, configured, settings);
   }
-
 }

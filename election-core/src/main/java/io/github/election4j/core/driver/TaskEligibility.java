@@ -114,7 +114,8 @@ final class TaskEligibility implements TaskTracker.Obstacles {
     context
         .log()
         .warning(
-            "eligible although a task hangs", "No other member leads, so this member is eligible for %d ms although a task hangs. That task cannot run again until it returns. Make it return when it is interrupted, or restart the process."
+            "eligible although a task hangs",
+            "No other member leads, so this member is eligible for %d ms although a task hangs. That task cannot run again until it returns. Make it return when it is interrupted, or restart the process."
                 .formatted(millis));
     eligibility.set(Reason.TASK_HANGS, false);
   }

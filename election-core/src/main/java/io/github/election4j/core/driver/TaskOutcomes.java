@@ -40,7 +40,8 @@ final class TaskOutcomes {
     if (thrown instanceof InterruptedException) {
       log.debug(() -> "A task was interrupted");
     } else if (run.markReported(thrown)) {
-      log.inTerm(run.term()).info("task stopped", "A task was told to stop, and ended with " + thrown);
+      log.inTerm(run.term())
+          .info("task stopped", "A task was told to stop, and ended with " + thrown);
     }
     return false;
   }
@@ -51,7 +52,8 @@ final class TaskOutcomes {
       // The number keeps the log from folding different failures into one line.
       log.inTerm(run.term())
           .tryWarning(
-              subject(job) + " " + thrown.getClass().getName(), "%s failed with %s (failure %d)"
+              subject(job) + " " + thrown.getClass().getName(),
+              "%s failed with %s (failure %d)"
                   .formatted(subject(job), thrown.getClass().getName(), failures.incrementAndGet()),
               thrown);
     }
@@ -73,7 +75,9 @@ final class TaskOutcomes {
         .orElse(true)) {
       cutShort.incrementAndGet();
       log.inTerm(run.term())
-          .warning("run cut short", cut.getMessage() + thrown.map(cause -> ". It threw " + cause).orElse(""));
+          .warning(
+              "run cut short",
+              cut.getMessage() + thrown.map(cause -> ". It threw " + cause).orElse(""));
     }
     return cut;
   }

@@ -413,7 +413,8 @@ final class TaskTracker {
         context
             .log()
             .warning(
-                "resigned after a failure", "This member gives up the leadership for %d ms, because a task failed. If the task fails on all members, there is no leader meanwhile."
+                "resigned after a failure",
+                "This member gives up the leadership for %d ms, because a task failed. If the task fails on all members, there is no leader meanwhile."
                     .formatted(millis));
       } else {
         long millis = backoff.get().schedule(() -> retry(failedIn)) / 1_000_000;

@@ -11,10 +11,10 @@ import java.util.Optional;
 
 /**
  * Decides when the timer of an election causes a step. The machine arms a deadline, but two things
- * that it does not see defer the step: beats, which mostly just postpone the deadline, and pre-votes
- * that wait for a permit. A step that comes too late or too early costs time, never safety, because
- * the machine and the readers of a lease compare it with the clock. Confined to the executor,
- * except for {@link #lateNanos}.
+ * that it does not see defer the step: beats, which mostly just postpone the deadline, and
+ * pre-votes that wait for a permit. A step that comes too late or too early costs time, never
+ * safety, because the machine and the readers of a lease compare it with the clock. Confined to the
+ * executor, except for {@link #lateNanos}.
  */
 final class TimerPolicy implements ElectionTimer.Listener {
 
@@ -54,9 +54,15 @@ final class TimerPolicy implements ElectionTimer.Listener {
   /** Whether the deadline has passed, and the machine is not told while its pre-votes wait. */
   private boolean postponed;
 
-  TimerPolicy(DriverContext context, PublishedView view, Stretcher stretcher, Beats beats, CampaignQueue campaigns, Steps steps) {
+  TimerPolicy(
+      DriverContext context,
+      PublishedView view,
+      Stretcher stretcher,
+      Beats beats,
+      CampaignQueue campaigns,
+      Steps steps) {
     this.context = context;
-    this.clock = context.platform();
+    this.clock = context.clock();
     this.view = view;
     this.stretcher = stretcher;
     this.beats = beats;
@@ -77,7 +83,9 @@ final class TimerPolicy implements ElectionTimer.Listener {
   }
 
   private long alignIfLeading(long atNanos) {
-    return view.current().lease().held() ? ElectionTimer.alignToBeat(atNanos, intervalNanos) : atNanos;
+    return view.current().lease().held()
+        ? ElectionTimer.alignToBeat(atNanos, intervalNanos)
+        : atNanos;
   }
 
   /** Beats since the last step mostly just postpone the deadline, which then needs no step. */
@@ -88,7 +96,8 @@ final class TimerPolicy implements ElectionTimer.Listener {
     steps.applyStretch();
     beats.heartbeats().markRunning(now);
     boolean follows = beats.replies().isRepeating();
-    boolean hasNewBeats = follows ? beats.replies().unreportedNanos() != 0 : beats.heartbeats().hasNewAcks();
+    boolean hasNewBeats =
+        follows ? beats.replies().unreportedNanos() != 0 : beats.heartbeats().hasNewAcks();
     if (!hasNewBeats || steps.reportSuspension()) {
       return;
     }
@@ -124,7 +133,9 @@ final class TimerPolicy implements ElectionTimer.Listener {
     return Optional.of(new Input.TimerFired());
   }
 
-  /** The waiting pre-votes are about to be sent, so a postponed deadline leaves time for replies. */
+  /**
+   * The waiting pre-votes are about to be sent, so a postponed deadline leaves time for replies.
+   */
   void onPermitGranted() {
     if (postponed) {
       postponed = false;

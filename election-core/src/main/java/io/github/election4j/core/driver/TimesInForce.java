@@ -27,7 +27,8 @@ public record TimesInForce(long promiseNanos, Timing timing) {
 
   /** The machine's configured interval is a little shorter: see {@link ElectionTimer}. */
   static long heartbeatNanos(long promiseNanos, Timing configured, MachineSettings settings) {
-    return Math.max(configured.heartbeatInterval().toNanos(), settings.heartbeatNanosFor(promiseNanos));
+    return Math.max(
+        configured.heartbeatInterval().toNanos(), settings.heartbeatNanosFor(promiseNanos));
   }
 
   private static Duration stretched(Duration time, long promiseNanos, MachineSettings settings) {

@@ -15,7 +15,12 @@ import java.util.function.Supplier;
  *     warning
  * @param repeatsEvent whether the line says no more than an event does
  */
-record LogLine(Level level, Source source, Supplier<String> text, Optional<Throwable> cause, boolean repeatsEvent) {
+record LogLine(
+    Level level,
+    Source source,
+    Supplier<String> text,
+    Optional<Throwable> cause,
+    boolean repeatsEvent) {
 
   /** Who logs a line. */
   record Source(String group, String member, long term) {
@@ -24,7 +29,8 @@ record LogLine(Level level, Source source, Supplier<String> text, Optional<Throw
     static final long NO_TERM = -1;
 
     String prefix() {
-      return "group=%s member=%s term=%s ".formatted(group, member, term == NO_TERM ? UNKNOWN : Long.toString(term));
+      return "group=%s member=%s term=%s "
+          .formatted(group, member, term == NO_TERM ? UNKNOWN : Long.toString(term));
     }
   }
 

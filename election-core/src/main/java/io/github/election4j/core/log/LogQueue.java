@@ -8,20 +8,13 @@ import io.github.election4j.wire.PlainText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * A bounded queue of lines, and the thread that passes them to the logger. A logger may block for
@@ -72,7 +65,6 @@ final class LogQueue {
   private volatile long levelCheckedNanos;
 
   private final RepeatFilter repeats = new RepeatFilter();
-  
 
   LogQueue(Supplier<Logger> loggers) {
     this(loggers, loggers);
@@ -167,8 +159,7 @@ final class LogQueue {
     }
     boolean started = false;
     try {
-      SharedThreads.unstarted(Thread.ofPlatform().daemon().name("election-log"), this::run)
-          .start();
+      SharedThreads.unstarted(Thread.ofPlatform().daemon().name("election-log"), this::run).start();
       started = true;
     } finally {
       if (!started) {
@@ -226,7 +217,8 @@ final class LogQueue {
           "group=- member=- term=- %d log lines were dropped, because the log output was too slow or blocked."
               .formatted(lost));
     }
-    writeIfEnabled(line);}
+    writeIfEnabled(line);
+  }
 
   private void writeIfEnabled(LogLine line) {
     Logger logger = loggerOf(line);

@@ -5,30 +5,19 @@
 package io.github.election4j.core.log;
 
 import io.github.election4j.core.log.LogLine.Source;
-import io.github.election4j.wire.PlainText;
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedTransferQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * The log of one member of one group: INFO for a change of leader and for a recovery, WARNING for
  * problems that an operator must see, DEBUG for details. Each line begins with group, member and
  * term: {@code group=web member=a term=7 This member no longer leads: it hands over.} An unknown
- * value is a dash. Repeated lines are counted by their topic: see {@link RepeatFilter}. A topic is a few words that the lines of all groups on one problem have in common, so it may name a peer, but no term or measured time. A line without a topic is its own, which suits a constant text.
+ * value is a dash. Repeated lines are counted by their topic: see {@link RepeatFilter}. A topic is
+ * a few words that the lines of all groups on one problem have in common, so it may name a peer,
+ * but no term or measured time. A line without a topic is its own, which suits a constant text.
  *
  * <p>Thread-safe. No method except {@link #flush} blocks, because a dedicated thread writes the
  * lines; see {@link LogQueue}.
@@ -42,7 +31,6 @@ public final class MemberLog {
 
   /** Whether the current thread's lines are discarded. See {@link #passOnSilence}. */
   private static final ThreadLocal<Boolean> SILENT = new ThreadLocal<>();
-
 
   private final String group;
   private final String member;

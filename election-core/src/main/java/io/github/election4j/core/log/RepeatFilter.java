@@ -59,7 +59,9 @@ final class RepeatFilter {
     LogLine count() {
       return first.with(
           new Source(Source.UNKNOWN, first.source().member(), Source.NO_TERM),
-          () -> "%d more in other groups (listed at DEBUG), like: %s".formatted(others, first.text().get()));
+          () ->
+              "%d more in other groups (listed at DEBUG), like: %s"
+                  .formatted(others, first.text().get()));
     }
   }
 
@@ -73,12 +75,15 @@ final class RepeatFilter {
     LogLine count() {
       return latest.with(
           latest.source(),
-          () -> "%s (and %d more %s since)".formatted(latest.text().get(), number, identical ? "times" : "like it"));
+          () ->
+              "%s (and %d more %s since)"
+                  .formatted(latest.text().get(), number, identical ? "times" : "like it"));
     }
   }
 
   /** The warnings of a period. A flush forgets the {@code keys}, but not how many were written. */
-  private record Warnings(Set<String> keys, int written, Optional<Repeats> repeats, long sinceNanos) {
+  private record Warnings(
+      Set<String> keys, int written, Optional<Repeats> repeats, long sinceNanos) {
 
     static Warnings none(long nowNanos) {
       return new Warnings(Set.of(), 0, Optional.empty(), nowNanos);
@@ -100,7 +105,8 @@ final class RepeatFilter {
       String key = keyOf(line);
       boolean known = keys.contains(key);
       if (known || written >= MAX_WARNINGS) {
-        Repeats more = repeats.map(before -> before.with(line)).orElseGet(() -> new Repeats(line, 1, known));
+        Repeats more =
+            repeats.map(before -> before.with(line)).orElseGet(() -> new Repeats(line, 1, known));
         return new Warnings(keys, written, Optional.of(more), sinceNanos);
       }
       Set<String> moreKeys = new HashSet<>(keys);
@@ -126,18 +132,27 @@ final class RepeatFilter {
 
     Topic with(LogLine line, long nowNanos) {
       boolean counting = burst.isPresent() && burst.get().others() > 0;
-      if (burst.isPresent() && line.cause().isEmpty() && !burst.get().first().source().group().equals(line.source().group())) {
+      if (burst.isPresent()
+          && line.cause().isEmpty()
+          && !burst.get().first().source().group().equals(line.source().group())) {
         Burst before = burst.get();
-        Burst longer = new Burst(before.first(), before.others() + 1, before.firstNanos(), nowNanos);
+        Burst longer =
+            new Burst(before.first(), before.others() + 1, before.firstNanos(), nowNanos);
         return new Topic(Optional.of(longer), warnings, Decision.COUNT_AS_OTHER_GROUP);
       }
       Optional<Burst> next = counting ? burst : Optional.of(new Burst(line, 0, nowNanos, nowNanos));
       if (line.level() != Level.WARNING) {
         return new Topic(next, warnings, Decision.WRITE);
       }
-      Warnings before = warnings.repeats().isEmpty() && warnings.isOver(nowNanos) ? Warnings.none(nowNanos) : warnings;
+      Warnings before =
+          warnings.repeats().isEmpty() && warnings.isOver(nowNanos)
+              ? Warnings.none(nowNanos)
+              : warnings;
       Warnings after = before.with(line);
-      return new Topic(next, after, after.written() > before.written() ? Decision.WRITE : Decision.COUNT_AS_REPEAT);
+      return new Topic(
+          next,
+          after,
+          after.written() > before.written() ? Decision.WRITE : Decision.COUNT_AS_REPEAT);
     }
   }
 
@@ -156,13 +171,16 @@ final class RepeatFilter {
       return Decision.WRITE;
     }
     Topic fresh = new Topic(Optional.empty(), Warnings.none(nowNanos), Decision.WRITE);
-    return topics.compute(key, (same, before) -> (before == null ? fresh : before).with(line, nowNanos)).decision;}
+    return topics.compute(
+            key, (same, before) -> (before == null ? fresh : before).with(line, nowNanos))
+        .decision;
+  }
 
   /** Returns and resets the counts that are due, or all counts, oldest first. For one thread. */
   List<LogLine> drain(long nowNanos, boolean all) {
     List<Count> counts = new ArrayList<>();
     for (String key : topics.keySet()) {
-            boolean drained;
+      boolean drained;
       do {
         drained = tryDrain(key, nowNanos, all, counts);
       } while (!drained);
@@ -191,7 +209,8 @@ final class RepeatFilter {
       warnings = warnings.nextPeriod(nowNanos);
     }
     if (all) {
-      warnings = new Warnings(Set.of(), warnings.written(), Optional.empty(), warnings.sinceNanos());
+      warnings =
+          new Warnings(Set.of(), warnings.written(), Optional.empty(), warnings.sinceNanos());
     }
     boolean drained =
         burst.isEmpty() && warnings.isOver(nowNanos)
@@ -205,6 +224,7 @@ final class RepeatFilter {
 
   /** Whether {@link #drain} must be called again, even if no further line comes. */
   boolean isCounting() {
-    return topics.values().stream().anyMatch(topic -> topic.burst.isPresent() || topic.warnings.repeats().isPresent());
+    return topics.values().stream()
+        .anyMatch(topic -> topic.burst.isPresent() || topic.warnings.repeats().isPresent());
   }
 }

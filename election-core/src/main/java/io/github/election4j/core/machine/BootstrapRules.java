@@ -235,7 +235,10 @@ final class BootstrapRules {
     Disagreement disagreement = new Disagreement(theirs, differences);
     state.setBootstrap(state.bootstrap().with(peer, disagreement));
     if (requiresAbstention(disagreement)) {
-      warnings.warnOnceFor(peer, WARNING_SUBJECT, String.valueOf(theirs.origin()),
+      warnings.warnOnceFor(
+          peer,
+          WARNING_SUBJECT,
+          String.valueOf(theirs.origin()),
           BootstrapMessages.warning(differences, peer, theirs));
       stepDownIfCandidateOrLeader(nowNanos);
     }

@@ -31,7 +31,9 @@ import java.util.stream.Collectors;
  */
 final class DiscoveredBootstrap {
 
-  /** An answer counts for this many lookups, because its sender may bootstrap a cluster afterwards. */
+  /**
+   * An answer counts for this many lookups, because its sender may bootstrap a cluster afterwards.
+   */
   private static final int MAX_CONSENT_LOOKUPS = 3;
 
   private final RaftState state;

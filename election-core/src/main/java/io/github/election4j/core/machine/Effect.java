@@ -56,11 +56,12 @@ public sealed interface Effect {
   /** Notifies the listeners. */
   record Announce(ElectionEvent event, Cause cause, String topic) implements Effect {
 
-    /** For any event but a warning. Only a warning has a {@code topic}, by which the log counts it. */
+    /**
+     * For any event but a warning. Only a warning has a {@code topic}, by which the log counts it.
+     */
     public Announce(ElectionEvent event, Cause cause) {
       this(event, cause, "");
     }
-
 
     /** For an event without a cause. */
     public Announce(ElectionEvent event) {

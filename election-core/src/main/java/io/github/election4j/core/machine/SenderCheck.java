@@ -290,7 +290,10 @@ final class SenderCheck {
   }
 
   private void warnOfStale(Sender sender, long known, Input.Caller caller) {
-    warnings.warnOnceFor(sender.id(), "incarnation ", Long.toString(known),
+    warnings.warnOnceFor(
+        sender.id(),
+        "incarnation ",
+        Long.toString(known),
         "Messages of member '%s' from %s are refused: they carry restart number %d, but restart number %d was already seen (member address: %s). An older process still runs, or its state directory is a copy. Stop that process."
             .formatted(
                 sender.id(),

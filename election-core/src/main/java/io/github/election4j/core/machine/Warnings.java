@@ -53,7 +53,8 @@ final class Warnings {
   void warnOnceFor(String peer, String subject, String instance, String message) {
     String topic = peer + '/' + subject;
     if (emitted.size() < MAX_REMEMBERED && emitted.add(topic + instance)) {
-      state.emit(new Effect.Announce(new ElectionEvent.Warning(state.term(), message), Cause.NONE, topic));
+      state.emit(
+          new Effect.Announce(new ElectionEvent.Warning(state.term(), message), Cause.NONE, topic));
     }
   }
 }

@@ -68,7 +68,6 @@ final class HealthCheck {
     replica = true;
   }
 
-
   void setIneligible(Set<Eligibility.Reason> reasons) {
     ineligible = reasons;
   }

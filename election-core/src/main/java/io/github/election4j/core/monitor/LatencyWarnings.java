@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -81,7 +80,8 @@ final class LatencyWarnings {
   void onTimerLate(long nanos) {
     if (isRepeatedExcess(TIMER, nanos) && isWorse(Figure.TIMER, nanos)) {
       warning.accept(
-          "late timer", "A timer woke up %d ms late. A delay above %d ms can cost a leader its lease. Check for a busy or paused machine, a CPU limit or long garbage collections, or %s."
+          "late timer",
+          "A timer woke up %d ms late. A delay above %d ms can cost a leader its lease. Check for a busy or paused machine, a CPU limit or long garbage collections, or %s."
               .formatted(millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
     }
   }
@@ -89,7 +89,8 @@ final class LatencyWarnings {
   void onReplyLate(String peer, long nanos) {
     if (isRepeatedExcess(peer, nanos) && isWorse(Figure.REPLY, nanos)) {
       warning.accept(
-          "late reply of " + peer, "Member '%s' replied after %d ms. A delay above %d ms can cost a leader its lease. Check the network and that member's machine and disk, or %s."
+          "late reply of " + peer,
+          "Member '%s' replied after %d ms. A delay above %d ms can cost a leader its lease. Check the network and that member's machine and disk, or %s."
               .formatted(
                   peer, millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
     }
@@ -129,7 +130,8 @@ final class LatencyWarnings {
   private void warnOfWrite(long nanos, String what) {
     if (isWorse(Figure.WRITE, nanos)) {
       warning.accept(
-          "slow fsync", "An fsync %s. Above %d ms, the shortest election timeout, elections are slow or fail. Check the disk, or %s."
+          "slow fsync",
+          "An fsync %s. Above %d ms, the shortest election timeout, elections are slow or fail. Check the disk, or %s."
               .formatted(what, millis(ceilingNanos), advice(nanos, ceilingNanos)));
     }
   }

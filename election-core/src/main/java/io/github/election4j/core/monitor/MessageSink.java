@@ -4,7 +4,9 @@
  */
 package io.github.election4j.core.monitor;
 
-/** Takes messages for the operator. {@link io.github.election4j.core.log.MemberLog} explains topics. */
+/**
+ * Takes messages for the operator. {@link io.github.election4j.core.log.MemberLog} explains topics.
+ */
 @FunctionalInterface
 public interface MessageSink {
 

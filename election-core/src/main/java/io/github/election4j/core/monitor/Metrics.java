@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.core.driver.Counter;
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionCounters.Answers;
 import io.github.election4j.ElectionCounters.Defeat;
@@ -19,6 +18,7 @@ import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionCounters.Writes;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.Counter;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.spi.Evidence;
@@ -138,7 +138,8 @@ final class Metrics {
       case FAILED -> Loss.FAILED;
       case RESIGNED, RECONFIGURED, FOUNDERS_DIFFER, NOT_ELIGIBLE -> Loss.HANDED_OVER;
       // No leadership ends for one of these.
-      case NONE, NO_LEADER, HAND_OVER, ELECTED, TIMED_OUT, REFUSED, BEFORE_OWN_VOTE -> Loss.HANDED_OVER;
+      case NONE, NO_LEADER, HAND_OVER, ELECTED, TIMED_OUT, REFUSED, BEFORE_OWN_VOTE ->
+          Loss.HANDED_OVER;
     };
   }
 
@@ -148,7 +149,20 @@ final class Metrics {
       case REFUSED -> Defeat.REFUSED;
       case OVERTAKEN -> Defeat.OVERTAKEN;
       case BEFORE_OWN_VOTE -> Defeat.BEFORE_OWN_VOTE;
-      case NONE, NO_LEADER, HAND_OVER, ELECTED, LEASE_ENDED, RESIGNED, RESET, SUSPENDED, RECONFIGURED, FOUNDERS_DIFFER, NOT_ELIGIBLE, CLOSED, FAILED -> Defeat.INTERRUPTED;
+      case NONE,
+          NO_LEADER,
+          HAND_OVER,
+          ELECTED,
+          LEASE_ENDED,
+          RESIGNED,
+          RESET,
+          SUSPENDED,
+          RECONFIGURED,
+          FOUNDERS_DIFFER,
+          NOT_ELIGIBLE,
+          CLOSED,
+          FAILED ->
+          Defeat.INTERRUPTED;
     };
   }
 

@@ -4,24 +4,23 @@
  */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.NamedCounters;
-import io.github.election4j.core.driver.Counter;
-import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionCounters.Events;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
+import io.github.election4j.NamedCounters;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.Role;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.core.driver.Counter;
 import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.GroupListener;
 import io.github.election4j.core.driver.PeerListener;
 import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Configurations;
@@ -106,7 +105,9 @@ public final class Monitor implements GroupListener {
     this.clock = clock;
     this.log = log;
     this.sources = sources;
-    thresholds = new Thresholds(machineSettings, new TimesInForce(machineSettings.promiseNanos(), settings.timing()));
+    thresholds =
+        new Thresholds(
+            machineSettings, new TimesInForce(machineSettings.promiseNanos(), settings.timing()));
     leaderSilence =
         new LeaderSilence(
             settings.timing().heartbeatInterval().toNanos(),
@@ -120,7 +121,13 @@ public final class Monitor implements GroupListener {
             self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
     silenceWarnings =
         new SilenceWarnings(
-            self, thresholds::longSilenceNanos, peers, leaderSilence, health, this::warn, log::info);
+            self,
+            thresholds::longSilenceNanos,
+            peers,
+            leaderSilence,
+            health,
+            this::warn,
+            log::info);
   }
 
   /** Called once, before the driver starts. The driver orders warnings with its other events. */
@@ -134,7 +141,8 @@ public final class Monitor implements GroupListener {
     runsCutShort = cutShort;
   }
 
-  private void warn(String topic, String message) { warnings.accept(topic, message);
+  private void warn(String topic, String message) {
+    warnings.accept(topic, message);
   }
 
   /**
@@ -169,7 +177,8 @@ public final class Monitor implements GroupListener {
         Configurations.of(view.cluster().configuration()),
         others,
         health.missingVoters(view, others),
-        health.trouble(view), counters(),
+        health.trouble(view),
+        counters(),
         view.cluster().failure());
   }
 

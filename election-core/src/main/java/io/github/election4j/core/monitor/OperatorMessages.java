@@ -4,13 +4,12 @@
  */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.core.driver.Eligibility;
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Delay;
@@ -274,7 +273,9 @@ public final class OperatorMessages {
       case ElectionEvent.LeadershipLost lost ->
           log.event("no longer active", "This member no longer leads: " + lost.reason() + ".");
       case ElectionEvent.TaskOverrun overrun ->
-          log.warning("task overrun", "A task still runs %s after its leadership ended. Make it return when it is interrupted."
+          log.warning(
+              "task overrun",
+              "A task still runs %s after its leadership ended. Make it return when it is interrupted."
                   .formatted(duration(overrun.overrun().toNanos())));
       case ElectionEvent.Warning ignored -> {}
       case ElectionEvent.Stopped last ->

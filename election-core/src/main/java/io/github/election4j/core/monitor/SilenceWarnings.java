@@ -13,7 +13,6 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -80,13 +79,15 @@ final class SilenceWarnings {
     // Not at the first check, because a process that was paused could not hear anybody.
     if (silentChecks == 2) {
       unheard = view.leader();
-      String topic = unheard.map(leader -> "no heartbeat of " + leader.id()).orElse("no leader for long");
- warnings.accept(topic, health.describeSilence(view, leaderSilence.silenceNanos(nowNanos)));
+      String topic =
+          unheard.map(leader -> "no heartbeat of " + leader.id()).orElse("no leader for long");
+      warnings.accept(topic, health.describeSilence(view, leaderSilence.silenceNanos(nowNanos)));
     } else if (silentChecks == 0 && unheard.isPresent()) {
       // LeaderChanges logs any other leader.
       if (unheard.equals(view.leader())) {
         String id = unheard.get().id();
- recoveries.accept("heartbeats of " + id, "Heartbeats of leader '%s' arrive now.".formatted(id));
+        recoveries.accept(
+            "heartbeats of " + id, "Heartbeats of leader '%s' arrive now.".formatted(id));
       }
       unheard = Optional.empty();
     }
@@ -106,14 +107,17 @@ final class SilenceWarnings {
     long failingNanos = peer.failingForNanos();
     if (failingNanos >= longSilenceNanos.getAsLong() && !missing.containsKey(peer)) {
       missing.put(peer, peer.hasReplied());
-      warnings.accept("no reply from " + member.id(), OperatorMessages.noReply(health.peer(member, nowNanos), failingNanos)
+      warnings.accept(
+          "no reply from " + member.id(),
+          OperatorMessages.noReply(health.peer(member, nowNanos), failingNanos)
               + peer.originWhileFailing()
                   .map(origin -> OperatorMessages.moved(checked, member.id(), origin))
                   .orElse(""));
     } else if (peer.failure().isEmpty() && missing.containsKey(peer)) {
       boolean hadReplied = Boolean.TRUE.equals(missing.remove(peer));
       recoveries.accept(
-          "reply from " + member.id(), "Member %s is reachable %s."
+          "reply from " + member.id(),
+          "Member %s is reachable %s."
               .formatted(
                   OperatorMessages.name(Configurations.member(member)),
                   hadReplied ? "again" : "now"));

@@ -32,7 +32,8 @@ final class Thresholds {
     this.settings = settings;
     rule = new StretchRule(settings);
     inForce = configured;
-    configuredSilenceNanos = LONG_SILENCE_TIMEOUTS * configured.timing().maxElectionTimeout().toNanos();
+    configuredSilenceNanos =
+        LONG_SILENCE_TIMEOUTS * configured.timing().maxElectionTimeout().toNanos();
   }
 
   void follow(TimesInForce times) {
@@ -45,7 +46,9 @@ final class Thresholds {
 
   /** The silence of a leader that causes a warning. Ten timeouts at the ceiling would be 40 s. */
   long longLeaderSilenceNanos() {
-    return Math.max(configuredSilenceNanos, STRETCHED_NO_LEADER_TIMEOUTS * inForce.timing().maxElectionTimeout().toNanos());
+    return Math.max(
+        configuredSilenceNanos,
+        STRETCHED_NO_LEADER_TIMEOUTS * inForce.timing().maxElectionTimeout().toNanos());
   }
 
   /** How late a reply may be before the lease from the heartbeat before ends. */

@@ -3,8 +3,8 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Chooses the members of a cluster of replicas, and when to bootstrap or leave one (design, section 8).
- * Pure, like {@code core.machine}: no thread, clock, lock, I/O or random source.
+ * Chooses the members of a cluster of replicas, and when to bootstrap or leave one (design, section
+ * 8). Pure, like {@code core.machine}: no thread, clock, lock, I/O or random source.
  *
  * <p>Only {@link io.github.election4j.core.replicas.ReplicaBootstrap} and the wait in {@link
  * io.github.election4j.core.replicas.ReplicaPolicy} matter for safety. Any other wrong choice is a

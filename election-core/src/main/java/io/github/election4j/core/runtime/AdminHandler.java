@@ -4,9 +4,6 @@
  */
 package io.github.election4j.core.runtime;
 
-import io.github.election4j.core.driver.Eligibility;
-import io.github.election4j.core.driver.TimesInForce;
-import io.github.election4j.report.MemberReport;
 import static java.util.Objects.requireNonNullElse;
 
 import io.github.election4j.ElectionException;
@@ -16,9 +13,12 @@ import io.github.election4j.NotLeaderException;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.PeerStatus.Kind;
 import io.github.election4j.PeerStatus.RoundTrip;
+import io.github.election4j.core.driver.Eligibility;
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.OperatorMessages;
+import io.github.election4j.report.MemberReport;
 import io.github.election4j.spi.RequestHandler.Answer;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
@@ -161,12 +161,22 @@ final class AdminHandler {
       parts
           .log()
           .warning(
-              "admin command refused", "Admin command %s refused: %s.".formatted(command.getClass().getSimpleName(), detail));
+              "admin command refused",
+              "Admin command %s refused: %s."
+                  .formatted(command.getClass().getSimpleName(), detail));
       return reply(Outcome.NOT_ALLOWED, detail);
     }
-    parts.log().info("admin command " + command.getClass().getSimpleName(), "Admin command received: " + command);
+    parts
+        .log()
+        .info(
+            "admin command " + command.getClass().getSimpleName(),
+            "Admin command received: " + command);
     OrderReply reply = execute(command);
-    parts.log().info("admin command " + reply.outcome(), "Admin command ended with %s: %s".formatted(reply.outcome(), reply.detail()));
+    parts
+        .log()
+        .info(
+            "admin command " + reply.outcome(),
+            "Admin command ended with %s: %s".formatted(reply.outcome(), reply.detail()));
     return reply;
   }
 

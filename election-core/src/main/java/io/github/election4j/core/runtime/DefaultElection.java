@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.runtime;
 
-import io.github.election4j.NamedCounters;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Election;
@@ -16,6 +15,7 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Member;
+import io.github.election4j.NamedCounters;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;

@@ -138,12 +138,15 @@ final class MemberSync implements Discovery.Purpose {
   private void change(List<Member> wanted, Duration limit) throws InterruptedException {
     try {
       List<Member> changed = command.run(wanted, ConfigurationId.NONE, parts.deadline(limit));
-      parts.log().info("discovery changed the members", "Discovery changed the members to " + changed);
+      parts
+          .log()
+          .info("discovery changed the members", "Discovery changed the members to " + changed);
     } catch (ElectionException | TimeoutException later) {
       parts
           .log()
           .warning(
-              "discovery failed", "The discovered members are not in force yet, and the change will be retried: "
+              "discovery failed",
+              "The discovered members are not in force yet, and the change will be retried: "
                   + later.getMessage());
     } catch (IllegalStateException ended) {
       parts.log().debug(ended::getMessage);

@@ -170,7 +170,9 @@ public final class ReplicaDriver implements Steering {
       case Decision.Ask ask -> ask(ask.peer(), ask.request());
       case Decision.Submit submit -> driver.submit(submit.input());
       case Decision.Restart restart -> {
-        driver.warn("replica restarted", "This replica starts again as a new member, because " + restart.reason() + ".");
+        driver.warn(
+            "replica restarted",
+            "This replica starts again as a new member, because " + restart.reason() + ".");
         driver.submit(new Input.Restarted(NodeIdentity.identityOf(platform.nextSecret())));
       }
     }

@@ -355,7 +355,8 @@ final class StateDirectory implements Closeable {
     } catch (IOException notSet) {
       MemberLog.withoutMember()
           .warning(
-              "permissions not set", "'%s' may be accessible to other users because its permissions cannot be set (%s). Use a file system that supports permissions."
+              "permissions not set",
+              "'%s' may be accessible to other users because its permissions cannot be set (%s). Use a file system that supports permissions."
                   .formatted(path, notSet));
     }
   }

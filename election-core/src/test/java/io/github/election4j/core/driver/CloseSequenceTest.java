@@ -16,13 +16,10 @@ import io.github.election4j.core.machine.Effect.HandOverEnded;
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Deadline;
-import io.github.election4j.core.simulation.Timeline;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -44,8 +41,8 @@ class CloseSequenceTest {
   @BeforeEach
   void electA() {
     cluster = VirtualCluster.of(MEMBERS, StartOptions.DEFAULTS);
- cluster.members().forEach(member -> member.start(member.id().equals("a")));
-job.endsAfterInterrupt = Duration.ofMillis(500);
+    cluster.members().forEach(member -> member.start(member.id().equals("a")));
+    job.endsAfterInterrupt = Duration.ofMillis(500);
     member("a").register(job, Optional.empty());
     pass(Duration.ofSeconds(3));
     cluster.members().forEach(member -> member.driver.setEligible(true));

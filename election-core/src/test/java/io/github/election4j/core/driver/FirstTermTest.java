@@ -8,12 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.core.simulation.Timeline;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,11 +21,10 @@ class FirstTermTest {
   private static final List<Member> MEMBERS =
       Stream.of("a", "b", "c").map(id -> Member.of(id, id)).toList();
 
-  
-
   /** Runs a cluster that is created after {@code delay}, and returns the term of its leader. */
   private static long bootstrap(boolean fromClock, Duration delay) {
-    VirtualCluster cluster = VirtualCluster.of(MEMBERS, StartOptions.DEFAULTS.withFirstTermFromClock(fromClock));
+    VirtualCluster cluster =
+        VirtualCluster.of(MEMBERS, StartOptions.DEFAULTS.withFirstTermFromClock(fromClock));
     cluster.pass(delay);
     cluster.startAll();
     cluster.pass(Duration.ofSeconds(5));

@@ -10,12 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.simulation.Timeline;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -32,12 +29,11 @@ class StretcherTest {
   private List<VirtualMember> followers;
 
   @BeforeEach
-  
   void elect() {
     List<Member> all = List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(Timing.WIDE.minElectionTimeout());
     cluster = VirtualCluster.of(all, options);
-cluster.startAll();
+    cluster.startAll();
     // Outlasts the busy period of DelayTracker, which stretches the lease after a start.
     pass(Duration.ofSeconds(20));
     leader = cluster.active().getFirst();

@@ -18,13 +18,10 @@ import io.github.election4j.Registration;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.simulation.Timeline;
 import io.github.election4j.spi.StartOptions;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -48,7 +45,7 @@ class TaskPoliciesTest {
             .mapToObj(i -> Member.of("m" + i, "m" + i).withPriority(size - i))
             .toList();
     cluster = VirtualCluster.of(all, StartOptions.DEFAULTS);
-cluster.startAll();
+    cluster.startAll();
   }
 
   private void pass(long seconds) {
@@ -278,8 +275,7 @@ cluster.startAll();
     resign(first);
     pass(5);
     VirtualMember second = leader();
-    members
-        .values()
+    cluster.members()
         .forEach(
             member -> member.driver.setEligible(member.equals(first) || member.equals(second)));
     pass(1);

@@ -66,13 +66,23 @@ public final class VirtualCluster {
    * @param randoms gives each member the source of its election timeouts
    * @param latency how long a message takes
    */
-  public record Setup(ElectionSettings settings, MachineSettings machine, boolean firstTermFromClock, Function<String, RandomGenerator> randoms, Duration latency) {}
+  public record Setup(
+      ElectionSettings settings,
+      MachineSettings machine,
+      boolean firstTermFromClock,
+      Function<String, RandomGenerator> randoms,
+      Duration latency) {}
 
   /** One direction between two members. */
   public record Link(String from, String to) {}
 
   /** A request, and the process that waits for its result. */
-  public record Call(String caller, String callee, PeerRequest request, SimulatedPlatform process, ReplyReceiver receiver) {}
+  public record Call(
+      String caller,
+      String callee,
+      PeerRequest request,
+      SimulatedPlatform process,
+      ReplyReceiver receiver) {}
 
   /** The request of a call, or its reply. */
   public record Message(Call call, Optional<PeerReply> reply, long dueAt) {
@@ -115,7 +125,12 @@ public final class VirtualCluster {
     ElectionSettings settings = ElectionSettings.DEFAULTS;
     VirtualCluster cluster =
         new VirtualCluster(
-            new Setup(settings, GroupDriver.machineSettings(settings, options), options.firstTermFromClock(), id -> new SplittableRandom(id.hashCode()), Duration.ofNanos(500_000)),
+            new Setup(
+                settings,
+                GroupDriver.machineSettings(settings, options),
+                options.firstTermFromClock(),
+                id -> new SplittableRandom(id.hashCode()),
+                Duration.ofNanos(500_000)),
             Observer.NONE);
     cluster.add(founders);
     return cluster;
@@ -185,7 +200,9 @@ public final class VirtualCluster {
   }
 
   public VirtualMember member(String id) {
-    return Optional.ofNullable(members.get(id)).orElseThrow(() -> new AssertionError("no member '%s' in %s".formatted(id, members.keySet())));
+    return Optional.ofNullable(members.get(id))
+        .orElseThrow(
+            () -> new AssertionError("no member '%s' in %s".formatted(id, members.keySet())));
   }
 
   public Collection<VirtualMember> members() {
@@ -223,16 +240,20 @@ public final class VirtualCluster {
     } else if (!receiver.isPaused()) {
       underWay.remove(message);
       Call call = message.call();
-      message.reply().ifPresentOrElse(
-          reply -> call.process().run(() -> call.receiver().replied(reply)),
-          () -> receiver.handler().receive(call.request(), originOf(call), new Answer(message)));
+      message
+          .reply()
+          .ifPresentOrElse(
+              reply -> call.process().run(() -> call.receiver().replied(reply)),
+              () ->
+                  receiver.handler().receive(call.request(), originOf(call), new Answer(message)));
       settle();
     }
   }
 
   /** No member poses as another here, so each learns all that only members may know. */
   private static RequestHandler.Origin originOf(Call call) {
-    return new RequestHandler.Origin("where it is", false, new Speaker.Proved(Set.of(call.caller()), false));
+    return new RequestHandler.Origin(
+        "where it is", false, new Speaker.Proved(Set.of(call.caller()), false));
   }
 
   public void duplicate(Message message) {
@@ -261,9 +282,12 @@ public final class VirtualCluster {
     return new NonBlockingTransport() {
       @Override
       public void send(Member callee, Request request, Duration timeout, ReplyReceiver receiver) {
-        Call call = new Call(caller.id(), callee.id(), (PeerRequest) request, caller.platform, receiver);
-        Duration latency = members.containsKey(callee.id()) ? member(callee.id()).latency : setup.latency();
-        VirtualCluster.this.send(new Message(call, Optional.empty(), timeline.now() + latency.toNanos()));
+        Call call =
+            new Call(caller.id(), callee.id(), (PeerRequest) request, caller.platform, receiver);
+        Duration latency =
+            members.containsKey(callee.id()) ? member(callee.id()).latency : setup.latency();
+        VirtualCluster.this.send(
+            new Message(call, Optional.empty(), timeline.now() + latency.toNanos()));
       }
 
       @Override
@@ -308,11 +332,14 @@ public final class VirtualCluster {
     long end = timeline.now() + time.toNanos();
     while (true) {
       Optional<Message> next =
-          underWay.stream().filter(message -> !member(message.to()).isPaused()).min(Comparator.comparingLong(Message::dueAt));
+          underWay.stream()
+              .filter(message -> !member(message.to()).isPaused())
+              .min(Comparator.comparingLong(Message::dueAt));
       if (next.isPresent() && next.get().dueAt() <= timeline.now()) {
         deliver(next.get());
       } else if (timeline.now() < end) {
-        timeline.runUntil(Math.min(Math.min(end, timeline.nextTime()), next.map(Message::dueAt).orElse(end)));
+        timeline.runUntil(
+            Math.min(Math.min(end, timeline.nextTime()), next.map(Message::dueAt).orElse(end)));
       } else {
         break;
       }
@@ -343,7 +370,9 @@ public final class VirtualCluster {
       if (member.isRunning() && member.view().role() == Role.LEADER) {
         String first = leaders.computeIfAbsent(member.view().term(), term -> member.id());
         if (!first.equals(member.id())) {
-          report("two leaders in term %d: %s and %s".formatted(member.view().term(), first, member.id()));
+          report(
+              "two leaders in term %d: %s and %s"
+                  .formatted(member.view().term(), first, member.id()));
         }
       }
     }
@@ -354,6 +383,7 @@ public final class VirtualCluster {
 
   /** Through the timeline, because the driver would catch an exception and only fail the member. */
   private void report(String violation) {
-    timeline.fail(new IllegalStateException("at %d ms: %s".formatted(nowNanos() / 1_000_000, violation)));
+    timeline.fail(
+        new IllegalStateException("at %d ms: %s".formatted(nowNanos() / 1_000_000, violation)));
   }
 }

@@ -4,47 +4,32 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.spi.Evidence;
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.Leadership;
-import io.github.election4j.LeadershipTask;
 import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
+import io.github.election4j.core.driver.VirtualTasks.Job;
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.LeaseMargin;
 import io.github.election4j.core.monitor.Monitor;
-import io.github.election4j.core.simulation.NodeClock;
 import io.github.election4j.core.simulation.SimulatedPlatform;
-import io.github.election4j.core.simulation.Timeline;
-import io.github.election4j.spi.NonBlockingTransport;
-import io.github.election4j.spi.ReplyReceiver;
-import io.github.election4j.spi.RequestHandler;
-import io.github.election4j.spi.Speaker;
-import io.github.election4j.spi.StartOptions;
-import io.github.election4j.wire.PeerRequest;
-import io.github.election4j.wire.Reply;
-import io.github.election4j.wire.Request;
+import io.github.election4j.spi.Evidence;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import io.github.election4j.core.driver.VirtualTasks.Job;
-import io.github.election4j.core.machine.Effect;
-import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.wire.Configuration;
-import io.github.election4j.wire.VoteRecord;
-import java.lang.reflect.Proxy;
 import java.util.random.RandomGenerator;
 
 /** One member of a {@link VirtualCluster}: a disk, and the real driver of its latest process. */
@@ -85,21 +70,32 @@ public final class VirtualMember {
   private void newProcess() {
     VirtualCluster.Setup setup = cluster.setup();
     ElectionSettings settings = setup.settings();
-    platform = new SimulatedPlatform(cluster.timeline(), cluster.newClock(), new SplittableRandom(disks));
-    NodeIdentity identity = new NodeIdentity(self, 0, 100 * disks + id().hashCode()).withFirstTermFromClock(setup.firstTermFromClock());
-    ElectionMachine machine = new ElectionMachine(identity, setup.machine(), disk, founders, random);
+    platform =
+        new SimulatedPlatform(cluster.timeline(), cluster.newClock(), new SplittableRandom(disks));
+    NodeIdentity identity =
+        new NodeIdentity(self, 0, 100 * disks + id().hashCode())
+            .withFirstTermFromClock(setup.firstTermFromClock());
+    ElectionMachine machine =
+        new ElectionMachine(identity, setup.machine(), disk, founders, random);
     LeaseMargin margin = new LeaseMargin();
     view = new PublishedView(machine.view(), platform, margin);
     MemberLog log = MemberLog.beforeStart(settings.group(), id());
     Monitor.Sources sources =
-        new Monitor.Sources(view, margin, machine.sender().identity(), Map::of, () -> new ElectionCounters.Events(0, 0), observation -> {});
+        new Monitor.Sources(
+            view,
+            margin,
+            machine.sender().identity(),
+            Map::of,
+            () -> new ElectionCounters.Events(0, 0),
+            observation -> {});
     monitor = new Monitor(self, settings, machine.settings(), platform, log, sources);
     Outputs outputs =
         new Outputs(
             cluster.newTransport(this),
             this::write,
             tasks.launcher(),
-            (at, event, before) -> leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,
+            (at, event, before) ->
+                leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,
             reportingToCluster(monitor),
             () -> {});
     driver = new GroupDriver(Environment.start(platform), machine, settings, view, outputs, log);

@@ -4,39 +4,16 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.ElectionCounters;
-import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
-import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
-import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.Configurations;
-import io.github.election4j.core.machine.ElectionMachine;
-import io.github.election4j.core.machine.NodeIdentity;
-import io.github.election4j.core.monitor.LeaseMargin;
-import io.github.election4j.core.monitor.Monitor;
-import io.github.election4j.core.simulation.NodeClock;
-import io.github.election4j.core.simulation.SimulatedPlatform;
 import io.github.election4j.core.simulation.Timeline;
-import io.github.election4j.spi.NonBlockingTransport;
-import io.github.election4j.spi.ReplyReceiver;
-import io.github.election4j.spi.RequestHandler;
-import io.github.election4j.spi.Speaker;
-import io.github.election4j.spi.StartOptions;
-import io.github.election4j.wire.PeerRequest;
-import io.github.election4j.wire.Reply;
-import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 
 /** The tasks of a {@link VirtualMember}. They have no threads, and follow a script. */
 final class VirtualTasks {
@@ -152,5 +129,4 @@ final class VirtualTasks {
       return false;
     }
   }
-
 }

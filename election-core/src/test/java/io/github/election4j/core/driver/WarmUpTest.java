@@ -8,12 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
-import io.github.election4j.core.simulation.Timeline;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +24,11 @@ class WarmUpTest {
 
   private VirtualCluster cluster;
 
-  
   private void start(Duration ceiling, Duration latency) {
     List<Member> all = List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(ceiling);
     cluster = VirtualCluster.of(all, options);
-setLatency(latency);
+    setLatency(latency);
     cluster.startAll();
   }
 

@@ -4,11 +4,11 @@
  */
 package io.github.election4j.core.log;
 
-import io.github.election4j.core.log.LogLine.Source;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.core.log.LogLine.Source;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -89,7 +89,9 @@ class LogQueueTest {
   @DisplayName("is written in its turn, with its level and its cause")
   void inOrder() {
     add(Level.INFO, "one");
-    queue.add(new LogLine(Level.WARNING, SOURCE, () -> "two", Optional.of(new Exception("a cause")), false));
+    queue.add(
+        new LogLine(
+            Level.WARNING, SOURCE, () -> "two", Optional.of(new Exception("a cause")), false));
     add(Level.DEBUG, "three");
     add(Level.TRACE, "not wanted");
     assertTrue(queue.flush(PATIENCE));
@@ -217,7 +219,7 @@ class LogQueueTest {
   void manyGroups() {
     pipe.least = Level.INFO;
     for (int group = 0; group < 10_000; group++) {
-      
+
       queue.addOrCount("late", line(Level.WARNING, "g" + group, 7, "Late."));
       if (group % 1_000 == 999) {
         assertTrue(queue.flush(PATIENCE, false));
@@ -250,7 +252,8 @@ class LogQueueTest {
     LogQueue both = new LogQueue(() -> pipe, () -> events);
     for (String group : List.of("g", "h")) {
       both.addOrCount(
-          "x", new LogLine(Level.INFO, new Source(group, "a", 7), () -> "x", Optional.empty(), true));
+          "x",
+          new LogLine(Level.INFO, new Source(group, "a", 7), () -> "x", Optional.empty(), true));
     }
     assertTrue(both.flush(PATIENCE));
     assertEquals(List.of(), pipe.lines);

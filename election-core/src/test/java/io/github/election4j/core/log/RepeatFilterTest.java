@@ -33,11 +33,13 @@ class RepeatFilterTest {
   }
 
   private Decision info(String topic, String group, long nowNanos) {
-    return filter.decide(topic, line(Level.INFO, new Source(group, "a", 1), "x", Optional.empty()), nowNanos);
+    return filter.decide(
+        topic, line(Level.INFO, new Source(group, "a", 1), "x", Optional.empty()), nowNanos);
   }
 
   private Decision warning(String topic, String group, String text, long nowNanos) {
-    return filter.decide(topic, line(Level.WARNING, new Source(group, "a", 1), text, Optional.empty()), nowNanos);
+    return filter.decide(
+        topic, line(Level.WARNING, new Source(group, "a", 1), text, Optional.empty()), nowNanos);
   }
 
   private List<String> counts(long nowNanos) {
@@ -66,7 +68,9 @@ class RepeatFilterTest {
   void oneGroup() {
     assertEquals(WRITE, info("t", "g", 0));
     assertEquals(WRITE, info("t", "g", 1));
-    assertEquals(WRITE, filter.decide("t", line(Level.INFO, new Source("h", "b", 1), "x", Optional.empty()), 2));
+    assertEquals(
+        WRITE,
+        filter.decide("t", line(Level.INFO, new Source("h", "b", 1), "x", Optional.empty()), 2));
     assertEquals(List.of(), filter.drain(2, true));
   }
 
@@ -125,12 +129,19 @@ class RepeatFilterTest {
   void exceptions() {
     int written = 0;
     for (int group = 0; group < 1_000; group++) {
-      LogLine failed = line(Level.WARNING, new Source("g" + group, "a", group), "failure " + group, Optional.of(new Exception()));
+      LogLine failed =
+          line(
+              Level.WARNING,
+              new Source("g" + group, "a", group),
+              "failure " + group,
+              Optional.of(new Exception()));
       written += filter.decide("t", failed, 0) == WRITE ? 1 : 0;
     }
     assertEquals(MAX_WARNINGS, written);
     assertEquals(WRITE, warning("another", "g1", "failure 1", 0));
-    assertEquals(List.of("group=g999 member=a term=999 failure 999 (and 990 more like it since)"), filter.drain(PERIOD_NANOS, false).stream().map(LogLine::format).toList());
+    assertEquals(
+        List.of("group=g999 member=a term=999 failure 999 (and 990 more like it since)"),
+        filter.drain(PERIOD_NANOS, false).stream().map(LogLine::format).toList());
   }
 
   @Test

@@ -4,15 +4,14 @@
  */
 package io.github.election4j.core.machine;
 
-import java.time.Duration;
-import io.github.election4j.core.driver.VirtualCluster.Link;
-import io.github.election4j.core.driver.VirtualCluster.Message;
-import io.github.election4j.core.driver.VirtualMember;
-import io.github.election4j.core.driver.VirtualCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
+import io.github.election4j.core.driver.VirtualCluster;
+import io.github.election4j.core.driver.VirtualCluster.Link;
+import io.github.election4j.core.driver.VirtualMember;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -105,9 +104,7 @@ class ConnectivityTest {
   }
 
   private static List<String> active(VirtualCluster cluster) {
-    return cluster.active().stream()
-        .map(VirtualMember::id)
-        .toList();
+    return cluster.active().stream().map(VirtualMember::id).toList();
   }
 
   // ---- graphs
@@ -146,7 +143,11 @@ class ConnectivityTest {
   // ---- clusters
 
   private static VirtualCluster cluster(long seed) {
-    return new VirtualCluster(MachineDriver.setup(MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1), id -> new SplittableRandom(31 * seed + id.charAt(0))), VirtualCluster.Observer.NONE);
+    return new VirtualCluster(
+        MachineDriver.setup(
+            MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1),
+            id -> new SplittableRandom(31 * seed + id.charAt(0))),
+        VirtualCluster.Observer.NONE);
   }
 
   private static VirtualCluster ledBy(String leader, long seed) {
@@ -168,5 +169,4 @@ class ConnectivityTest {
     assertEquals(List.of(leader), active(cluster));
     return cluster;
   }
-
 }

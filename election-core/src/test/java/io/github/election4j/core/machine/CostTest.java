@@ -4,14 +4,13 @@
  */
 package io.github.election4j.core.machine;
 
-import java.time.Duration;
-import io.github.election4j.core.driver.VirtualCluster.Link;
-import io.github.election4j.core.driver.VirtualCluster.Message;
-import io.github.election4j.core.driver.VirtualMember;
-import io.github.election4j.core.driver.VirtualCluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Activation;
+import io.github.election4j.core.driver.VirtualCluster;
+import io.github.election4j.core.driver.VirtualCluster.Message;
+import io.github.election4j.core.driver.VirtualMember;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,9 @@ class CostTest {
   private final Map<String, Integer> counts = new TreeMap<>();
   private final VirtualCluster cluster =
       new VirtualCluster(
-          MachineDriver.setup(MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1), id -> new FixedTimeout(() -> TIMEOUTS.get(id))),
+          MachineDriver.setup(
+              MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1),
+              id -> new FixedTimeout(() -> TIMEOUTS.get(id))),
           new Counting());
 
   /** Counts requests, replies, writes and timers. */

@@ -23,7 +23,8 @@ final class FixedTimeout implements RandomGenerator {
 
   @Override
   public long nextLong(long bound) {
-    long aboveMinimum = (timeoutMillis.getAsLong() - MachineDriver.MIN_ELECTION) * MachineDriver.MILLISECOND;
+    long aboveMinimum =
+        (timeoutMillis.getAsLong() - MachineDriver.MIN_ELECTION) * MachineDriver.MILLISECOND;
     return Math.clamp(aboveMinimum, 0, bound - 1);
   }
 }

@@ -531,7 +531,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("who belongs to a bootstrapped cluster is believed, though it does not tell its start")
+  @DisplayName(
+      "who belongs to a bootstrapped cluster is believed, though it does not tell its start")
   void startUntold() {
     Configuration bootstrapped = listOf("b", "d").withId(new ConfigurationId(1, 2));
     MachineDriver a = toldAfterALaterStart(new Sender("b", 0, 0), 1, bootstrapped);
@@ -545,7 +546,9 @@ class FoundersTest {
   @DisplayName("the identities of state directories are told to nobody with another list")
   void tellsNoIdentity() {
     Configuration confirmed =
-        listOf("a", "b", "c").withId(MachineDriver.BOOTSTRAPPED).mapMembers(m -> m.withIdentity(41));
+        listOf("a", "b", "c")
+            .withId(MachineDriver.BOOTSTRAPPED)
+            .mapMembers(m -> m.withIdentity(41));
     MachineDriver a =
         founder(
             Activation.WHEN_EXCLUSIVE,

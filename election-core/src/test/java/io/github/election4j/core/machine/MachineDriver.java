@@ -4,15 +4,12 @@
  */
 package io.github.election4j.core.machine;
 
-import java.util.random.RandomGenerator;
-import java.util.function.Function;
-import java.time.Duration;
-import io.github.election4j.ElectionSettings;
-import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply;
@@ -23,10 +20,13 @@ import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** One machine, a clock advanced by hand, and peers played by the test. Times are in ms. */
@@ -185,8 +185,10 @@ final class MachineDriver {
   }
 
   /** For real drivers with these settings, whose messages take a millisecond. */
-  static VirtualCluster.Setup setup(MachineSettings settings, Function<String, RandomGenerator> randoms) {
-    return new VirtualCluster.Setup(ElectionSettings.DEFAULTS, settings, false, randoms, Duration.ofMillis(1));
+  static VirtualCluster.Setup setup(
+      MachineSettings settings, Function<String, RandomGenerator> randoms) {
+    return new VirtualCluster.Setup(
+        ElectionSettings.DEFAULTS, settings, false, randoms, Duration.ofMillis(1));
   }
 
   // ---- driving

@@ -4,15 +4,15 @@
  */
 package io.github.election4j.core.machine;
 
-import java.time.Duration;
-import io.github.election4j.core.driver.VirtualCluster.Link;
-import io.github.election4j.core.driver.VirtualCluster.Message;
-import io.github.election4j.core.driver.VirtualMember;
-import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
+import io.github.election4j.core.driver.VirtualCluster;
+import io.github.election4j.core.driver.VirtualCluster.Link;
+import io.github.election4j.core.driver.VirtualCluster.Message;
+import io.github.election4j.core.driver.VirtualMember;
 import io.github.election4j.wire.PeerRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -39,9 +39,8 @@ import java.util.function.BiConsumer;
  *   <li>{@code cut a->b}, {@code cut a-b}, {@code isolate a}, {@code heal a-b}, {@code heal}.
  *   <li>{@code crash a}, {@code restart a}, {@code wipe a} (its disk), {@code pause a}, {@code
  *       resume a}, {@code close a}, {@code fill-disk a}, {@code clock-jump a 5000}.
- *   <li>{@code resign a}, {@code resign a to b}, {@code hold-tasks a}, 
- *       {@code tasks-overran a}, {@code reset a}, {@code evidence a about b}, {@code members a = a
- *       b c}.
+ *   <li>{@code resign a}, {@code resign a to b}, {@code hold-tasks a}, {@code tasks-overran a},
+ *       {@code reset a}, {@code evidence a about b}, {@code members a = a b c}.
  *   <li>{@code status} shows how each node sees itself.
  * </ul>
  */
@@ -104,7 +103,10 @@ final class ScenarioCommands {
     }
     VirtualCluster cluster =
         new VirtualCluster(
-            MachineDriver.setup(MachineDriver.settings(activation, minimumQuorum, yieldMillis), id -> new FixedTimeout(() -> timeouts.getOrDefault(id, MachineDriver.MAX_ELECTION))),
+            MachineDriver.setup(
+                MachineDriver.settings(activation, minimumQuorum, yieldMillis),
+                id ->
+                    new FixedTimeout(() -> timeouts.getOrDefault(id, MachineDriver.MAX_ELECTION))),
             narrator);
     started = Optional.of(cluster);
     start.accept(cluster, members);
@@ -150,7 +152,8 @@ final class ScenarioCommands {
 
   private boolean runOnTime(String command, List<String> rest) {
     switch (command) {
-      case "tick" -> cluster().passWithoutMessages(Duration.ofMillis(Long.parseLong(rest.getFirst())));
+      case "tick" ->
+          cluster().passWithoutMessages(Duration.ofMillis(Long.parseLong(rest.getFirst())));
       case "run" -> {
         narrator.beBrief(true);
         cluster().pass(Duration.ofMillis(Long.parseLong(rest.getFirst())));
@@ -203,8 +206,7 @@ final class ScenarioCommands {
       }
       case "deliver-reversed" -> onLink(rest.getFirst()).reversed().forEach(cluster()::deliver);
       case "drop" -> {
-        List<Message> dropped =
-            rest.isEmpty() ? cluster().underWay() : onLink(rest.getFirst());
+        List<Message> dropped = rest.isEmpty() ? cluster().underWay() : onLink(rest.getFirst());
         dropped.forEach(cluster()::lose);
       }
       case "duplicate" -> onLink(rest.getFirst()).forEach(cluster()::duplicate);
@@ -277,7 +279,7 @@ final class ScenarioCommands {
       case "resume" -> cluster().member(rest.getFirst()).resume();
       case "fill-disk" -> cluster().member(rest.getFirst()).fillDisk();
       case "hold-tasks" -> cluster().member(rest.getFirst()).holdTasks();
- case "evidence" -> cluster().member(rest.getFirst()).suspect(rest.get(2));
+      case "evidence" -> cluster().member(rest.getFirst()).suspect(rest.get(2));
       default -> {
         return false;
       }
@@ -294,10 +296,10 @@ final class ScenarioCommands {
               case "resign" ->
                   new Input.ResignRequested(
                       rest.size() > 2 ? Optional.of(rest.get(2)) : Optional.empty());
-              
+
               case "tasks-overran" -> new Input.TasksOverran(termOf(rest.getFirst()));
               case "reset" -> new Input.ResetRequested();
-              
+
               case "proof" -> new Input.ProcessDead(rest.get(2), Long.parseLong(rest.get(3)));
               case "close" -> new Input.CloseRequested();
               case "clock-jump" ->
@@ -361,8 +363,8 @@ final class ScenarioCommands {
                 node.id(),
                 "members %s: %s".formatted(word(progress.outcome()), progress.detail()));
         case Effect.Call ignored -> {}
- case Effect.Respond ignored -> {}
- case Effect.ArmTimer ignored -> {}
+        case Effect.Respond ignored -> {}
+        case Effect.ArmTimer ignored -> {}
         case Effect.ReplyRefused ignored -> {}
         case Effect.StopRepeating ignored -> {}
         case Effect.CallNonMember ignored -> {}
@@ -372,9 +374,15 @@ final class ScenarioCommands {
 
     @Override
     public void onSent(Message message, long nowNanos) {
-      message.reply().ifPresentOrElse(
-          reply -> detail(nowNanos, message.from(), "answers %s: %s".formatted(message.to(), ScenarioWords.of(reply))),
-          () -> ask(nowNanos, message.from(), message.call()));
+      message
+          .reply()
+          .ifPresentOrElse(
+              reply ->
+                  detail(
+                      nowNanos,
+                      message.from(),
+                      "answers %s: %s".formatted(message.to(), ScenarioWords.of(reply))),
+              () -> ask(nowNanos, message.from(), message.call()));
     }
 
     @Override

@@ -30,7 +30,8 @@ class LatencyWarningsTest {
 
   private long now;
   private final List<String> warnings = new ArrayList<>();
-  private final LatencyWarnings lateness = new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
+  private final LatencyWarnings lateness =
+      new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
 
   private void haveStarted() {
     assertEquals(Optional.empty(), warned(() -> lateness.onTimerLate(millis(900))));
@@ -141,7 +142,8 @@ class LatencyWarningsTest {
   private final LatencyWarnings writes = started(FIXED);
 
   private LatencyWarnings started(MachineSettings settings) {
-    LatencyWarnings latency = new LatencyWarnings(settings, () -> now, (topic, message) -> warnings.add(message));
+    LatencyWarnings latency =
+        new LatencyWarnings(settings, () -> now, (topic, message) -> warnings.add(message));
     now += LatencyWarnings.START_NANOS + 1;
     return latency;
   }
@@ -149,7 +151,8 @@ class LatencyWarningsTest {
   @Test
   @DisplayName("a write may be slow while the member starts, and not afterwards")
   void writesOfStart() {
-    LatencyWarnings fresh = new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
+    LatencyWarnings fresh =
+        new LatencyWarnings(FIXED, () -> now, (topic, message) -> warnings.add(message));
     assertEquals(Optional.empty(), warned(() -> fresh.onWriteEnded(millis(900))));
     assertEquals(Optional.empty(), warned(() -> fresh.onWritePending(millis(900))));
     now += LatencyWarnings.START_NANOS + 1;

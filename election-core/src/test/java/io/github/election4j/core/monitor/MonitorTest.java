@@ -4,8 +4,6 @@
  */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.core.driver.Counter;
-import io.github.election4j.core.driver.TimesInForce;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.ElectionCounters;
@@ -18,8 +16,10 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.Counter;
 import io.github.election4j.core.driver.PeerListener;
 import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Delay;
@@ -55,10 +55,14 @@ class MonitorTest {
 
   private static final MachineSettings SETTINGS =
       MachineSettings.of(ElectionSettings.DEFAULTS).stretchingUpTo(Duration.ofSeconds(2).toNanos());
-  private static final TimesInForce STRETCHED = new TimesInForce(600_000_000, new Timing(
-          Duration.ofMillis(50),
-          Duration.ofMillis(600),
-          Duration.ofMillis(1_200), Duration.ofMillis(600)));
+  private static final TimesInForce STRETCHED =
+      new TimesInForce(
+          600_000_000,
+          new Timing(
+              Duration.ofMillis(50),
+              Duration.ofMillis(600),
+              Duration.ofMillis(1_200),
+              Duration.ofMillis(600)));
   private static final Duration TOLERATED =
       Duration.ofNanos(new StretchRule(SETTINGS).toleratedNanos(SETTINGS.promiseNanos()));
   private static final long TOLERATED_NANOS = TOLERATED.toNanos();
@@ -188,7 +192,7 @@ class MonitorTest {
     assertEquals(0, counted().heartbeats().late());
     peer.onReply(HEARTBEAT, REPLY, 0, Duration.ofMillis(441).toNanos());
     assertEquals(1, counted().heartbeats().late());
-    }
+  }
 
   @Test
   @DisplayName("has each further counter among the named ones")

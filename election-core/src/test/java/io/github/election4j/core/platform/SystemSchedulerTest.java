@@ -63,7 +63,9 @@ class SystemSchedulerTest {
     }
     // A turn that lasts for MAX_NANOS has an end in between, as on a cold or busy machine.
     long longTurns = (System.nanoTime() - begun) / TaskBatch.MAX_NANOS;
-    assertTrue(single >= turns - longTurns, "%d single writes, %d long turns".formatted(single, longTurns));
+    assertTrue(
+        single >= turns - longTurns,
+        "%d single writes, %d long turns".formatted(single, longTurns));
   }
 
   private void takeTurn() {

@@ -8,12 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.Member;
-import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Request;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,7 +30,7 @@ class ElectionCostTest {
 
   private record Sending(Request request, String thread) {}
 
- private final List<Sending> sent = new CopyOnWriteArrayList<>();
+  private final List<Sending> sent = new CopyOnWriteArrayList<>();
 
   private final class Watched extends PlayedPeers {
 

@@ -4,13 +4,12 @@
  */
 package io.github.election4j.core.runtime;
 
-import static io.github.election4j.core.runtime.PlayedPeers.sender;
 import static io.github.election4j.core.runtime.PlayedPeers.MEMBERS;
-import io.github.election4j.core.runtime.PlayedPeers.Sent;
+import static io.github.election4j.core.runtime.PlayedPeers.sender;
+
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.core.machine.Configurations;
@@ -20,9 +19,9 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.ManualPlatform;
+import io.github.election4j.core.runtime.PlayedPeers.Sent;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionPlan;
-import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Speaker;
@@ -36,9 +35,7 @@ import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.PeerRequest.VoteRequest;
 import io.github.election4j.wire.Reply;
-import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.ReplyHeader.Hints;
-import io.github.election4j.wire.Request;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
@@ -78,7 +75,6 @@ final class HandDrivenGroup implements AutoCloseable {
               new ElectionSettings.Lease(
                   ELECTION, 0.1, ElectionSettings.DEFAULTS.lease().activation()));
 
-
   /** Who leads is a matter of votes alone in a cluster that was bootstrapped long ago. */
   static final Configuration BOOTSTRAPPED =
       Configurations.bootstrap(MEMBERS)
@@ -101,7 +97,6 @@ final class HandDrivenGroup implements AutoCloseable {
 
   /** How long the process stands still when it sends the next request. */
   private volatile Duration pause = Duration.ZERO;
-
 
   HandDrivenGroup(VoteStore store) {
     this(store, BOOTSTRAPPED);
@@ -218,7 +213,6 @@ final class HandDrivenGroup implements AutoCloseable {
 
   // ---- peers
 
-
   /** The latest request of a kind that was sent to a peer and not answered yet. */
   private Sent sent(String peer, Class<? extends PeerRequest> kind) {
     Await.until(
@@ -271,7 +265,6 @@ final class HandDrivenGroup implements AutoCloseable {
     awaitTurn();
   }
 
-
   /**
    * Answers heartbeats to a peer until one may be repeated. The transport repeats that from now on;
    * returns what hears of it.
@@ -286,7 +279,8 @@ final class HandDrivenGroup implements AutoCloseable {
       Sent asked = sent(peer, Heartbeat.class);
       long term = asked.request().header().term();
       if (asked.receiver().repeatEvery().isPositive()) {
-        PeerReply reply = asked.grant(); beforeReply.accept(asked.receiver());
+        PeerReply reply = asked.grant();
+        beforeReply.accept(asked.receiver());
         asked.receiver().replied(reply, end);
         awaitTurn();
         return asked.receiver();

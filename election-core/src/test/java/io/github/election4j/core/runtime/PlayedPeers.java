@@ -43,7 +43,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The peers of member {@code a}, and its transport. Unless {@link #onSent} is overridden, {@code c} grants everything and {@code b} refuses connects. */
+/**
+ * The peers of member {@code a}, and its transport. Unless {@link #onSent} is overridden, {@code c}
+ * grants everything and {@code b} refuses connects.
+ */
 class PlayedPeers implements TransportProvider, NonBlockingTransport {
 
   static final List<Member> MEMBERS =
@@ -75,10 +78,7 @@ class PlayedPeers implements TransportProvider, NonBlockingTransport {
         new Configuration(new ConfigurationId(1, 2), first.origin(), first.members());
     Heartbeat heartbeat =
         new Heartbeat(
-            new RequestHeader(sender("b"), 1, 1),
-            150_000_000,
-            later.id(),
-            Optional.of(later));
+            new RequestHeader(sender("b"), 1, 1), 150_000_000, later.id(), Optional.of(later));
     PeerReply reply =
         (PeerReply)
             handler.join().handle(heartbeat, new Origin("b", true, new Speaker.Greeted("b")));

@@ -40,7 +40,6 @@ class RehearsedClassesTest {
 
   private static final String OURS = "io.github.election4j.";
 
-
   @TempDir private Path directory;
 
   @Test

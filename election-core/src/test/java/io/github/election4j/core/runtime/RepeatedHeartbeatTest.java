@@ -252,7 +252,8 @@ class RepeatedHeartbeatTest {
     TestStore disk = new TestStore();
     List<Member> promoted = new ArrayList<>(PlayedPeers.MEMBERS);
     promoted.add(Member.of("d", "d"));
-    try (HandDrivenGroup leader = new HandDrivenGroup(disk, bootstrappedWith(promoted, Set.of("d")))) {
+    try (HandDrivenGroup leader =
+        new HandDrivenGroup(disk, bootstrappedWith(promoted, Set.of("d")))) {
       leader.lead();
       leader.answer("b", Heartbeat.class, Verdict.GRANTED);
       leader.answer("d", Heartbeat.class, Verdict.GRANTED);

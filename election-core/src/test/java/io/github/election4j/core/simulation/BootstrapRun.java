@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /**
  * Founders that were given other lists come up one after another, over a network that only delays.
  * Two of them are never active at once, except where no founder that both name could be asked; who
- * leads a bootstrapped cluster leads on; and where nobody does, somebody does when all are started again
- * with one list.
+ * leads a bootstrapped cluster leads on; and where nobody does, somebody does when all are started
+ * again with one list.
  */
 final class BootstrapRun extends FoundersRun {
 

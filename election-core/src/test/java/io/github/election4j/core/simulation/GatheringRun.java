@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 
 /**
  * Processes that were given no list of founders find one another, each of them others than the rest
- * at first. They bootstrap one cluster and never two, whatever is lost and whoever crashes; who is not
- * of the founders joins.
+ * at first. They bootstrap one cluster and never two, whatever is lost and whoever crashes; who is
+ * not of the founders joins.
  */
 final class GatheringRun extends FoundersRun {
 

@@ -22,9 +22,9 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
       Path.of("src/test/resources/io/github/election4j/core/simulation/faults.txt");
 
   /** Stands for any string literal, so that rewording a message leaves a fault as it is. */
- static final String ANY_STRING = "\"...\"";
+  static final String ANY_STRING = "\"...\"";
 
-public enum Ground {
+  public enum Ground {
     CLUSTER,
     FOUNDERS,
     GATHERING,
@@ -78,7 +78,8 @@ public enum Ground {
         all.getLast().edits.add(new Edit(original[0], original[1], text.substring(2).strip()));
       } else if (line.startsWith(" ")) {
         if (text.replace(ANY_STRING, "").contains("\"")) {
-          throw new IllegalStateException("'%s' quotes a message; expected %s in its place".formatted(text, ANY_STRING));
+          throw new IllegalStateException(
+              "'%s' quotes a message; expected %s in its place".formatted(text, ANY_STRING));
         }
         original = text.split(": ", 2);
       } else {

@@ -35,7 +35,9 @@ public record ReplicaPlan(
     ElectionSettings settings,
     Duration stretchUpTo) {
 
-  /** Low enough that the wall clocks, which drift with their processes, agree within a bootstrap. */
+  /**
+   * Low enough that the wall clocks, which drift with their processes, agree within a bootstrap.
+   */
   public static final double DRIFT = 0.02;
 
   static final int MAX_REPLICAS = 12;

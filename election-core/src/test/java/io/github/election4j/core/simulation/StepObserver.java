@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.simulation;
 
-import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.Activation;
 import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionEvent;
@@ -13,6 +12,7 @@ import io.github.election4j.core.driver.EventSink;
 import io.github.election4j.core.driver.GroupListener;
 import io.github.election4j.core.driver.PeerListener;
 import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;

@@ -25,7 +25,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +50,7 @@ class RefusalTest {
       awaitEvidence(a);
       // VirtualTimeTest checks that it precedes all evidence: here that depends on the scheduler.
       assertEquals(1, a.refusals.size(), a.refusals::toString);
- assertTrue(a.refusals.element().startsWith("b 1 "), a.refusals::toString);
+      assertTrue(a.refusals.element().startsWith("b 1 "), a.refusals::toString);
     }
   }
 

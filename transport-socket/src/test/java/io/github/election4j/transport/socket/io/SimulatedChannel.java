@@ -4,7 +4,6 @@
  */
 package io.github.election4j.transport.socket.io;
 
-import java.util.concurrent.Executor;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -12,10 +11,9 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** One end of a TCP connection. Reads and writes may move only a part of their bytes. */
@@ -82,10 +80,13 @@ public final class SimulatedChannel implements Channel {
       return;
     }
     Optional<IOException> onTheWay = conditions.connectFailure(local, address);
- Optional<SimulatedTcp.Listener> listener = tcp.listenerAt(address);
-if (onTheWay.isPresent() || listener.isEmpty()) {
+    Optional<SimulatedTcp.Listener> listener = tcp.listenerAt(address);
+    if (onTheWay.isPresent() || listener.isEmpty()) {
       IOException reason = onTheWay.orElseGet(() -> new ConnectException("Connection refused"));
-      conditions.newPipe(address, local).send(0,
+      conditions
+          .newPipe(address, local)
+          .send(
+              0,
               () -> {
                 failure = Optional.of(reason);
                 onConnectEnded();
@@ -161,7 +162,7 @@ if (onTheWay.isPresent() || listener.isEmpty()) {
       return inputEnded ? -1 : 0;
     }
     int limit = conditions.readLimit(input.element().remaining());
-int count = 0;
+    int count = 0;
     while (!input.isEmpty() && count < limit && target.hasRemaining()) {
       ByteBuffer first = input.element();
       int length = Math.min(first.remaining(), Math.min(limit - count, target.remaining()));

@@ -4,11 +4,11 @@
  */
 package io.github.election4j.transport.socket.io;
 
-import java.util.concurrent.Executor;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 
 /** A listening socket. Connects succeed from the bind on, also while its process is paused. */
 public final class SimulatedServerChannel implements ServerChannel, SimulatedTcp.Listener {
@@ -26,11 +26,13 @@ public final class SimulatedServerChannel implements ServerChannel, SimulatedTcp
     this.address = address;
   }
 
-  @Override public Executor loop() {
+  @Override
+  public Executor loop() {
     return loop;
   }
 
-  @Override public void add(SimulatedChannel connected) {
+  @Override
+  public void add(SimulatedChannel connected) {
     waiting.add(connected);
     loop.execute(this::poll);
   }

@@ -33,7 +33,9 @@ public final class SimulatedTcp {
     /** How many bytes of a new connection may be unread before a write takes no more. */
     int nextWindow();
 
-    /** How many bytes a read takes at most, if the first segment has {@code waiting}. At least 1. */
+    /**
+     * How many bytes a read takes at most, if the first segment has {@code waiting}. At least 1.
+     */
     int readLimit(int waiting);
 
     /** How many bytes a write takes, from 0 to {@code room}. */
@@ -54,7 +56,7 @@ public final class SimulatedTcp {
 
     Executor loop();
 
- boolean isListening();
+    boolean isListening();
 
     void add(SimulatedChannel connected);
   }
@@ -101,7 +103,9 @@ public final class SimulatedTcp {
   }
 
   Optional<Listener> listenerAt(InetSocketAddress address) {
-    return Optional.ofNullable(interceptors.getOrDefault(address, listeners.get(address))).filter(Listener::isListening); }
+    return Optional.ofNullable(interceptors.getOrDefault(address, listeners.get(address)))
+        .filter(Listener::isListening);
+  }
 
   /** The open sockets with this local address. */
   public List<SimulatedChannel> channelsAt(InetSocketAddress local) {

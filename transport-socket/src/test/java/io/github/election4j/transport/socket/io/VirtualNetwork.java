@@ -4,43 +4,39 @@
  */
 package io.github.election4j.transport.socket.io;
 
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.Executor;
-import java.io.UncheckedIOException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
-import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Processes on the calling thread, in virtual time, over {@link SimulatedTcp}. Reads and writes move a
- * random number of bytes. Every host name resolves to loopback.
+ * Processes on the calling thread, in virtual time, over {@link SimulatedTcp}. Reads and writes
+ * move a random number of bytes. Every host name resolves to loopback.
  */
 public final class VirtualNetwork implements SocketPlatform, Resolver {
 
   private static final long LATENCY_NANOS = 100_000;
   private static final int MAX_CHUNK_BYTES = 40;
 
- /** Small, so that a slow connection soon takes no more. */
- private static final int WINDOW_BYTES = 256;
+  /** Small, so that a slow connection soon takes no more. */
+  private static final int WINDOW_BYTES = 256;
 
   private final TimerQueue events = new TimerQueue();
   private final SimulatedTcp tcp = new SimulatedTcp(new Conditions());
@@ -48,7 +44,7 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
   private final Map<InetSocketAddress, IOException> connectErrors = new HashMap<>();
   private final Set<InetAddress> remoteHosts = new HashSet<>();
   private final Set<String> unknownNames = new HashSet<>();
-  
+
   private boolean namesResolve = true;
   private boolean partialWrites = true;
   private int connects;
@@ -94,7 +90,8 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
   /** Answers each connection to an address with these bytes, and closes it. */
   public void answerWith(InetSocketAddress address, byte[] bytes) {
-    tcp.intercept(address, new Closer(() -> true, channel -> writeAll(channel, ByteBuffer.wrap(bytes))));
+    tcp.intercept(
+        address, new Closer(() -> true, channel -> writeAll(channel, ByteBuffer.wrap(bytes))));
   }
 
   private static void writeAll(Channel channel, ByteBuffer bytes) {
@@ -201,7 +198,7 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
   private final class Loop implements EventLoop {
 
- private final Executor executor = this::execute;
+    private final Executor executor = this::execute;
     private final ByteBuffer buffer = ByteBuffer.allocate(16 << 10);
     private boolean terminated;
 
@@ -228,9 +225,9 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
         throw new BindException("Cannot assign requested address");
       }
       return tcp.bind(executor, address);
- }
+    }
 
-@Override
+    @Override
     public void start(Consumer<String> onFailure) {}
 
     @Override
@@ -255,7 +252,8 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
     @Override
     public Channel openChannel() {
-      return tcp.open(executor, new InetSocketAddress(InetAddress.getLoopbackAddress(), ++lastPort));
+      return tcp.open(
+          executor, new InetSocketAddress(InetAddress.getLoopbackAddress(), ++lastPort));
     }
 
     @Override
@@ -284,7 +282,8 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
   }
 
   /** Closes each connection as soon as it is made. */
-  private record Closer(BooleanSupplier listening, Consumer<Channel> beforeClose) implements SimulatedTcp.Listener {
+  private record Closer(BooleanSupplier listening, Consumer<Channel> beforeClose)
+      implements SimulatedTcp.Listener {
 
     @Override
     public Executor loop() {
