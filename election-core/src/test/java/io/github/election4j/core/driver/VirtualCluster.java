@@ -58,6 +58,8 @@ public final class VirtualCluster {
     default void onSent(Message message, long nowNanos) {}
 
     default void onLost(Message message, long nowNanos) {}
+
+    default void onRefused(Message request, String reason, long nowNanos) {}
   }
 
   /**
@@ -262,13 +264,13 @@ public final class VirtualCluster {
 
   public void lose(Message message) {
     underWay.remove(message);
-    fail(message);
+    observer.onLost(message, nowNanos());
+    fail(message.call(), "the message was lost");
     settle();
   }
 
-  private void fail(Message message) {
-    observer.onLost(message, nowNanos());
-    message.call().process().run(() -> message.call().receiver().failed(new IOException("lost")));
+  private static void fail(Call call, String reason) {
+    call.process().run(() -> call.receiver().failed(new IOException(reason)));
   }
 
   private void send(Message message) {
@@ -321,7 +323,8 @@ public final class VirtualCluster {
 
     @Override
     public void refuse(String reason) {
-      fail(request);
+      observer.onRefused(request, reason, nowNanos());
+      fail(request.call(), reason);
     }
   }
 

@@ -131,8 +131,9 @@ public final class VirtualMember {
     cluster.settle();
   }
 
-  /** Starts another process on the disk. The earlier one must have crashed. */
+  /** Starts another process on the disk. Messages of the earlier one stay under way. */
   public void restart() {
+    platform.kill();
     newProcess();
     start(true);
   }

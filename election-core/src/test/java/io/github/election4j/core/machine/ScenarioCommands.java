@@ -392,6 +392,14 @@ final class ScenarioCommands {
       detail(nowNanos, message.to(), "never hears from %s: %s".formatted(message.from(), words));
     }
 
+    @Override
+    public void onRefused(Message request, String reason, long nowNanos) {
+      detail(
+          nowNanos,
+          request.to(),
+          "refuses the request of %s: %s".formatted(request.from(), reason));
+    }
+
     void say(long nowNanos, String id, String words) {
       endQuestion();
       lines.add("%6d %s  %s".formatted(ScenarioWords.millis(nowNanos), id, words));
