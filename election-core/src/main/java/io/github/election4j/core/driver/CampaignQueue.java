@@ -101,11 +101,14 @@ final class CampaignQueue {
     }
   }
 
-  /** Another leader makes the waiting requests needless. A winner replaces them by heartbeats. */
+  /**
+   * Another leader makes the waiting requests needless, and a winner replaces them by heartbeats. A
+   * pre-candidate still names the leader that it suspects, so its pre-votes stay.
+   */
   void onPublished(NodeView view) {
     if (view.leader().isPresent()) {
       lastLeader = view.leader().get().id();
-      if (view.role() != Role.LEADER) {
+      if (view.role() != Role.LEADER && view.role() != Role.PRE_CANDIDATE) {
         waiting.clear();
         permit.onElectionOver();
       }
