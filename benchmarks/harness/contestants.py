@@ -35,6 +35,8 @@ class Contestant:
         self.default_times = more.get('default_times', False)
         # Its times stretch after a pause, so a process that was paused is no longer the calm case.
         self.stretches = more.get('stretches', False)
+        # A frozen leader is killed instead of continued, so the others do not learn that it was only paused.
+        self.never_returns = more.get('never_returns', False)
         # Every process is paused once before a loss, which stretches its times to the ceiling.
         self.at_ceiling = more.get('at_ceiling', False)
 
@@ -51,6 +53,7 @@ def ours(title, phases, fixed=False, **more):
 CONTESTANTS = {
     'ours': ours('Election4j', ['idle', *LOSSES, STEADINESS]),
     'ours-replicas': ours('Election4j, replicas', ['idle', 'kill', 'hang', 'stop', STEADINESS], args=['--replicas', 'true']),
+    'ours-dead': ours('Election4j, the frozen leader never returns', ['hang'], never_returns=True),
     'ours-fixed': ours('Election4j, fixed `LOCAL`', ['kill', STEADINESS], fixed=True),
     'ours-ceiling': ours('Election4j, at the ceiling', ['kill'], at_ceiling=True),
     'ours-elected': ours('Election4j, `WHEN_ELECTED`', ['kill'], args=['--activation', 'WHEN_ELECTED']),

@@ -65,6 +65,9 @@ def hang(cluster, old, row):
     """Stops the leader, continues it a second after the next one leads, and sees for how long it goes on saying that it leads."""
     cluster.alive.discard(old)
     at = cluster.signal(old, signal.SIGSTOP)
+    if cluster.contestant.never_returns:
+        replace_frozen(cluster, old, row, at)
+        return
     try:
         row.update(cluster.next_leader(at, old, LOSS_SECONDS))
         time.sleep(1)
@@ -79,6 +82,16 @@ def hang(cluster, old, row):
     if cluster.contestant.stretches:
         cluster.processes[old].end()
         cluster.add(Event(micros(), old, 'getter', 'DOWN', None))  # so that the next calm waits for the new process
+        cluster.restart(old)
+
+
+def replace_frozen(cluster, old, row, at):
+    """As for a machine that has died: the frozen leader is killed when the next one leads."""
+    try:
+        row.update(cluster.next_leader(at, old, LOSS_SECONDS))
+    finally:
+        cluster.signal(old, signal.SIGKILL)
+        cluster.processes[old].gone()
         cluster.restart(old)
 
 

@@ -90,7 +90,7 @@ def remarks(results, phase, name):
         return [failed]
     claims = values(results, phase, name, 'claims_ms')
     disturbed = [row['disturbed'] for row in rows if 'disturbed' in row]
-    return [failed, f'{number(median(claims))} / {number(claims[-1])}' if claims else '', f'{sum(disturbed)} of {len(disturbed)}']
+    return [failed, f'{number(median(claims))} / {number(claims[-1])}' if claims else '', f'{sum(disturbed)} of {len(disturbed)}' if disturbed else '']
 
 
 def idle(results):
