@@ -35,8 +35,7 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
   private static final long LATENCY_NANOS = 100_000;
   private static final int MAX_CHUNK_BYTES = 40;
 
-  /** Small, so that a slow connection soon takes no more. */
-  private static final int WINDOW_BYTES = 256;
+  private static final int LARGE_WINDOW_BYTES = 65_536;
 
   private final TimerQueue events = new TimerQueue();
   private final SimulatedTcp tcp = new SimulatedTcp(new Conditions());
@@ -88,17 +87,15 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
     connectErrors.put(address, error);
   }
 
-  /** Answers each connection to an address with these bytes, and closes it. */
+  /** Answers each connection with these bytes, and closes it. Needs {@link #completeWrites}. */
   public void answerWith(InetSocketAddress address, byte[] bytes) {
     tcp.intercept(
-        address, new Closer(() -> true, channel -> writeAll(channel, ByteBuffer.wrap(bytes))));
+        address, new Closer(() -> true, channel -> write(channel, ByteBuffer.wrap(bytes))));
   }
 
-  private static void writeAll(Channel channel, ByteBuffer bytes) {
+  private static void write(Channel channel, ByteBuffer bytes) {
     try {
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
+      channel.write(bytes);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -325,7 +322,8 @@ public final class VirtualNetwork implements SocketPlatform, Resolver {
 
     @Override
     public int nextWindow() {
-      return WINDOW_BYTES;
+      // A small window lets a slow connection soon take no more.
+      return partialWrites ? MAX_CHUNK_BYTES : LARGE_WINDOW_BYTES;
     }
 
     @Override
