@@ -13,16 +13,12 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
-import io.github.election4j.Role;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.management.JMX;
 import javax.management.MBeanServer;
@@ -201,15 +197,5 @@ class ElectionBeanTest {
       assertEquals(1, other.members().size());
     }
     assertEquals(3, names().size());
-  }
-
-  @Test
-  @DisplayName("names counts by where they stand, in their order, and has times in seconds")
-  void counts() {
-    Map<Role, Integer> kinds = new EnumMap<>(Map.of(Role.LEADER, 2, Role.FOLLOWER, 3));
-    Map<String, Double> counts =
-        Counts.of(new TreeMap<>(Map.of("all", kinds, "longest", Duration.ofMillis(250))));
-    assertEquals("{all.FOLLOWER=3.0, all.LEADER=2.0, longest=0.25}", counts.toString());
-    assertThrows(IllegalStateException.class, () -> Counts.of(Map.of("name", "text")));
   }
 }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.core.simulation.Invariant;
 import io.github.election4j.core.simulation.ReplicaPlan;
 import io.github.election4j.core.simulation.Stretches;
+import io.github.election4j.core.simulation.Summary;
 import io.github.election4j.core.simulation.Violation;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -97,7 +98,7 @@ class ByteSimulationTest {
   private static void requireNoViolation(Function<SeedRunner, Optional<Outcome>> seeds) {
     SeedRunner runner = new SeedRunner();
     Optional<Outcome> failed = seeds.apply(runner);
-    System.out.println(runner.summary());
+    Summary.print(runner.summary());
     if (failed.isPresent()) {
       throw new AssertionError(failed.get().describe(), failed.get().violation().orElseThrow());
     }

@@ -29,7 +29,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -334,10 +333,7 @@ public final class VirtualCluster {
   public void pass(Duration time) {
     long end = timeline.now() + time.toNanos();
     while (true) {
-      Optional<Message> next =
-          underWay.stream()
-              .filter(message -> !member(message.to()).isPaused())
-              .min(Comparator.comparingLong(Message::dueAt));
+      Optional<Message> next = nextDue();
       if (next.isPresent() && next.get().dueAt() <= timeline.now()) {
         deliver(next.get());
       } else if (timeline.now() < end) {
@@ -349,6 +345,16 @@ public final class VirtualCluster {
     }
     checkSafety();
     settle();
+  }
+
+  private Optional<Message> nextDue() {
+    Message next = null;
+    for (Message message : underWay) {
+      if ((next == null || message.dueAt() < next.dueAt()) && !member(message.to()).isPaused()) {
+        next = message;
+      }
+    }
+    return Optional.ofNullable(next);
   }
 
   public void passWithoutMessages(Duration time) {
@@ -369,7 +375,9 @@ public final class VirtualCluster {
   }
 
   void checkSafety() {
+    int active = 0;
     for (VirtualMember member : members()) {
+      active += member.isActive() ? 1 : 0;
       if (member.isRunning() && member.view().role() == Role.LEADER) {
         String first = leaders.computeIfAbsent(member.view().term(), term -> member.id());
         if (!first.equals(member.id())) {
@@ -379,7 +387,7 @@ public final class VirtualCluster {
         }
       }
     }
-    if (setup.machine().activation() == Activation.WHEN_EXCLUSIVE && active().size() > 1) {
+    if (setup.machine().activation() == Activation.WHEN_EXCLUSIVE && active > 1) {
       report("active at the same instant: " + active().stream().map(VirtualMember::id).toList());
     }
   }

@@ -14,6 +14,7 @@ import io.github.election4j.core.simulation.Invariant;
 import io.github.election4j.core.simulation.Mutant;
 import io.github.election4j.core.simulation.MutantExploration;
 import io.github.election4j.core.simulation.MutantLoader;
+import io.github.election4j.core.simulation.Summary;
 import io.github.election4j.core.simulation.Violation;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("proof")
 class ExplorationFaultsTest {
 
-  private static final long MOST_STATES = 3_000_000;
+  private static final long MAX_STATES = 3_000_000;
   private static final NodeBounds TWO_TERMS = new NodeBounds(2, 6, 1);
   private static final Opening ELECTED = Opening.elected(Plans.A, Plans.B, Plans.C);
 
@@ -57,8 +58,8 @@ class ExplorationFaultsTest {
     @Override
     public Optional<Violation> explore(int row) {
       Object[] columns = rows().get(row);
-      Exploration.Result result = new Exploration((ExplorationPlan) columns[2]).run(MOST_STATES);
-      System.out.println(columns[0] + ": " + result.report());
+      Exploration.Result result = new Exploration((ExplorationPlan) columns[2]).run(MAX_STATES);
+      Summary.print(columns[0] + ": " + result.report());
       return result.violation();
     }
   }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.core.exploration.ExplorationPlan.Bounds;
 import io.github.election4j.core.exploration.ExplorationPlan.Faults;
 import io.github.election4j.core.exploration.ExplorationPlan.NodeBounds;
+import io.github.election4j.core.simulation.Summary;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -130,7 +131,7 @@ class ExplorationTest {
 
   private static Exploration.Result explore(ExplorationPlan plan, long limit) {
     Exploration.Result result = new Exploration(plan).run(limit);
-    System.out.println(result.report());
+    Summary.print(result.report());
     assertEquals(List.of(), result.trace(), () -> String.join("\n", result.trace()));
     assertTrue(
         result.report().size().exhausted() || result.report().size().states() >= limit,

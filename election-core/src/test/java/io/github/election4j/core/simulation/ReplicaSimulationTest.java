@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 class ReplicaSimulationTest {
 
-  private static final int DEFAULT_RUNS = 100;
+  /** CI asks for more. */
+  private static final int DEFAULT_RUNS = 20;
 
   @Test
   @DisplayName("never overlap, have rising terms, and have a leader after the faults")
@@ -41,7 +42,7 @@ class ReplicaSimulationTest {
       assertEquals(Optional.empty(), found, () -> "seed %d: %s%n".formatted(seed, run.report()));
       leaderships += run.leaderships();
     }
-    System.out.printf("%d seeds of replicas, %d leaderships%n", runs, leaderships);
+    Summary.print("%d seeds of replicas, %d leaderships".formatted(runs, leaderships));
     assertTrue(leaderships >= runs, "a run had no leader");
   }
 

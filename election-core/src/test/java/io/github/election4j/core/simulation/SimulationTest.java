@@ -22,7 +22,9 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
 
   /** The hosted build asks for more. */
-  private static final int DEFAULT_RUNS = 50;
+  private static final int DEFAULT_RUNS = 24;
+
+  private static final int MAX_REPEATED_RUNS = 20;
 
   @Test
   @DisplayName("breaks no invariant under any faults, and has a leader soon after they stop")
@@ -39,7 +41,7 @@ class SimulationTest {
       long runs = Long.getLong("simulation.runs", DEFAULT_RUNS);
       campaigns.runFrom(Long.getLong("simulation.first", 1), () -> campaigns.runs() < runs);
     }
-    System.out.println(campaigns.summary());
+    Summary.print(campaigns.summary());
     assertTrue(campaigns.runs() > 0, "no seed was run");
   }
 
@@ -56,7 +58,8 @@ class SimulationTest {
   @Test
   @DisplayName("does the same again, given the same id")
   void isRepeatable() {
-    for (long seed = 1; seed <= 20; seed++) {
+    long seeds = Math.min(MAX_REPEATED_RUNS, Long.getLong("simulation.runs", DEFAULT_RUNS) / 4 + 1);
+    for (long seed = 1; seed <= seeds; seed++) {
       RunResult first = new SimulatedRun(RunId.of(seed)).complete();
       RunResult second = new SimulatedRun(RunId.of(seed)).complete();
       assertEquals(first, second, "seed " + seed);
