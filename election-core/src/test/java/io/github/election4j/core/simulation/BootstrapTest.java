@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Founders that were given other lists, in every way that lists overlap and in every order of
- * arrival: design, section 5 rule 12. {@code -Dfounding.runs} is how many runs are drawn at random,
+ * arrival: design, section 5 rule 12. {@code -Dbootstrap.runs} is how many runs are drawn at random,
  * and lets four founders be given lists in all ways.
  */
 @DisplayName("Of founders that were given other lists")
@@ -56,7 +56,7 @@ class BootstrapTest {
   }
 
   @Test
-  @DisplayName("four never lead twice, whatever the lists; all of them with -Dfounding.every=1")
+  @DisplayName("four never lead twice, whatever the lists; all of them with -Dbootstrap.every=1")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (long split = 0; split < BootstrapPlan.splits(4); split += EVERY) {
