@@ -18,7 +18,15 @@ abstract class Surroundings {
     void write(String batch, long term);
   }
 
+  /** Something that runs from its start until its stop. */
+  interface Service {
+    void start();
+
+    void stop();
+  }
+
   Store store;
+  Service consumer;
   Election election;
   String id;
 
