@@ -43,6 +43,13 @@
       <scope>system</scope>
       <systemPath>${election4j.root}/transport-socket/target/election-transport-socket-${election4j.version}.jar</systemPath>
     </dependency>
+    <dependency>
+      <groupId>io.github.election4j</groupId>
+      <artifactId>election-transport-inmemory</artifactId>
+      <version>${election4j.version}</version>
+      <scope>system</scope>
+      <systemPath>${election4j.root}/transport-inmemory/target/election-transport-inmemory-${election4j.version}.jar</systemPath>
+    </dependency>
 
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -55,6 +62,16 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -303,6 +303,8 @@ class SpringRecipeTest {
     environment.put("ELECTION_STATE", folder.resolve(id).toString());
     // A busy machine does not cost this lease, and only a hand-over is faster than its 2 s.
     environment.put("ELECTION_TIMING", "wide");
+    // The class path of the tests also has the transport in memory.
+    environment.put("ELECTION_TRANSPORT", "socket");
     environment.put("REPORT_PERIOD", PERIOD.toString());
     environment.put("BACKEND_PORT", Integer.toString(backend.port()));
     environment.put("SPRING_MAIN_LAZYINITIALIZATION", "true");

@@ -60,6 +60,8 @@ class SpringSettingsTest {
     silentPeers.removeFirst().close();
     variables.put("ELECTION_ID", "a");
     variables.put("ELECTION_STATE", folder.resolve("state").toString());
+    // The class path of the tests also has the transport in memory.
+    variables.put("ELECTION_TRANSPORT", "socket");
   }
 
   @AfterEach

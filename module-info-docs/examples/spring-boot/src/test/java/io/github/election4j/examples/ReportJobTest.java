@@ -1,0 +1,50 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.examples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.github.election4j.Election;
+import io.github.election4j.transport.inmemory.ManualElection;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.test.context.bean.override.convention.TestBean;
+
+/** The manual's example of an application's own test, which starts no real member. */
+@SpringBootTest(
+    classes = {SpringElection.class, ReportJob.class},
+    properties = "report.period=10",
+    webEnvironment = WebEnvironment.NONE)
+class ReportJobTest {
+
+  private static final ManualElection MANUAL = new ManualElection("test");
+  private static final BlockingQueue<Long> TERMS = new LinkedBlockingQueue<>();
+
+  // Spring replaces each bean by the result of the static method with the field's name.
+  @TestBean private Election election;
+  @TestBean private Reports reports;
+
+  static Election election() {
+    return MANUAL;
+  }
+
+  static Reports reports() {
+    return TERMS::add;
+  }
+
+  @Test
+  void writesReportsOnlyAsTheLeader() throws InterruptedException {
+    assertNull(TERMS.poll(100, TimeUnit.MILLISECONDS));
+
+    MANUAL.grant();
+
+    assertEquals(1L, TERMS.poll(10, TimeUnit.SECONDS));
+  }
+}
