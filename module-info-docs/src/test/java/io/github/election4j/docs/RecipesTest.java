@@ -6,9 +6,13 @@ package io.github.election4j.docs;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.Leader;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,9 +20,14 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,6 +39,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The pages are tried with the tools that their readers use. */
 @DisplayName("Of the pages,")
 @Tag("thorough")
+@Isolated("its members keep real time")
 class RecipesTest {
 
   private static final long PATIENCE_SECONDS = 120;
@@ -262,6 +273,86 @@ class RecipesTest {
       Files.writeString(folder.resolve("example.service"), text);
       assertEquals("", run(SYSTEMD + " verify --man=no ./example.service 2>&1 || :"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ini, Environment=", "yaml, '- '"})
+  @DisplayName(
+      "the variables of the unit and of the Compose file for a Java program start a member")
+  void variables(String language, String prefix) throws IOException {
+    String address = "127.0.0.1:" + freePorts().get("7400");
+    Pattern assignment = Pattern.compile(prefix + "(ELECTION_\\w+)=(.*)");
+    Map<String, String> variables = new HashMap<>();
+    for (MarkdownBlock block : MarkdownBlock.read(Path.of("deployment.md"))) {
+      if (block.language().equals(language)) {
+        // Without the other machines, so that the member calls nobody.
+        String text =
+            block
+                .text()
+                .replaceAll("(10\\.0\\.0\\.1|report):7400.*", address)
+                .replace("/var/lib/report", folder.toString());
+        assignment.matcher(text).results().forEach(it -> variables.put(it.group(1), it.group(2)));
+      }
+    }
+    try (Election election =
+        Election.builderFrom(variables, "election").transport("socket").start()) {
+      assertTrue(election.health().live(), election.health()::detail);
+    }
+  }
+
+  @Test
+  @DisplayName("the steps that switch TLS on keep a leader, except while the leader restarts")
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
+  void switchToTls() throws Exception {
+    run(
+        MarkdownBlock.read(Path.of("tls.md")).stream()
+            .map(MarkdownBlock::text)
+            .filter(text -> text.contains("/CN=members-ca"))
+            .findFirst()
+            .orElseThrow());
+    Map<String, String> ports = freePorts();
+    String list =
+        PORT.matcher("a=127.0.0.1:7400,b=127.0.0.1:7401,c=127.0.0.1:7402")
+            .replaceAll(it -> ports.get(it.group()));
+    Duration patience = Duration.ofSeconds(PATIENCE_SECONDS);
+    Map<String, Election> members = new HashMap<>();
+    try {
+      List<String> ids = new ArrayList<>(List.of("a", "b", "c"));
+      ids.forEach(id -> members.put(id, startMember(id, list, false)));
+      Leader plain = members.get("a").awaitLeader(patience);
+      for (String id : ids) {
+        members.get(id).awaitLeader(patience);
+      }
+      ids.remove(plain.id());
+      Function<String, Election> restartWithTls =
+          id -> {
+            members.get(id).close();
+            members.put(id, startMember(id, list, true));
+            return members.get(id);
+          };
+
+      Election follower = restartWithTls.apply(ids.getFirst());
+      assertThrows(TimeoutException.class, () -> follower.awaitLeader(Duration.ofSeconds(1)));
+      assertTrue(members.get(plain.id()).isLeader());
+
+      Leader secure = restartWithTls.apply(plain.id()).awaitLeader(patience);
+      assertTrue(secure.term() > plain.term(), secure::toString);
+
+      assertEquals(secure, restartWithTls.apply(ids.getLast()).awaitLeader(patience));
+    } finally {
+      Election.closeAll(members.values());
+    }
+  }
+
+  private Election startMember(String id, String list, boolean withTls) {
+    Map<String, Object> settings =
+        new HashMap<>(Map.of("id", id, "members", list, "state", folder.resolve(id)));
+    if (withTls) {
+      settings.put("tls-cert", folder.resolve("members.pem"));
+      settings.put("tls-key", folder.resolve("members-key.pem"));
+      settings.put("tls-ca", folder.resolve("members-ca.pem"));
+    }
+    return Election.builderFrom(settings, "").transport("socket").timing(Timing.WIDE).start();
   }
 
   @Test
