@@ -5,7 +5,7 @@
 package io.github.election4j.cli.cluster;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
@@ -215,11 +215,10 @@ final class FailoverMeasurement implements AutoCloseable {
 
   private Tenure awaitCalmLeader() throws Exception {
     while (true) {
-      takeUntil(
-          () -> cluster.chronicle(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent());
+      takeUntil(() -> cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent());
       int before = events.size();
       cluster.takeUntil(() -> false, CALM);
-      Optional<Tenure> leader = cluster.chronicle(LocalCluster.GROUP).leaderOf(cluster.running());
+      Optional<Tenure> leader = cluster.history(LocalCluster.GROUP).leaderOf(cluster.running());
       if (events.size() == before && leader.isPresent()) {
         return leader.get();
       }
@@ -297,7 +296,7 @@ final class FailoverMeasurement implements AutoCloseable {
         start(id);
       }
       case TERMINATE -> {
-        takeUntil(() -> !cluster.chronicle(LocalCluster.GROUP).knows(id));
+        takeUntil(() -> !cluster.history(LocalCluster.GROUP).knows(id));
         if (!processes.get(id).waitFor(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
           throw new IllegalStateException("member " + id + " does not end");
         }

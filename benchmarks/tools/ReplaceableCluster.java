@@ -45,7 +45,7 @@ final class ReplaceableCluster implements AutoCloseable {
   private final List<String> founders;
   private final Map<String, MemberProcess> running = new TreeMap<>();
   private final BlockingQueue<Sighting> sightings = new LinkedBlockingQueue<>();
-  private final Chronicle chronicle = new Chronicle();
+  private final LeaderHistory history = new LeaderHistory();
   private final List<EventLine> events = new ArrayList<>();
   private final Map<String, Instant> killed = new HashMap<>();
 
@@ -68,8 +68,8 @@ final class ReplaceableCluster implements AutoCloseable {
     return addresses;
   }
 
-  Chronicle chronicle() {
-    return chronicle;
+  LeaderHistory history() {
+    return history;
   }
 
   List<EventLine> events() {
@@ -125,7 +125,7 @@ final class ReplaceableCluster implements AutoCloseable {
   void terminate(String id) throws Exception {
     MemberProcess process = running.remove(id);
     process.terminate();
-    takeUntil(() -> !chronicle.knows(id));
+    takeUntil(() -> !history.knows(id));
     require(process.awaitEnd(PATIENCE), () -> "the process of " + id + " goes on");
     require(process.exitStatus() == 0, () -> process.messages().toString());
   }
@@ -134,13 +134,13 @@ final class ReplaceableCluster implements AutoCloseable {
   void kill(String id) throws Exception {
     killed.put(id, Instant.now());
     running.remove(id).kill();
-    takeUntil(() -> !chronicle.knows(id));
+    takeUntil(() -> !history.knows(id));
   }
 
   /** The leader that is active and that all running members follow. */
-  Chronicle.Tenure awaitLeader() throws Exception {
-    takeUntil(() -> chronicle.leaderOf(running()).isPresent());
-    return chronicle.leaderOf(running()).orElseThrow();
+  LeaderHistory.Tenure awaitLeader() throws Exception {
+    takeUntil(() -> history.leaderOf(running()).isPresent());
+    return history.leaderOf(running()).orElseThrow();
   }
 
   void takeUntil(BooleanSupplier condition) throws Exception {
@@ -153,14 +153,14 @@ final class ReplaceableCluster implements AutoCloseable {
       }
       switch (sighting) {
         case Sighting.Event event -> {
-          chronicle.accept(event.line());
+          history.accept(event.line());
           events.add(event.line());
         }
         case Sighting.Noise noise -> throw new AssertionError("unexpected output: " + noise);
         case Sighting.Silence silence -> {
           MemberProcess ended = silence.process();
           require(running.get(ended.id()) != ended, () -> "ended: " + ended.messages());
-          chronicle.forget(ended.id());
+          history.forget(ended.id());
         }
       }
     }

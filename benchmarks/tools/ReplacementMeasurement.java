@@ -4,8 +4,8 @@
  */
 package io.github.election4j.cli.cluster;
 
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
 import io.github.election4j.cli.cluster.LeaderClient.Claims;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.cluster.ReplaceableCluster.TenureSpan;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +66,7 @@ final class ReplacementMeasurement {
       for (String id : OLD) {
         cluster.found(id);
       }
-      cluster.takeUntil(() -> cluster.chronicle().leaderOf(cluster.running()).isPresent());
+      cluster.takeUntil(() -> cluster.history().leaderOf(cluster.running()).isPresent());
       try (LeaderClient client = LeaderClient.start(List.copyOf(cluster.addresses().values()))) {
         for (String newcomer : NEW) {
           cluster.join(newcomer);
@@ -87,7 +87,7 @@ final class ReplacementMeasurement {
       cluster.members("remove", old.leader());
     } else {
       cluster.members("remove", old.leader());
-      cluster.takeUntil(() -> cluster.chronicle().tenures().getLast().term() > old.term());
+      cluster.takeUntil(() -> cluster.history().tenures().getLast().term() > old.term());
       cluster.terminate(old.leader());
     }
     cluster.awaitLeader();

@@ -37,7 +37,7 @@ final class AheadOfTime {
   private static final int FIRST_RELEASE = 25;
 
   /** Far beyond what anything here takes. */
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   /** How often a hand-over is asked for that is refused; each time a process is started. */
   private static final int ATTEMPTS = 20;
@@ -147,13 +147,13 @@ final class AheadOfTime {
     running.addAll(List.of("run", "--json", "--stop-on-eof", "--id", "a"));
     running.addAll(List.of("--state", "" + state.resolve("alone")));
     running.addAll(member);
-    List<String> asking = new ArrayList<>(java);
-    asking.add(1, "-XX:AOTCacheOutput=" + cache);
-    asking.add("status");
-    asking.addAll(member);
+    List<String> status = new ArrayList<>(java);
+    status.add(1, "-XX:AOTCacheOutput=" + cache);
+    status.add("status");
+    status.addAll(member);
     try (Running alone = new Running(running)) {
       alone.await("leadership-gained");
-      try (Running operator = new Running(asking)) {
+      try (Running operator = new Running(status)) {
         operator.awaitEnd();
       }
     }
@@ -170,9 +170,9 @@ final class AheadOfTime {
       }
       Process making =
           new ProcessBuilder(words).directory(folder.toFile()).redirectErrorStream(true).start();
-      String said = new String(making.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      String output = new String(making.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (making.waitFor() != 0) {
-        throw new IllegalStateException("keytool %s failed: %s".formatted(arguments, said));
+        throw new IllegalStateException("keytool %s failed: %s".formatted(arguments, output));
       }
     }
   }
@@ -252,22 +252,22 @@ final class AheadOfTime {
     /** Takes lines until one holds a text. */
     void await(String text) throws InterruptedException {
       List<String> taken = new ArrayList<>();
-      Optional<String> line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      Optional<String> line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       while (line != null && line.isPresent()) {
         if (line.get().contains(text)) {
           return;
         }
         taken.add(line.get());
-        line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
       throw new IllegalStateException(
           "a member did not print '%s'; its output was %s".formatted(text, taken));
     }
 
     int awaitEnd() throws InterruptedException {
-      if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         throw new IllegalStateException(
-            "a process did not exit within %d s".formatted(PATIENCE_SECONDS));
+            "a process did not exit within %d s".formatted(TIMEOUT_SECONDS));
       }
       return process.exitValue();
     }

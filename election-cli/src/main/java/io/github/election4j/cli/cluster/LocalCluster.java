@@ -42,14 +42,14 @@ public final class LocalCluster implements AutoCloseable {
   /** The name of the first group; the others add a number. */
   public static final String GROUP = "demo";
 
-  private static final Duration ORDERLY_END = Duration.ofSeconds(5);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(5);
 
   private final String name;
   private final boolean replicas;
   private final Path folder;
   private final List<Member> members = new ArrayList<>();
   private final BlockingQueue<Output> outputs = new LinkedBlockingQueue<>();
-  private final Map<String, Chronicle> chronicles = new LinkedHashMap<>();
+  private final Map<String, LeaderHistory> histories = new LinkedHashMap<>();
   private final UnaryOperator<List<String>> launcher;
   private final Consumer<EventLine> listener;
   private final Map<String, Process> running = new ConcurrentSkipListMap<>();
@@ -85,7 +85,7 @@ public final class LocalCluster implements AutoCloseable {
     this.launcher = launcher;
     this.listener = listener;
     for (int group = 1; group <= groups; group++) {
-      chronicles.put(group == 1 ? name : name + "-" + group, new Chronicle());
+      histories.put(group == 1 ? name : name + "-" + group, new LeaderHistory());
     }
     for (int port : LoopbackPorts.find(size)) {
       String address = "127.0.0.1:" + port;
@@ -106,12 +106,12 @@ public final class LocalCluster implements AutoCloseable {
     return List.copyOf(members);
   }
 
-  public Chronicle chronicle(String group) {
-    return Optional.ofNullable(chronicles.get(group)).orElseThrow();
+  public LeaderHistory history(String group) {
+    return Optional.ofNullable(histories.get(group)).orElseThrow();
   }
 
-  public Collection<Chronicle> chronicles() {
-    return chronicles.values();
+  public Collection<LeaderHistory> histories() {
+    return histories.values();
   }
 
   public Set<String> running() {
@@ -138,7 +138,7 @@ public final class LocalCluster implements AutoCloseable {
   public Process start(String id) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("run"));
     arguments.addAll(optionsOf(id));
-    chronicles.keySet().forEach(group -> arguments.addAll(List.of("--group", group)));
+    histories.keySet().forEach(group -> arguments.addAll(List.of("--group", group)));
     arguments.addAll(List.of("--json", "--stop-on-eof"));
     ProcessBuilder builder =
         new ProcessBuilder(launcher.apply(arguments))
@@ -181,7 +181,7 @@ public final class LocalCluster implements AutoCloseable {
   /** Kills a member's process by SIGKILL. All its events are read before this method returns. */
   public void kill(String id) throws IOException, InterruptedException {
     Process process = release(id).destroyForcibly();
-    if (!takeUntil(() -> !chronicle(name).knows(id), ORDERLY_END)) {
+    if (!takeUntil(() -> !history(name).knows(id), EXIT_TIMEOUT)) {
       throw new IOException(
           "process %d of member %s cannot be killed".formatted(process.pid(), id));
     }
@@ -213,16 +213,16 @@ public final class LocalCluster implements AutoCloseable {
       throw new IOException(
           "member %s printed a line that is not an event: %s".formatted(id, line), noEvent);
     }
-    chronicle(event.group()).accept(event);
+    history(event.group()).accept(event);
     listener.accept(event);
   }
 
   private void onEnd(String id, Process process) throws IOException, InterruptedException {
     if (closed || !running.remove(id, process)) {
-      chronicles().forEach(chronicle -> chronicle.forget(id));
+      histories().forEach(history -> history.forget(id));
       return;
     }
-    process.waitFor(ORDERLY_END.toNanos(), TimeUnit.NANOSECONDS);
+    process.waitFor(EXIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     throw new IOException(
         "member %s exited unexpectedly with status %d: %s"
             .formatted(
@@ -257,8 +257,8 @@ public final class LocalCluster implements AutoCloseable {
 
   private static void awaitEndOrKill(Process process) {
     try {
-      if (!process.waitFor(ORDERLY_END.toNanos(), TimeUnit.NANOSECONDS)) {
-        process.destroyForcibly().waitFor(ORDERLY_END.toNanos(), TimeUnit.NANOSECONDS);
+      if (!process.waitFor(EXIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+        process.destroyForcibly().waitFor(EXIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException noTimeLeft) {
       process.destroyForcibly();

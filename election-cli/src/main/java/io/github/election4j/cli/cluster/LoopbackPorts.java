@@ -18,21 +18,21 @@ import java.util.TreeSet;
  */
 public final class LoopbackPorts {
 
-  private static final int LOWEST = 10_240;
-  private static final int HIGHEST = 32_000;
-  private static final int TRIES = 1_000;
+  private static final int MIN_PORT = 10_240;
+  private static final int MAX_PORT = 32_000;
+  private static final int MAX_ATTEMPTS = 1_000;
 
   private LoopbackPorts() {}
 
   public static List<Integer> find(int count) throws IOException {
     Set<Integer> ports = new TreeSet<>();
     Random random = new Random();
-    for (int tries = 0; ports.size() < count; tries++) {
-      if (tries == TRIES) {
+    for (int attempts = 0; ports.size() < count; attempts++) {
+      if (attempts == MAX_ATTEMPTS) {
         throw new IOException(
-            "cannot find %d free ports from %d to %d".formatted(count, LOWEST, HIGHEST));
+            "cannot find %d free ports from %d to %d".formatted(count, MIN_PORT, MAX_PORT));
       }
-      int port = random.nextInt(LOWEST, HIGHEST);
+      int port = random.nextInt(MIN_PORT, MAX_PORT);
       try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         ports.add(free.getLocalPort());
       } catch (IOException inUse) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class ClusterOptions {
 
   /** The heap that the image allows is sized for this number. */
-  public static final int MOST_GROUPS = 10_000;
+  public static final int MAX_GROUPS = 10_000;
 
   private ClusterOptions() {}
 
@@ -107,10 +107,10 @@ public final class ClusterOptions {
   }
 
   private static void requireFew(String source, Set<String> groups) throws UsageException {
-    if (groups.size() > MOST_GROUPS) {
+    if (groups.size() > MAX_GROUPS) {
       throw new UsageException(
           "%s names %d groups; expected at most %d for one command; split them over several commands"
-              .formatted(source, groups.size(), MOST_GROUPS));
+              .formatted(source, groups.size(), MAX_GROUPS));
     }
   }
 

@@ -14,18 +14,18 @@ public record CommandLine(
 
   /** Returns when all messages are written, or after a short wait if they are not read. */
   public int run(List<String> words) throws InterruptedException {
-    int status = follow(words);
-    terminal.awaitTold();
+    int status = dispatch(words);
+    terminal.flushMessages();
     return status;
   }
 
-  private int follow(List<String> words) throws InterruptedException {
+  private int dispatch(List<String> words) throws InterruptedException {
     String name = words.isEmpty() ? "--help" : words.get(0);
     if (name.equals("--version") || name.equals("version")) {
       return print(version());
     }
     if (name.equals("help") && words.size() > 1) {
-      return follow(List.of(words.get(1), "--help"));
+      return dispatch(List.of(words.get(1), "--help"));
     }
     if (name.equals("--help") || name.equals("-h") || name.equals("help")) {
       return print(help());
@@ -52,7 +52,8 @@ public record CommandLine(
       }
       arguments.sendWarningsTo(
           warning ->
-              terminal.tell("election %s: warning: %s".formatted(subcommand.name(), warning)));
+              terminal.printMessage(
+                  "election %s: warning: %s".formatted(subcommand.name(), warning)));
       options.warnOfUnreadVariables(environment, arguments);
       return subcommand.run(arguments, terminal);
     } catch (UsageException wrong) {
@@ -67,7 +68,7 @@ public record CommandLine(
 
   private int refuse(String command, List<String> reasons) {
     String lines = String.join("\n" + command + ": ", reasons);
-    terminal.tell("%s: %s (see %s --help)".formatted(command, lines, command));
+    terminal.printMessage("%s: %s (see %s --help)".formatted(command, lines, command));
     return Subcommand.EXIT_USAGE;
   }
 

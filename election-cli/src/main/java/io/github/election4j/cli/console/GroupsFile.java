@@ -69,10 +69,10 @@ final class GroupsFile {
       } catch (IllegalArgumentException wrong) {
         faults.add("%s:%d: %s".formatted(file, row.number(), wrong.getMessage()));
       }
-      if (faults.size() > TextFile.MOST_FAULTS) {
+      if (faults.size() > TextFile.MAX_FAULTS) {
         throw new UsageException(
             "%s; %d or more other lines are wrong too"
-                .formatted(faults.getFirst(), TextFile.MOST_FAULTS));
+                .formatted(faults.getFirst(), TextFile.MAX_FAULTS));
       }
     }
     if (!faults.isEmpty()) {

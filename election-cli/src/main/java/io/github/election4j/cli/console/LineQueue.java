@@ -59,21 +59,21 @@ public final class LineQueue {
   }
 
   /** Drops the line if too many wait. One line, made from their number, replaces dropped lines. */
-  public void offer(String line, LongFunction<String> account) {
-    add(line, Optional.of(account));
+  public void offer(String line, LongFunction<String> dropNotice) {
+    add(line, Optional.of(dropNotice));
   }
 
-  private void add(String line, Optional<LongFunction<String>> account) {
+  private void add(String line, Optional<LongFunction<String>> dropNotice) {
     // The text may come from an unknown client, and the reader may be a terminal.
     String text = PlainText.lines(line);
     lock.lock();
     try {
-      if (account.isEmpty() || waiting.size() < CAPACITY) {
+      if (dropNotice.isEmpty() || waiting.size() < CAPACITY) {
         waiting.add(new Entry(none -> text));
         changed.signalAll();
       } else {
         if (waiting.getLast().missing == 0) {
-          waiting.add(new Entry(account.get()));
+          waiting.add(new Entry(dropNotice.get()));
         }
         waiting.getLast().missing++;
       }
@@ -83,13 +83,13 @@ public final class LineQueue {
   }
 
   /** Whether all lines are written in time. Does not wait for a write that has hung for longer. */
-  public boolean awaitWritten(Duration patience) throws InterruptedException {
+  public boolean awaitWritten(Duration timeout) throws InterruptedException {
     long start = System.nanoTime();
     lock.lock();
     try {
       while (writing || !waiting.isEmpty()) {
         long since = writing && writingSinceNanos - start < 0 ? writingSinceNanos : start;
-        long left = patience.toNanos() - (System.nanoTime() - since);
+        long left = timeout.toNanos() - (System.nanoTime() - since);
         if (left <= 0) {
           return false;
         }

@@ -35,8 +35,8 @@ public final class MessageLoggers extends System.LoggerFinder {
 
     @Override
     public boolean isLoggable(Level level) {
-      Level least = name.equals(CORE) ? Level.INFO : Level.WARNING;
-      return level != Level.OFF && level.compareTo(least) >= 0;
+      Level threshold = name.equals(CORE) ? Level.INFO : Level.WARNING;
+      return level != Level.OFF && level.compareTo(threshold) >= 0;
     }
 
     @Override

@@ -205,7 +205,7 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     return table.toString();
   }
 
-  /** Asks whether a known word was meant; {@code other} if none is similar. */
+  /** Suggests a similar known word; {@code other} if there is none. */
   public static String guess(String prefix, String word, Collection<String> known, String other) {
     return Spellings.suggest(word, known)
         .map(meant -> "; did you mean " + prefix + meant + "?")

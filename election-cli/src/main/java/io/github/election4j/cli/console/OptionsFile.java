@@ -60,7 +60,7 @@ public final class OptionsFile {
   }
 
   private void refuseUnknown(List<PropertyLine> unknown) throws UsageException {
-    if (unknown.size() > TextFile.MOST_FAULTS) {
+    if (unknown.size() > TextFile.MAX_FAULTS) {
       PropertyLine first = unknown.getFirst();
       boolean shown = PLAIN_KEY.matcher(first.key()).matches() && !first.value().isEmpty();
       throw new UsageException(

@@ -24,9 +24,9 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Terminal {
 
   /** How long the end of the process waits for a slow reader of messages. */
-  private static final Duration PATIENCE = Duration.ofSeconds(1);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
-  private static final int LONGEST_LINE = 65_536;
+  private static final int MAX_LINE_BYTES = 65_536;
 
   private final OutputStream output;
   private final LineQueue messages;
@@ -68,7 +68,7 @@ public final class Terminal {
   }
 
   /** Whether results go to a terminal on which a page can be redrawn in place. */
-  // From Java 22 on the default console may exist without a terminal, so this asks for the one of
+  // From Java 22 on the default console may exist without a terminal, so this selects the one of
   // java.base.
   @SuppressWarnings("SystemConsoleNull")
   public boolean canRedraw() {
@@ -89,7 +89,7 @@ public final class Terminal {
     return read;
   }
 
-  public void tell(String line) {
+  public void printMessage(String line) {
     messages.print(line);
   }
 
@@ -113,7 +113,7 @@ public final class Terminal {
             if (oneByte != '\n' && oneByte != '\r') {
               line.write(oneByte);
             }
-            if (oneByte == '\n' || line.size() == LONGEST_LINE) {
+            if (oneByte == '\n' || line.size() == MAX_LINE_BYTES) {
               messages.offer(
                   line.toString(StandardCharsets.UTF_8),
                   count ->
@@ -126,7 +126,7 @@ public final class Terminal {
     return new PrintStream(lines, true, StandardCharsets.UTF_8);
   }
 
-  public boolean awaitTold() throws InterruptedException {
-    return messages.awaitWritten(PATIENCE);
+  public boolean flushMessages() throws InterruptedException {
+    return messages.awaitWritten(FLUSH_TIMEOUT);
   }
 }

@@ -18,10 +18,10 @@ import java.util.List;
 final class TextFile {
 
   /** A file with more faults is probably of another kind, and may hold secrets. */
-  static final int MOST_FAULTS = 5;
+  static final int MAX_FAULTS = 5;
 
-  private static final int MOST_BYTES = 1_048_576;
-  private static final int LONGEST_QUOTE = 200;
+  private static final int MAX_BYTES = 1_048_576;
+  private static final int MAX_QUOTE_LENGTH = 200;
 
   private TextFile() {}
 
@@ -29,8 +29,8 @@ final class TextFile {
   static List<String> lines(Source option, Path file, String expected) throws UsageException {
     String fault;
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] bytes = in.readNBytes(MOST_BYTES + 1);
-      if (bytes.length <= MOST_BYTES) {
+      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length <= MAX_BYTES) {
         return PropertyValues.text(bytes).lines().toList();
       }
       fault = "has more than 1 MiB; expected " + expected;
@@ -45,7 +45,8 @@ final class TextFile {
   }
 
   static String quote(String text) {
-    String shown = text.length() > LONGEST_QUOTE ? text.substring(0, LONGEST_QUOTE) + "..." : text;
+    String shown =
+        text.length() > MAX_QUOTE_LENGTH ? text.substring(0, MAX_QUOTE_LENGTH) + "..." : text;
     return "'" + PlainText.line(shown.replace('\t', ' ')) + "'";
   }
 }

@@ -5,8 +5,8 @@
 package io.github.election4j.cli.demonstration;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle.Failover;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Failover;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.cluster.LocalCluster;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
@@ -30,7 +30,7 @@ final class DemoReport {
   private static final int TIMELINE_INDENT = 16;
 
   /** The length of the bar of a member that leads all groups. */
-  private static final int LONGEST_BAR = 60;
+  private static final int MAX_BAR_LENGTH = 60;
 
   private final Terminal terminal;
   private final boolean several;
@@ -64,7 +64,7 @@ final class DemoReport {
   }
 
   /** For programs and the picture. */
-  private void tell(Object line) {
+  private void emit(Object line) {
     picture.ifPresent(drawn -> drawn.takeLine(line.toString()));
     if (json) {
       terminal.print(line.toString());
@@ -86,7 +86,7 @@ final class DemoReport {
   }
 
   void started(Member member, long pid) {
-    tell(
+    emit(
         line(Instant.now(), group, "demo-process-started")
             .put("member", member.id(), "node", member.id(), "address", member.address())
             .put("pid", pid));
@@ -97,12 +97,12 @@ final class DemoReport {
   void begin(Instant at, String title) {
     end();
     zero = at;
-    tell(line(at, group, "demo-act").put("title", title));
+    emit(line(at, group, "demo-act").put("title", title));
     show("\n" + Table.fit(title));
   }
 
   void event(EventLine event) {
-    tell(event.toJson());
+    emit(event.toJson());
     if (allEvents || (!several && isChangeOfLeader(event))) {
       String who = several ? event.member() + "  " + event.group() : event.member();
       moments.add(Map.entry(event.at(), who + "  " + event.toSentence()));
@@ -118,7 +118,7 @@ final class DemoReport {
   }
 
   void killed(Instant at, Tenure victim) {
-    tell(
+    emit(
         line(at, victim.group(), "demo-killed")
             .put("member", victim.leader(), "node", victim.leader())
             .put("term", victim.term()));
@@ -133,7 +133,7 @@ final class DemoReport {
 
   void admitted(Instant at, String replica, int voters, int all) {
     end();
-    tell(line(at, group, "demo-admitted").put("member", replica, "node", replica));
+    emit(line(at, group, "demo-admitted").put("member", replica, "node", replica));
     conclude(
         "the leader has admitted it as a new member, %s after its start; %d of %d replicas vote"
             .formatted(milliseconds(Duration.between(zero, at)), voters, all));
@@ -186,7 +186,7 @@ final class DemoReport {
     for (Tenure tenure : leaders) {
       Duration gap = Duration.between(zero, tenure.since());
       if (!several || !gap.isNegative()) {
-        tell(
+        emit(
             line(Instant.now(), tenure.group(), "demo-agreed")
                 .put("leader", tenure.leader(), "term", tenure.term())
                 .put("gapMicros", gap.toNanos() / 1_000));
@@ -196,7 +196,7 @@ final class DemoReport {
       Table table = new Table();
       for (String member : running) {
         long count = leaders.stream().filter(tenure -> tenure.leader().equals(member)).count();
-        String bar = "#".repeat((int) (count * LONGEST_BAR / leaders.size()));
+        String bar = "#".repeat((int) (count * MAX_BAR_LENGTH / leaders.size()));
         table.row("  " + member, "leads " + count, bar);
       }
       show(table.toString());
@@ -215,7 +215,7 @@ final class DemoReport {
 
   void finish(DemoSummary summary) {
     end();
-    tell(summary.addTo(line(Instant.now(), LocalCluster.GROUP, "demo-finished")));
+    emit(summary.addTo(line(Instant.now(), LocalCluster.GROUP, "demo-finished")));
     show("\n" + summary.toText(several));
   }
 

@@ -5,9 +5,9 @@
 package io.github.election4j.cli.demonstration;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle;
-import io.github.election4j.cli.cluster.Chronicle.Failover;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory;
+import io.github.election4j.cli.cluster.LeaderHistory.Failover;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.cluster.LocalCluster;
 import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.Options;
@@ -40,16 +40,16 @@ import java.util.stream.Stream;
 public final class DemoSubcommand extends Subcommand {
 
   /** Includes the start of the JVMs, which can take half a minute on an overloaded machine. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration ELECTION_WAIT = Duration.ofSeconds(60);
 
   /** A slow machine needs as much longer for each group. */
-  private static final Duration EACH_GROUP = Duration.ofMillis(100);
+  private static final Duration WAIT_PER_GROUP = Duration.ofMillis(100);
 
   /** The pause before a kill, in which members that have just started become ready to vote. */
-  private static final Duration CALM = Duration.ofMillis(600);
+  private static final Duration PAUSE_BEFORE_KILL = Duration.ofMillis(600);
 
   /** The leader of replicas keeps an odd number of voters, up to this one. */
-  private static final int MOST_REPLICA_VOTERS = 5;
+  private static final int MAX_REPLICA_VOTERS = 5;
 
   private final Class<?> main;
 
@@ -107,10 +107,10 @@ public final class DemoSubcommand extends Subcommand {
                   launcher(mode, timing),
                   report::event)) {
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "end-demo"));
-            Play play = new Play(mode, cluster, report, kills);
+            ClusterRun part = new ClusterRun(mode, cluster, report, kills);
             done.addAll(
-                mode == Mode.DEFAULT ? play.run(1, kills / 2) : play.run(kills / 2 + 1, kills));
-            lost += cluster.chronicles().stream().mapToInt(Chronicle::ended).sum();
+                mode == Mode.DEFAULT ? part.run(1, kills / 2) : part.run(kills / 2 + 1, kills));
+            lost += cluster.histories().stream().mapToInt(LeaderHistory::ended).sum();
           }
         }
         DemoSummary summary = new DemoSummary(done, lost);
@@ -122,7 +122,7 @@ public final class DemoSubcommand extends Subcommand {
         }
       }
     } catch (IOException failed) {
-      terminal.tell("election demo: " + UsageException.describe(failed));
+      terminal.printMessage("election demo: " + UsageException.describe(failed));
       return EXIT_NOT_DONE;
     }
   }
@@ -136,15 +136,15 @@ public final class DemoSubcommand extends Subcommand {
         OwnLauncher.words(main, Stream.concat(words.stream(), options.stream()).toList());
   }
 
-  /** The part of the demo that one cluster plays. {@code kills} counts those of all clusters. */
-  private record Play(Mode mode, LocalCluster cluster, DemoReport report, int kills) {
+  /** The part of the demo that runs on one cluster. {@code kills} counts those of all clusters. */
+  private record ClusterRun(Mode mode, LocalCluster cluster, DemoReport report, int kills) {
 
     /** Starts the members, and does the kills with the numbers {@code first} to {@code last}. */
     List<Kill> run(int first, int last) throws IOException, InterruptedException {
       startAll();
       List<Kill> done = new ArrayList<>();
       for (int number = first; number <= last; number++) {
-        cluster.takeUntil(() -> false, CALM);
+        cluster.takeUntil(() -> false, PAUSE_BEFORE_KILL);
         List<Failover> failovers = killLeader("Kill %d of %d".formatted(number, kills));
         failovers.forEach(failover -> done.add(new Kill(mode, failover)));
         String victim = failovers.getFirst().before().leader();
@@ -164,13 +164,13 @@ public final class DemoSubcommand extends Subcommand {
       report.begin(Instant.now(), "A new replica replaces " + victim);
       report.started(Member.of(victim, victim), cluster.start(victim).pid());
       int size = cluster.members().size();
-      int voters = Math.min(MOST_REPLICA_VOTERS, size % 2 == 0 ? size - 1 : size);
-      await(() -> cluster.chronicles().stream().allMatch(group -> group.voters() == voters));
+      int voters = Math.min(MAX_REPLICA_VOTERS, size % 2 == 0 ? size - 1 : size);
+      await(() -> cluster.histories().stream().allMatch(group -> group.voters() == voters));
       report.admitted(Instant.now(), victim, voters, size);
     }
 
     private void startAll() throws IOException, InterruptedException {
-      int groups = cluster.chronicles().size();
+      int groups = cluster.histories().size();
       report.beginCluster(
           Instant.now(),
           mode,
@@ -198,16 +198,16 @@ public final class DemoSubcommand extends Subcommand {
       Instant killedAt = Instant.now();
       report.begin(killedAt, title + ": " + victim + ", the leader of " + subject);
       cluster.kill(victim);
-      // The victim's last events are read only now, and may tell of a later term.
+      // The victim's last events are read only now, and may show a later term.
       List<Tenure> lost =
           led.stream()
-              .map(known -> cluster.chronicle(known.group()).lastTenureOf(victim).orElse(known))
+              .map(known -> cluster.history(known.group()).lastTenureOf(victim).orElse(known))
               .toList();
       lost.forEach(tenure -> report.killed(killedAt, tenure));
       List<Tenure> next = awaitLeaders();
       List<Failover> failovers =
           lost.stream()
-              .map(before -> cluster.chronicle(before.group()).after(before, killedAt))
+              .map(before -> cluster.history(before.group()).after(before, killedAt))
               .toList();
       report.replaced(cluster.running(), next, failovers);
       return failovers;
@@ -219,21 +219,21 @@ public final class DemoSubcommand extends Subcommand {
 
     /** Waits until each group has a leader, and a further condition holds. */
     private List<Tenure> await(BooleanSupplier also) throws IOException, InterruptedException {
-      int groups = cluster.chronicles().size();
-      Duration patience = PATIENCE.plus(EACH_GROUP.multipliedBy(groups));
-      if (!cluster.takeUntil(() -> leaders().size() == groups && also.getAsBoolean(), patience)) {
+      int groups = cluster.histories().size();
+      Duration timeout = ELECTION_WAIT.plus(WAIT_PER_GROUP.multipliedBy(groups));
+      if (!cluster.takeUntil(() -> leaders().size() == groups && also.getAsBoolean(), timeout)) {
         report.end();
         throw new IOException(
             "timed out: the running members %s agree on a leader in only %d of %d groups after %d s; the machine may be overloaded"
-                .formatted(cluster.running(), leaders().size(), groups, patience.toSeconds()));
+                .formatted(cluster.running(), leaders().size(), groups, timeout.toSeconds()));
       }
       return leaders();
     }
 
     private List<Tenure> leaders() {
       Set<String> running = cluster.running();
-      return cluster.chronicles().stream()
-          .flatMap(chronicle -> chronicle.leaderOf(running).stream())
+      return cluster.histories().stream()
+          .flatMap(history -> history.leaderOf(running).stream())
           .toList();
     }
   }

@@ -4,8 +4,8 @@
  */
 package io.github.election4j.cli.demonstration;
 
-import io.github.election4j.cli.cluster.Chronicle.Failover;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Failover;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Values;

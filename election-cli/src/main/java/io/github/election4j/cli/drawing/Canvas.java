@@ -20,11 +20,11 @@ final class Canvas {
 
   /** Shortens a text to a width, with a mark at the cut. */
   static String fit(String text, double width, int size) {
-    int most = (int) (width / (GLYPH_WIDTH * size));
-    if (text.length() <= most) {
+    int maxLength = (int) (width / (GLYPH_WIDTH * size));
+    if (text.length() <= maxLength) {
       return text;
     }
-    return most < 2 ? "" : text.substring(0, most - 1) + "…";
+    return maxLength < 2 ? "" : text.substring(0, maxLength - 1) + "…";
   }
 
   /** Adds trusted markup. */
@@ -52,43 +52,44 @@ final class Canvas {
     raw(" text-anchor=\"start\">").text(text).raw("</text>\n");
   }
 
-  void area(String style, double x, double y, double width, double height, String says) {
-    shape("rect", style, says, "x y width height", x, y, width, height);
+  void area(String style, double x, double y, double width, double height, String tooltip) {
+    shape("rect", style, tooltip, "x y width height", x, y, width, height);
   }
 
-  void line(String style, double x1, double y1, double x2, double y2, String says) {
-    shape("line", style, says, "x1 y1 x2 y2", x1, y1, x2, y2);
+  void line(String style, double x1, double y1, double x2, double y2, String tooltip) {
+    shape("line", style, tooltip, "x1 y1 x2 y2", x1, y1, x2, y2);
   }
 
-  void dot(String style, double x, double y, String says) {
-    shape("circle", style, says, "cx cy r", x, y, 3);
+  void dot(String style, double x, double y, String tooltip) {
+    shape("circle", style, tooltip, "cx cy r", x, y, 3);
   }
 
-  private void shape(String name, String style, String says, String attributes, double... values) {
-    raw("<" + name + " class=\"" + style + "\"").numbers(attributes, values).close(name, says);
+  private void shape(
+      String name, String style, String tooltip, String attributes, double... values) {
+    raw("<" + name + " class=\"" + style + "\"").numbers(attributes, values).close(name, tooltip);
   }
 
-  void triangle(String style, String says, double... corners) {
+  void triangle(String style, String tooltip, double... corners) {
     raw("<polygon class=\"" + style + "\" points=\"");
     for (int index = 0; index < corners.length; index += 2) {
       raw(number(corners[index]) + "," + number(corners[index + 1]) + " ");
     }
-    raw("\"").close("polygon", says);
+    raw("\"").close("polygon", tooltip);
   }
 
-  void arrow(String style, double x1, double y1, double x2, double y2, String says) {
-    line(style, x1, y1, x2, y2, says);
+  void arrow(String style, double x1, double y1, double x2, double y2, String tooltip) {
+    line(style, x1, y1, x2, y2, tooltip);
     double length = Math.hypot(x2 - x1, y2 - y1);
     double x = x2 - (x2 - x1) / length * 8;
     double y = y2 - (y2 - y1) / length * 8;
     double aside = (y2 - y) / 2.5;
     double down = (x2 - x) / 2.5;
-    triangle(style + " head", says, x2, y2, x - aside, y + down, x + aside, y - down);
+    triangle(style + " head", tooltip, x2, y2, x - aside, y + down, x + aside, y - down);
   }
 
-  void cross(double x, double y, double halfHeight, String says) {
-    line("grave", x - 5, y - halfHeight, x + 5, y + halfHeight, says);
-    line("grave", x + 5, y - halfHeight, x - 5, y + halfHeight, says);
+  void cross(double x, double y, double halfHeight, String tooltip) {
+    line("grave", x - 5, y - halfHeight, x + 5, y + halfHeight, tooltip);
+    line("grave", x + 5, y - halfHeight, x - 5, y + halfHeight, tooltip);
   }
 
   private Canvas numbers(String attributes, double... values) {
@@ -99,10 +100,10 @@ final class Canvas {
     return this;
   }
 
-  private void close(String name, String says) {
+  private void close(String name, String tooltip) {
     raw(">");
-    if (!says.isEmpty()) {
-      raw("<title>").text(says).raw("</title>");
+    if (!tooltip.isEmpty()) {
+      raw("<title>").text(tooltip).raw("</title>");
     }
     raw("</" + name + ">\n");
   }

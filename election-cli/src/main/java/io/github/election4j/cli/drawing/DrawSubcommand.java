@@ -29,8 +29,9 @@ public final class DrawSubcommand extends Subcommand {
   /** A log file with no event. {@code fault} says why its first line, if any, is not an event. */
   private record Eventless(String name, Optional<String> fault) {
 
-    void tellFault(Terminal terminal) {
-      fault.ifPresent(reason -> terminal.tell("election draw: %s, %s".formatted(name, reason)));
+    void printFault(Terminal terminal) {
+      fault.ifPresent(
+          reason -> terminal.printMessage("election draw: %s, %s".formatted(name, reason)));
     }
   }
 
@@ -56,18 +57,18 @@ public final class DrawSubcommand extends Subcommand {
     try {
       List<Eventless> withoutEvents = read(arguments.words(), picture);
       if (picture.isEmpty()) {
-        terminal.tell(
+        terminal.printMessage(
             "election draw: %s; expected lines of election run --json"
                 .formatted(
                     picture.foreignLines() == 0 ? "the input is empty" : "no line is an event"));
-        withoutEvents.forEach(log -> log.tellFault(terminal));
+        withoutEvents.forEach(log -> log.printFault(terminal));
         return EXIT_NOT_DONE;
       }
       for (Eventless log : withoutEvents) {
-        terminal.tell("election draw: %s contains no events".formatted(log.name()));
-        log.tellFault(terminal);
+        terminal.printMessage("election draw: %s contains no events".formatted(log.name()));
+        log.printFault(terminal);
       }
-      picture.omissions().forEach(omission -> terminal.tell("election draw: " + omission));
+      picture.omissions().forEach(omission -> terminal.printMessage("election draw: " + omission));
       if (target.isPresent()) {
         picture.writeTo(target.get(), arguments.has("svg"));
       } else {
@@ -75,7 +76,7 @@ public final class DrawSubcommand extends Subcommand {
       }
       return EXIT_DONE;
     } catch (IOException failed) {
-      terminal.tell("election draw: " + UsageException.describe(failed));
+      terminal.printMessage("election draw: " + UsageException.describe(failed));
       return EXIT_NOT_DONE;
     }
   }

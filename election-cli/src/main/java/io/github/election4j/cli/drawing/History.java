@@ -44,8 +44,8 @@ record History(
 
   record Stretch(long from, long to, Look look) implements Timed {}
 
-  /** An event. It is grave if the member's process has ended with it. */
-  record Mark(long to, String text, boolean grave) implements Timed {}
+  /** An event, and whether the member's process has ended with it. */
+  record Mark(long to, String text, boolean processEnded) implements Timed {}
 
   /** A time in which a leader was active. Its lease has certainly ended at {@code leaseOver}. */
   record Tenure(String leader, long term, long from, long to, OptionalLong lease, long leaseOver)
@@ -56,7 +56,7 @@ record History(
   record Term(long number, long from, long to) implements Timed {}
 
   /** A vote or a promise, drawn at the time of its receipt. */
-  record Arrow(boolean vote, String giver, String receiver, long asked, long to, String text)
+  record Arrow(boolean vote, String giver, String receiver, long requested, long to, String text)
       implements Timed {}
 
   /** A part of the history with its first event at {@code first}. */
@@ -115,15 +115,15 @@ record History(
   private static final class Writer {
 
     /** A new scene begins after this many microseconds without an event. */
-    private static final long CALM = 500_000;
+    private static final long SCENE_GAP_MICROS = 500_000;
 
     /** The same while nobody leads. */
-    private static final long SILENCE = 5_000_000;
+    private static final long LEADERLESS_SCENE_GAP_MICROS = 5_000_000;
 
     /** More events in one drawing could not be distinguished. */
-    private static final int MOST_IN_A_SCENE = 60;
+    private static final int MAX_SCENE_EVENTS = 60;
 
-    private static final long LEAST_MARGIN = 4_000;
+    private static final long MIN_MARGIN_MICROS = 4_000;
 
     private final Instant start;
     private final Map<String, LaneWriter> lanes = new TreeMap<>();
@@ -136,7 +136,7 @@ record History(
     private final Map<String, Tenure> active = new TreeMap<>();
 
     /** The members that campaign beside an active leader, and since when. */
-    private final Map<String, Long> doubts = new HashMap<>();
+    private final Map<String, Long> campaigningSince = new HashMap<>();
 
     private Optional<Long> begin = Optional.empty();
 
@@ -158,9 +158,9 @@ record History(
     private void take(Picture.Entry entry) {
       long at = moment(entry.at());
       switch (entry) {
-        case Picture.Told told -> {
+        case Picture.MemberEvent event -> {
           reachScene(at);
-          tell(at, told.line());
+          takeEvent(at, event.line());
         }
         case Picture.Killed killed -> {
           reachScene(at);
@@ -178,7 +178,7 @@ record History(
       }
     }
 
-    private void tell(long at, EventLine line) {
+    private void takeEvent(long at, EventLine line) {
       String member = line.member();
       LaneWriter lane = lanes.computeIfAbsent(member, id -> new LaneWriter());
       begin = begin.or(() -> Optional.of(at));
@@ -189,7 +189,7 @@ record History(
       switch (line.kind()) {
         case STARTED -> {
           if (active.containsKey(member)) {
-            fallSilent(member, at);
+            endUnreported(member, at);
           }
           lane.start(at);
         }
@@ -207,9 +207,9 @@ record History(
       } else {
         lane.become(Look.of(role, active.containsKey(member)), at);
         if (role.endsWith("candidate")) {
-          doubts.putIfAbsent(member, at);
+          campaigningSince.putIfAbsent(member, at);
         } else {
-          doubts.remove(member);
+          campaigningSince.remove(member);
         }
       }
       String text = text(line.at(), member + "  " + line.toSentence());
@@ -220,22 +220,23 @@ record History(
       active.values().stream()
           .filter(tenure -> tenure.term() < line.term())
           .toList()
-          .forEach(overtaken -> fallSilent(overtaken.leader(), at));
+          .forEach(overtaken -> endUnreported(overtaken.leader(), at));
       if (!tenures.isEmpty() && tenures.getLast().leaseOver() > at) {
         // In exclusive mode a leader becomes active only after all earlier leases have ended.
         Tenure old = tenures.removeLast();
         tenures.add(new Tenure(old.leader(), old.term(), old.from(), old.to(), old.lease(), at));
       }
-      doubts.clear();
+      campaigningSince.clear();
       active.put(line.member(), new Tenure(line.member(), line.term(), at, at, lease(line), at));
     }
 
     /** Ends a tenure without a last event when the others began to campaign, or now. */
-    private void fallSilent(String leader, long now) {
-      long doubted = doubts.values().stream().mapToLong(Long::longValue).min().orElse(now);
+    private void endUnreported(String leader, long now) {
+      long firstCampaign =
+          campaigningSince.values().stream().mapToLong(Long::longValue).min().orElse(now);
       Tenure tenure = active.get(leader);
-      long since = tenure == null ? now : Math.max(doubted, tenure.from());
-      lanes.computeIfAbsent(leader, id -> new LaneWriter()).fallSilent(since);
+      long since = tenure == null ? now : Math.max(firstCampaign, tenure.from());
+      lanes.computeIfAbsent(leader, id -> new LaneWriter()).markNoEvents(since);
       lose(leader, since, true);
     }
 
@@ -260,9 +261,11 @@ record History(
     private void takeVotes(long at, EventLine line, LaneWriter candidate) {
       for (String voter : line.details().getOrDefault("votes", "").split(" ", -1)) {
         if (lanes.containsKey(voter) && !voter.equals(line.member())) {
-          String says = "%s votes for %s in term %d".formatted(voter, line.member(), line.term());
-          long asked = candidate.candidateSince(at);
-          arrows.add(new Arrow(true, voter, line.member(), asked, at, text(line.at(), says)));
+          String tooltip =
+              "%s votes for %s in term %d".formatted(voter, line.member(), line.term());
+          long requested = candidate.candidateSince(at);
+          arrows.add(
+              new Arrow(true, voter, line.member(), requested, at, text(line.at(), tooltip)));
         }
       }
     }
@@ -272,10 +275,10 @@ record History(
       String member = line.member();
       String leader = line.leader().orElse(member);
       if (!leader.equals(member) && lanes.containsKey(leader) && !line.role().equals("observer")) {
-        String says =
+        String tooltip =
             "%s follows %s, the leader of term %d, and supports its lease"
                 .formatted(member, leader, line.term());
-        arrows.add(new Arrow(false, member, leader, at, at, text(line.at(), says)));
+        arrows.add(new Arrow(false, member, leader, at, at, text(line.at(), tooltip)));
       }
     }
 
@@ -284,8 +287,9 @@ record History(
     }
 
     private void reachScene(long at) {
-      boolean apart = at - last >= (active.isEmpty() ? SILENCE : CALM);
-      if (apart || count == MOST_IN_A_SCENE) {
+      boolean apart =
+          at - last >= (active.isEmpty() ? LEADERLESS_SCENE_GAP_MICROS : SCENE_GAP_MICROS);
+      if (apart || count == MAX_SCENE_EVENTS) {
         closeScene();
       }
       if (count == 0) {
@@ -297,7 +301,7 @@ record History(
 
     private void closeScene() {
       if (count > 0) {
-        long margin = Math.max(LEAST_MARGIN, (last - first) / 24);
+        long margin = Math.max(MIN_MARGIN_MICROS, (last - first) / 24);
         String time = Timestamps.timeOfDay(start.plus(first, ChronoUnit.MICROS));
         String name = title.isEmpty() ? time : time + "  " + title;
         scenes.add(new Scene(first - margin, last + margin, first, name));
@@ -353,7 +357,7 @@ record History(
     /** The end of an earlier process without a last event is unknown. */
     void start(long at) {
       if (!look.equals(Optional.of(Look.SILENT))) {
-        fallSilent(lastEvent);
+        markNoEvents(lastEvent);
       }
       end(at);
       gone = false;
@@ -368,7 +372,7 @@ record History(
       }
     }
 
-    void fallSilent(long at) {
+    void markNoEvents(long at) {
       if (look.isPresent()) {
         close(at);
         look = Optional.of(Look.SILENT);
@@ -381,7 +385,7 @@ record History(
       gone = true;
     }
 
-    /** When the member started to ask for votes; now if it does not. */
+    /** When the member started to request votes; now if it does not. */
     long candidateSince(long now) {
       return look.equals(Optional.of(Look.CANDIDATE)) ? since : now;
     }

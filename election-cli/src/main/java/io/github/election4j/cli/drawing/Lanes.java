@@ -17,7 +17,7 @@ import java.util.Set;
 final class Lanes {
 
   /** More lanes than a cluster has voters, and too many to read. */
-  static final int MOST = 64;
+  static final int MAX_LANES = 64;
 
   private final LinkedHashMap<String, Set<String>> drawn = new LinkedHashMap<>();
   private final Set<String> leftOut = new HashSet<>();
@@ -35,10 +35,10 @@ final class Lanes {
       return Optional.empty();
     }
     Set<String> members = drawn.computeIfAbsent(group, name -> new HashSet<>());
-    if ((count < MOST || drawn.size() > 1) && members.add(member)) {
+    if ((count < MAX_LANES || drawn.size() > 1) && members.add(member)) {
       count++;
     }
-    if (count <= MOST) {
+    if (count <= MAX_LANES) {
       return Optional.empty();
     }
     Map.Entry<String, Set<String>> last = drawn.pollLastEntry();

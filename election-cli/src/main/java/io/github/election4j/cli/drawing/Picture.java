@@ -32,13 +32,13 @@ import java.util.function.Consumer;
 public final class Picture {
 
   /** A browser can still display a page with this many entries. */
-  static final int MOST_ENTRIES = 5_000;
+  static final int MAX_ENTRIES = 5_000;
 
   /** Members write only shorter lines. */
-  private static final int LONGEST_LINE = 65_536;
+  private static final int MAX_LINE_BYTES = 65_536;
 
-  private static final int LONGEST_DETAIL = 400;
-  private static final int LONGEST_REASON = 160;
+  private static final int MAX_DETAIL_LENGTH = 400;
+  private static final int MAX_REASON_LENGTH = 160;
   private static final String BEGIN = "{\"at\":\"";
   private static final String ESCAPED_BEGIN = BEGIN.replace("\"", "\\\"");
 
@@ -67,7 +67,7 @@ public final class Picture {
     String group();
   }
 
-  record Told(Instant at, String group, EventLine line) implements Entry {}
+  record MemberEvent(Instant at, String group, EventLine line) implements Entry {}
 
   /** A member's process was killed, so it could not report its end. */
   record Killed(Instant at, String group, String member) implements Entry {}
@@ -90,15 +90,16 @@ public final class Picture {
       if (next == '\n' || next < 0) {
         number++;
         Optional<String> fault =
-            line.size() > LONGEST_LINE
+            line.size() > MAX_LINE_BYTES
                 ? leaveOut(
-                    "expected at most %d bytes, and one event on each line".formatted(LONGEST_LINE))
+                    "expected at most %d bytes, and one event on each line"
+                        .formatted(MAX_LINE_BYTES))
                 : tryLine(line.toString(StandardCharsets.UTF_8).strip());
         if (firstFault.isEmpty() && fault.isPresent()) {
           firstFault = Optional.of("line %d: %s".formatted(number, excerpt(fault.get())));
         }
         line.reset();
-      } else if (line.size() <= LONGEST_LINE) {
+      } else if (line.size() <= MAX_LINE_BYTES) {
         line.write(next);
       }
     } while (next >= 0);
@@ -108,7 +109,9 @@ public final class Picture {
   /** A reason quotes its line, which may be long and have control characters. */
   private static String excerpt(String reason) {
     return PlainText.line(
-        reason.length() <= LONGEST_REASON ? reason : reason.substring(0, LONGEST_REASON) + "...");
+        reason.length() <= MAX_REASON_LENGTH
+            ? reason
+            : reason.substring(0, MAX_REASON_LENGTH) + "...");
   }
 
   /** Takes a line. What a logging system has put around the event is skipped. */
@@ -171,10 +174,10 @@ public final class Picture {
     Map<String, String> shorter = new HashMap<>(line.details());
     shorter.replaceAll(
         (name, text) ->
-            text.length() <= LONGEST_DETAIL || name.equals("votes")
+            text.length() <= MAX_DETAIL_LENGTH || name.equals("votes")
                 ? text
-                : text.substring(0, LONGEST_DETAIL) + "...");
-    add(new Told(line.at(), group, line.with(shorter)));
+                : text.substring(0, MAX_DETAIL_LENGTH) + "...");
+    add(new MemberEvent(line.at(), group, line.with(shorter)));
   }
 
   private void takeFromDemo(String line) {
@@ -218,7 +221,7 @@ public final class Picture {
       return;
     }
     repeated += entries.add(entry) ? 0 : 1;
-    if (entries.size() == 2 * MOST_ENTRIES) {
+    if (entries.size() == 2 * MAX_ENTRIES) {
       keepNewest();
     }
   }
@@ -226,7 +229,7 @@ public final class Picture {
   /** Newest by time, because the files of several members are read one after the other. */
   private void keepNewest() {
     List<Entry> sorted = entries.stream().sorted(Comparator.comparing(Entry::at)).toList();
-    int dropped = Math.max(0, sorted.size() - MOST_ENTRIES);
+    int dropped = Math.max(0, sorted.size() - MAX_ENTRIES);
     tooMany += dropped;
     cut = dropped == 0 ? cut : sorted.get(dropped - 1).at();
     entries.clear();
@@ -234,7 +237,7 @@ public final class Picture {
   }
 
   boolean isEmpty() {
-    return entries.stream().noneMatch(Told.class::isInstance);
+    return entries.stream().noneMatch(MemberEvent.class::isInstance);
   }
 
   /** The number of the members' events that were read, drawn or not. */
@@ -270,7 +273,7 @@ public final class Picture {
     entries.forEach(
         entry -> groups.computeIfAbsent(entry.group(), group -> new ArrayList<>()).add(entry));
     return groups.values().stream()
-        .filter(group -> group.stream().anyMatch(Told.class::isInstance))
+        .filter(group -> group.stream().anyMatch(MemberEvent.class::isInstance))
         .map(History::of)
         .toList();
   }
@@ -291,16 +294,16 @@ public final class Picture {
               : "left out %d repeated events".formatted(repeated));
     }
     long shown =
-        entries.stream().filter(Told.class::isInstance).map(Entry::group).distinct().count();
+        entries.stream().filter(MemberEvent.class::isInstance).map(Entry::group).distinct().count();
     if (shown < lanes.groups()) {
       omissions.add(
           "left out %d of %d groups: a page has at most %d lanes and %d events; to draw another group, select its lines with grep"
-              .formatted(lanes.groups() - shown, lanes.groups(), Lanes.MOST, MOST_ENTRIES));
+              .formatted(lanes.groups() - shown, lanes.groups(), Lanes.MAX_LANES, MAX_ENTRIES));
     }
     if (ofTooManyMembers > 0) {
       omissions.add(
           "left out %d events of members after the first %d"
-              .formatted(ofTooManyMembers, Lanes.MOST));
+              .formatted(ofTooManyMembers, Lanes.MAX_LANES));
     }
     if (tooMany > 0) {
       omissions.add(

@@ -61,7 +61,7 @@ final class SceneDrawing {
       double from = up ? giver : giver + BAND;
       double to = up ? receiver + BAND : receiver;
       String style = arrow.vote() ? "vote" : "promise";
-      canvas.arrow(style, x(arrow.asked()), from, x(arrow.to()), to, arrow.text());
+      canvas.arrow(style, x(arrow.requested()), from, x(arrow.to()), to, arrow.text());
     }
   }
 
@@ -129,15 +129,15 @@ final class SceneDrawing {
       double width = x(stretch.to()) - left;
       String text = stretch.look().text;
       String length = History.span(stretch.to() - stretch.from());
-      String says = lane.member() + "  " + text + " for " + length;
-      canvas.area(stretch.look().style, left, band, width, BAND, says);
+      String tooltip = lane.member() + "  " + text + " for " + length;
+      canvas.area(stretch.look().style, left, band, width, BAND, tooltip);
       if (Canvas.fit(text, width - 6, SMALL).equals(text)) {
         canvas.word(left + 3, band + 12, SMALL, text);
       }
     }
     for (History.Mark mark : History.within(lane.marks(), scene)) {
       double x = x(mark.to());
-      if (mark.grave()) {
+      if (mark.processEnded()) {
         canvas.cross(x, band + 8, 9, mark.text());
       } else {
         canvas.line("pin", x, band - 4, x, band, "");
@@ -159,9 +159,9 @@ final class SceneDrawing {
     canvas.area("lease", start, top, end - start, LEASE, of + renewal + length);
     if (tenure.leaseOver() > tenure.to()) {
       String left = History.span(tenure.leaseOver() - tenure.to());
-      String says = "remaining time of %s: at most %s".formatted(of, left);
+      String tooltip = "remaining time of %s: at most %s".formatted(of, left);
       double bottom = top + LEASE;
-      canvas.triangle("lease rest", says, end, top, x(tenure.leaseOver()), bottom, end, bottom);
+      canvas.triangle("lease rest", tooltip, end, top, x(tenure.leaseOver()), bottom, end, bottom);
     }
   }
 

@@ -38,7 +38,7 @@ public enum EventKind {
   }
 
   /** Whether events of this kind are never dropped, because supervising programs act on them. */
-  public boolean isAlwaysTold() {
+  public boolean isNeverDropped() {
     return this == LEADERSHIP_GAINED || this == LEADERSHIP_LOST || this == STOPPED;
   }
 

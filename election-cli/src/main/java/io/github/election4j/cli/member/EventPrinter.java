@@ -70,7 +70,7 @@ final class EventPrinter implements ElectionListener {
   }
 
   /** Until this is called, lines have the lease of the configured times. */
-  void followTimesOf(Supplier<Timing> member) {
+  void useTimingOf(Supplier<Timing> member) {
     inForce = member;
   }
 
@@ -162,7 +162,7 @@ final class EventPrinter implements ElectionListener {
     try {
       switch (report.kind()) {
         case STARTED -> print(now, EventKind.PROGRAM_STARTED, term, "pid", number);
-        case GOES_ON ->
+        case STUCK ->
             print(
                 now, EventKind.WARNING, term, "message", "the program cannot be stopped: " + text);
         default -> print(now, EventKind.PROGRAM_ENDED, term, "status", number, "reason", text);
@@ -177,8 +177,8 @@ final class EventPrinter implements ElectionListener {
     return stopped;
   }
 
-  boolean awaitWritten(Duration patience) throws InterruptedException {
-    return lines.awaitWritten(patience);
+  boolean awaitWritten(Duration timeout) throws InterruptedException {
+    return lines.awaitWritten(timeout);
   }
 
   /** The details are names, each with a value, which may be missing. */
@@ -193,7 +193,7 @@ final class EventPrinter implements ElectionListener {
     }
     String state = Values.word(role);
     EventLine line = new EventLine(at, member, group, kind, term, leader, state, given);
-    if (kind.isAlwaysTold()) {
+    if (kind.isNeverDropped()) {
       lines.print(text(line));
     } else {
       lines.offer(text(line), missing -> text(line.leftOut(missing)));

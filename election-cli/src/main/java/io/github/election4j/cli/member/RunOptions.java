@@ -53,7 +53,7 @@ public final class RunOptions {
           Duration.ofNanos(1), Duration.ofMinutes(15), "1us to 15m, such as 5s");
 
   /** From SIGKILL until the supervisor has reported the end of all processes. */
-  private static final Duration AFTER_FORCE = Duration.ofSeconds(1);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(1);
 
   private RunOptions() {}
 
@@ -171,9 +171,9 @@ public final class RunOptions {
     }
     Duration grace =
         arguments.attempt(() -> arguments.get("grace", GRACE, DEFAULT_GRACE)).orElse(DEFAULT_GRACE);
-    Duration taskGrace = grace.plus(AFTER_FORCE);
+    Duration taskGrace = grace.plus(KILL_TIMEOUT);
     // The close timeout also covers the work before and after the tasks.
-    Duration closeTimeout = taskGrace.plus(taskGrace).plus(AFTER_FORCE);
+    Duration closeTimeout = taskGrace.plus(taskGrace).plus(KILL_TIMEOUT);
     members.forEach(member -> member.taskGrace(taskGrace).closeTimeout(closeTimeout));
     return Optional.of(
         new LeaderProgram.Plan(
@@ -224,7 +224,7 @@ public final class RunOptions {
     try {
       builder.engine(engine).start();
     } catch (ConfigurationException refused) {
-      throw inWordsOfOptions(refused, arguments);
+      throw toUsageException(refused, arguments);
     } catch (ElectionException notStarted) {
       // Expected from this engine.
     }
@@ -272,7 +272,7 @@ public final class RunOptions {
         .orElse("");
   }
 
-  static UsageException inWordsOfOptions(ConfigurationException refused, Arguments arguments) {
+  static UsageException toUsageException(ConfigurationException refused, Arguments arguments) {
     List<String> faults = new ArrayList<>();
     for (Fault fault : refused.faults()) {
       String place = arguments.source(option(fault.setting())).place();

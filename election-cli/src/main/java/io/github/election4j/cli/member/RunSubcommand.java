@@ -61,7 +61,7 @@ public final class RunSubcommand extends Subcommand {
     Optional<LeaderProgram.Plan> plan = RunOptions.program(arguments, members.values());
     if (arguments.values("allow-admin").stream().anyMatch("tls"::equalsIgnoreCase)
         && !arguments.has("tls-cert")) {
-      terminal.tell(
+      terminal.printMessage(
           "election run: %s is tls, but TLS is off, so all admin commands are refused; add --tls-cert, or use loopback or none"
               .formatted(arguments.source("allow-admin")));
     }
@@ -132,9 +132,9 @@ public final class RunSubcommand extends Subcommand {
     /** How long a signal waits for a member that is still starting. Its disk may hang. */
     private static final long START_SECONDS = 5;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Runs the member to its end. Does not return if the process is asked to end. */
+    /** Runs the member to its end. Does not return after a signal to end the process. */
     int run() throws UsageException, InterruptedException {
       CompletableFuture<List<Election>> started = new CompletableFuture<>();
       Runtime.getRuntime().addShutdownHook(new Thread(() -> closeAndHalt(started), "close-member"));
@@ -144,7 +144,7 @@ public final class RunSubcommand extends Subcommand {
               printers.values().stream().map(EventPrinter::stopped),
               program.stream().map(LeaderProgram::ended));
       CompletableFuture.anyOf(ends.toArray(CompletableFuture[]::new)).join();
-      failure().ifPresent(why -> terminal.tell("election run: the member failed: " + why));
+      failure().ifPresent(why -> terminal.printMessage("election run: the member failed: " + why));
       return status();
     }
 
@@ -156,7 +156,7 @@ public final class RunSubcommand extends Subcommand {
         }
         elections = Election.startAll(members.values());
       } catch (ConfigurationException refused) {
-        throw RunOptions.inWordsOfOptions(refused, arguments);
+        throw RunOptions.toUsageException(refused, arguments);
       } catch (ElectionException cannotStart) {
         throw new UsageException(UsageException.describe(cannotStart));
       } finally {
@@ -166,7 +166,7 @@ public final class RunSubcommand extends Subcommand {
       for (Election election : elections) {
         String group = groups.next();
         EventPrinter printer = Objects.requireNonNull(printers.get(group));
-        printer.followTimesOf(election::timing);
+        printer.useTimingOf(election::timing);
         String id =
             arguments.properties().value("id").orElseGet(() -> election.status().memberId());
         printer.setMember(id);
@@ -186,7 +186,7 @@ public final class RunSubcommand extends Subcommand {
         return;
       }
       if (!onRecord.isEmpty() && onRecord.stream().noneMatch(members::containsKey)) {
-        terminal.tell(
+        terminal.printMessage(
             "election run: warning: state directory '%s' has no record of %s, only of %s. A new group starts at term 1; if the name is mistyped, stop this member and remove the group with election retire"
                 .formatted(
                     state,
@@ -226,16 +226,16 @@ public final class RunSubcommand extends Subcommand {
       CompletableFuture.allOf(lastEvents)
           .completeOnTimeout(null, LAST_EVENT_SECONDS, TimeUnit.SECONDS)
           .join();
-      awaitReaders();
+      flushOutput();
       Runtime.getRuntime().halt(status());
     }
 
     /** Gives readers time for the last lines. The process ends even if nobody reads. */
-    private void awaitReaders() {
+    private void flushOutput() {
       try {
-        printers.values().iterator().next().awaitWritten(PATIENCE);
-        terminal.awaitTold();
-      } catch (InterruptedException nobodyDoesThat) {
+        printers.values().iterator().next().awaitWritten(FLUSH_TIMEOUT);
+        terminal.flushMessages();
+      } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
     }

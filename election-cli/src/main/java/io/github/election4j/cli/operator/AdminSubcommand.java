@@ -65,7 +65,7 @@ public final class AdminSubcommand extends Subcommand {
           switch (name()) {
             case "transfer" -> new HandOver(client, Optional.of(id)).run();
             case "reset" ->
-                client.tell(
+                client.execute(
                     replica.isPresent()
                         ? replica.get()
                         : ClusterOptions.required(client.members(), "--id", id),

@@ -45,8 +45,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks the members of a group, and sends admin commands, which they accept as {@code --allow-admin}
- * says. Clients derived from one another share their connections, so only the first is closed.
+ * Queries the members of a group, and sends admin commands, which they accept according to {@code
+ * --allow-admin}. Clients derived from one another share their connections, so only the first is
+ * closed.
  */
 record Client(
     List<Member> members,
@@ -82,18 +83,18 @@ record Client(
             """);
   }
 
-  /** The default patience in seconds is longer with TLS, whose first handshake may take long. */
-  static Client of(Arguments arguments, int patience, int withTls) throws UsageException {
+  /** The default timeout is longer with TLS, whose first handshake may take long. */
+  static Client of(Arguments arguments, int defaultSeconds, int tlsSeconds) throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     List<Member> members =
         replicas.isPresent() ? Replicas.lookUp(replicas.get()) : ClusterOptions.read(arguments);
-    return of(members, arguments, patience, withTls);
+    return of(members, arguments, defaultSeconds, tlsSeconds);
   }
 
-  static Client of(List<Member> members, Arguments arguments, int patience, int withTls)
+  static Client of(List<Member> members, Arguments arguments, int defaultSeconds, int tlsSeconds)
       throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
-    // A leader's program inherits the group of its leader, but may ask members of other clusters.
+    // A leader's program inherits the group of its leader, but may query members of other clusters.
     boolean guessed =
         arguments.source("group").name().equals("ELECTION_GROUP")
             && arguments
@@ -102,7 +103,7 @@ record Client(
                 .startsWith("--");
     String group = arguments.get("group", PropertyValues::name, "default");
     Optional<SocketTls> tls = TlsOptions.read(arguments);
-    Duration other = Duration.ofSeconds(tls.isPresent() ? withTls : patience);
+    Duration other = Duration.ofSeconds(tls.isPresent() ? tlsSeconds : defaultSeconds);
     Duration timeout = arguments.get("timeout", PropertyValues::duration, other);
     return new Client(members, replicas, group, !guessed, new Connections(tls), timeout);
   }
@@ -115,7 +116,7 @@ record Client(
     return new Client(others, replicas, group, groupIsCertain, connections, time);
   }
 
-  /** The members to ask now. Blocks to look replicas up again. */
+  /** The members to query now. Blocks to look replicas up again. */
   List<Member> listed() {
     return replicas.map(Replicas::lookUp).orElse(members);
   }
@@ -157,7 +158,7 @@ record Client(
     connections.close();
   }
 
-  Reply ask(Member member, ControlRequest request) throws IOException, InterruptedException {
+  Reply call(Member member, ControlRequest request) throws IOException, InterruptedException {
     if (member.address().isEmpty()) {
       throw new IOException(
           replicas.isPresent()
@@ -166,16 +167,16 @@ record Client(
                   + " with --member");
     }
     try {
-      return ask(member, group, request);
+      return call(member, group, request);
     } catch (IOException failure) {
       if (groupIsCertain || !NoAnswer.isOfOtherGroup(failure)) {
         throw failure;
       }
-      return ask(member, "default", request);
+      return call(member, "default", request);
     }
   }
 
-  private Reply ask(Member member, String name, ControlRequest request)
+  private Reply call(Member member, String name, ControlRequest request)
       throws IOException, InterruptedException {
     Reply reply = connections.to(member).ask(name, request, timeout);
     return replicas.isPresent() && reply instanceof StatusReply status
@@ -183,28 +184,30 @@ record Client(
         : reply;
   }
 
-  /** The same client for the search for the leader, in which silent members must not take long. */
-  Client hasty() {
-    Duration longest = Collections.max(List.of(SEARCH_TIMEOUT, timeout.dividedBy(SEARCH_SHARE)));
-    return with(members, Collections.min(List.of(timeout, longest)));
+  /**
+   * The same client for the search for the leader, in which unreachable members must not take long.
+   */
+  Client withSearchTimeout() {
+    Duration limit = Collections.max(List.of(SEARCH_TIMEOUT, timeout.dividedBy(SEARCH_SHARE)));
+    return with(members, Collections.min(List.of(timeout, limit)));
   }
 
-  ClusterReport askAll() throws InterruptedException {
-    return ClusterReport.ask(hasty(), false);
+  ClusterReport queryAll() throws InterruptedException {
+    return ClusterReport.query(withSearchTimeout(), false);
   }
 
-  Optional<StatusReply> askLeader(Optional<Member> leader) throws InterruptedException {
+  Optional<StatusReply> queryLeader(Optional<Member> leader) throws InterruptedException {
     return leader.isPresent()
-        ? MemberAnswer.ask(leader.get(), hasty()).status().filter(ClusterReport::leads)
+        ? MemberAnswer.ask(leader.get(), withSearchTimeout()).status().filter(ClusterReport::leads)
         : Optional.empty();
   }
 
-  Answer tell(Member member, ControlRequest request) throws InterruptedException {
+  Answer execute(Member member, ControlRequest request) throws InterruptedException {
     Optional<String> id = Optional.of(member.id());
     try {
-      Reply reply = ask(member, request);
-      return reply instanceof OrderReply order
-          ? new Answer(Values.word(order.outcome()), order.detail(), id)
+      Reply reply = call(member, request);
+      return reply instanceof OrderReply result
+          ? new Answer(Values.word(result.outcome()), result.detail(), id)
           : new Answer(
               NO_ANSWER,
               "member '%s' sent an unexpected reply, so the result is unknown"
@@ -226,7 +229,8 @@ record Client(
       String why =
           report.replies().isEmpty()
               ? "no member is reachable: "
-                  + Stream.concat(report.silent().stream(), report.remedies().keySet().stream())
+                  + Stream.concat(
+                          report.unreachable().stream(), report.remedies().keySet().stream())
                       .collect(Collectors.joining("; "))
               : "no reachable member knows a leader; try again later";
       return new Answer(NO_LEADER, why, Optional.empty());
@@ -243,7 +247,7 @@ record Client(
       } else if (isDone()) {
         terminal.print(Table.fit(detail, 2));
       } else {
-        terminal.tell(Table.fit("election " + subcommand + ": " + detail, 2));
+        terminal.printMessage(Table.fit("election " + subcommand + ": " + detail, 2));
       }
       return isDone() ? Subcommand.EXIT_DONE : Subcommand.EXIT_NOT_DONE;
     }
@@ -252,7 +256,7 @@ record Client(
   record NoAnswer(String reason, Optional<String> remedy, boolean refusal) {
 
     /** Bounds the search, because a chain of causes may be a cycle. */
-    private static final int DEEPEST_CAUSE = 8;
+    private static final int MAX_CAUSES = 8;
 
     private static final String NAME_THE_GROUP =
         "give the cluster's group name with --group or ELECTION_GROUP";
@@ -285,7 +289,7 @@ record Client(
 
     private static List<Throwable> causes(Throwable failure) {
       return Stream.iterate(failure, cause -> cause != null, Throwable::getCause)
-          .limit(DEEPEST_CAUSE)
+          .limit(MAX_CAUSES)
           .toList();
     }
 

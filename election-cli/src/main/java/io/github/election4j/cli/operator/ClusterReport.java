@@ -33,24 +33,24 @@ import java.util.stream.Stream;
 /** Combines the answers of all members: the leader, and the number of voters that agree. */
 record ClusterReport(List<MemberAnswer> answers) {
 
-  private static final int MOST_ROUNDS = 3;
+  private static final int MAX_ROUNDS = 3;
 
-  /** What each member is asked. */
-  interface Question {
-    MemberAnswer ask(Member member, Client client) throws InterruptedException;
+  /** The requests for one member. */
+  interface Query {
+    MemberAnswer send(Member member, Client client) throws InterruptedException;
 
     /**
-     * For many groups: waits only once for a silent member. A refusal may concern one group alone,
-     * and is not remembered.
+     * For many groups: waits only once for an unreachable member. A refusal may concern one group
+     * alone, and is not remembered.
      */
-    default Question skippingSilent() {
-      Map<Member, MemberAnswer> silent = new ConcurrentHashMap<>();
+    default Query skippingUnreachable() {
+      Map<Member, MemberAnswer> unreachable = new ConcurrentHashMap<>();
       return (member, client) -> {
-        MemberAnswer answer = silent.get(member);
+        MemberAnswer answer = unreachable.get(member);
         if (answer == null) {
-          answer = ask(member, client);
+          answer = send(member, client);
           if (answer.silence().filter(why -> !why.refusal()).isPresent()) {
-            silent.put(member, answer);
+            unreachable.put(member, answer);
           }
         }
         return answer;
@@ -58,36 +58,35 @@ record ClusterReport(List<MemberAnswer> answers) {
     }
   }
 
-  /** Asks all members in parallel, on request also for their view of the others. Blocks. */
-  static ClusterReport ask(Client client, boolean peers) throws InterruptedException {
-    return ask(client, peers ? MemberAnswer::askWithPeers : MemberAnswer::ask);
+  /** Queries all members in parallel, on request also for their view of the others. Blocks. */
+  static ClusterReport query(Client client, boolean peers) throws InterruptedException {
+    return query(client, peers ? MemberAnswer::askWithPeers : MemberAnswer::ask);
   }
 
-  private static ClusterReport ask(Client client, Question question) throws InterruptedException {
-    List<Callable<MemberAnswer>> questions = new ArrayList<>();
-    client.members().forEach(member -> questions.add(() -> question.ask(member, client)));
-    ThreadFactory threads = Thread.ofPlatform().daemon().name("ask-", 0).factory();
-    try (ExecutorService asking = Executors.newThreadPerTaskExecutor(threads)) {
-      return new ClusterReport(
-          asking.invokeAll(questions).stream().map(Future::resultNow).toList());
+  private static ClusterReport query(Client client, Query query) throws InterruptedException {
+    List<Callable<MemberAnswer>> calls = new ArrayList<>();
+    client.members().forEach(member -> calls.add(() -> query.send(member, client)));
+    ThreadFactory threads = Thread.ofPlatform().daemon().name("query-", 0).factory();
+    try (ExecutorService pool = Executors.newThreadPerTaskExecutor(threads)) {
+      return new ClusterReport(pool.invokeAll(calls).stream().map(Future::resultNow).toList());
     }
   }
 
-  /** Also asks the members that the answers mention, and each for its view of the others. */
+  /** Also queries the members that the answers mention, and each for its view of the others. */
   static ClusterReport survey(Client client) throws InterruptedException {
     return survey(client, (member, to) -> MemberAnswer.askWithPeers(member, to).timedAgain(to));
   }
 
-  /** Also asks the members that the answers mention. */
-  static ClusterReport survey(Client client, Question question) throws InterruptedException {
+  /** Also queries the members that the answers mention. */
+  static ClusterReport survey(Client client, Query query) throws InterruptedException {
     Map<String, MemberAnswer> answers = new LinkedHashMap<>();
     List<Member> next = client.members();
     // New members may mention further ones. The bound ends this for a cluster that keeps growing.
-    for (int round = 0; round < MOST_ROUNDS && !next.isEmpty(); round++) {
+    for (int round = 0; round < MAX_ROUNDS && !next.isEmpty(); round++) {
       Map<String, Member> found = new LinkedHashMap<>();
-      for (MemberAnswer answer : ask(client.with(next, client.timeout()), question).answers()) {
+      for (MemberAnswer answer : query(client.with(next, client.timeout()), query).answers()) {
         answers.put(answer.member().id(), answer);
-        // Only some members may tell this machine the addresses.
+        // Only some members may reveal the addresses to this machine.
         answer
             .knows()
             .forEach(
@@ -107,9 +106,9 @@ record ClusterReport(List<MemberAnswer> answers) {
 
     private String describe(String name) {
       Set<String> voters = claim.configuration().voters();
-      long voices = agreeing.stream().filter(voters::contains).count();
+      long votes = agreeing.stream().filter(voters::contains).count();
       return "%s leads term %d, confirmed by %d of %d voters"
-          .formatted(name, claim.term(), voices, voters.size());
+          .formatted(name, claim.term(), votes, voters.size());
     }
   }
 
@@ -156,14 +155,14 @@ record ClusterReport(List<MemberAnswer> answers) {
    * wins.
    */
   Optional<Member> namedLeader() {
-    List<Member> asked = answers.stream().map(MemberAnswer::member).toList();
+    List<Member> queried = answers.stream().map(MemberAnswer::member).toList();
     return replies().stream()
         .filter(reply -> reply.leader().isPresent())
         .max(Comparator.comparing(ClusterReport::leads).thenComparingLong(StatusReply::term))
         .flatMap(
             reply ->
                 ClusterOptions.find(
-                    known(asked, reply.configuration()), reply.leader().orElseThrow()));
+                    known(queried, reply.configuration()), reply.leader().orElseThrow()));
   }
 
   /** Adds the members of a configuration. The others keep their addresses, which are reachable. */
@@ -181,13 +180,15 @@ record ClusterReport(List<MemberAnswer> answers) {
     return answers.stream().flatMap(answer -> answer.status().stream()).toList();
   }
 
-  List<String> silent() {
-    List<String> silent = new ArrayList<>();
+  List<String> unreachable() {
+    List<String> unreachable = new ArrayList<>();
     for (MemberAnswer answer : answers) {
       String id = answer.member().id();
-      answer.silence().ifPresent(why -> silent.add("member '%s': %s".formatted(id, why.reason())));
+      answer
+          .silence()
+          .ifPresent(why -> unreachable.add("member '%s': %s".formatted(id, why.reason())));
     }
-    return silent;
+    return unreachable;
   }
 
   Map<String, String> remedies() {
@@ -228,7 +229,7 @@ record ClusterReport(List<MemberAnswer> answers) {
         .forEach(cells -> table.row(Arrays.copyOfRange(cells, first, cells.length)));
     List<String> remarks = new ArrayList<>();
     remedies().forEach((remedy, ids) -> remarks.add(ids + ": " + remedy));
-    // With a leader, its complaints are enough. Without one, each member explains the reason.
+    // With a leader, its diagnosis is enough. Without one, each member explains the reason.
     Optional<String> leader = leader().map(claim -> claim.claim().sender().id());
     for (MemberAnswer answer : answers) {
       if (leader.map(answer.member().id()::equals).orElse(true)

@@ -18,12 +18,12 @@ import java.util.Optional;
  */
 record GroupMembers(ClusterReport report, Optional<StatusReply> source) {
 
-  static GroupMembers ask(Client client) throws InterruptedException {
-    ClusterReport report = client.askAll();
+  static GroupMembers query(Client client) throws InterruptedException {
+    ClusterReport report = client.queryAll();
     return new GroupMembers(
         report,
         client
-            .askLeader(report.namedLeader())
+            .queryLeader(report.namedLeader())
             .or(
                 () ->
                     report.replies().stream()

@@ -7,7 +7,7 @@ package io.github.election4j.cli.operator;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
-import io.github.election4j.cli.operator.ClusterReport.Question;
+import io.github.election4j.cli.operator.ClusterReport.Query;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import java.util.function.Function;
  */
 final class GroupsReport {
 
-  private static final int MOST_NAMES = 5;
+  private static final int MAX_NAMES = 5;
 
   private record Leader(String id, long term) {}
 
@@ -41,7 +41,8 @@ final class GroupsReport {
     static Column of(MemberAnswer answer) {
       return answer
           .status()
-          .map(told -> told.active() ? LEADS : told.leader().isPresent() ? FOLLOWS : NO_LEADER)
+          .map(
+              status -> status.active() ? LEADS : status.leader().isPresent() ? FOLLOWS : NO_LEADER)
           .orElse(NO_ANSWER);
     }
   }
@@ -63,14 +64,13 @@ final class GroupsReport {
   }
 
   /** With {@code all}, applies the {@link VoterCheck} to each group. Blocks. */
-  static GroupsReport ask(Client client, List<String> groups, boolean all)
+  static GroupsReport query(Client client, List<String> groups, boolean all)
       throws InterruptedException {
-    Question each = all ? MemberAnswer::askWithPeers : MemberAnswer::ask;
-    Question question = each.skippingSilent();
+    Query each = all ? MemberAnswer::askWithPeers : MemberAnswer::ask;
+    Query query = each.skippingUnreachable();
     return new GroupsReport(
         client.inEach(
-            groups,
-            group -> summarize(ClusterReport.survey(group, question), client.members(), all)),
+            groups, group -> summarize(ClusterReport.survey(group, query), client.members(), all)),
         all,
         client.replicas().isPresent());
   }
@@ -86,7 +86,7 @@ final class GroupsReport {
         all ? VoterCheck.cautions(report) : List.of());
   }
 
-  boolean isWell() {
+  boolean isHealthy() {
     return groups.values().stream()
         .allMatch(group -> group.leader().isPresent() && group.missing().isEmpty());
   }
@@ -124,16 +124,16 @@ final class GroupsReport {
     if (without.isEmpty()) {
       return "A majority agrees on a leader in each of %d groups".formatted(groups.size());
     }
-    List<String> unasked =
+    List<String> withoutAddress =
         members.values().stream()
             .filter(member -> member.address().isEmpty())
             .map(Member::id)
             .toList();
-    return unasked.isEmpty() || replicas
+    return withoutAddress.isEmpty() || replicas
         ? "%d of %d groups have no leader confirmed by a majority: %s"
             .formatted(without.size(), groups.size(), firstOf(without))
         : "Cannot confirm the leaders of %d of %d groups: the addresses of %s are unknown, because members hide addresses from other machines; add them with --member"
-            .formatted(without.size(), groups.size(), firstOf(unasked));
+            .formatted(without.size(), groups.size(), firstOf(withoutAddress));
   }
 
   /** Each sentence once, with the groups in which it holds. */
@@ -157,8 +157,8 @@ final class GroupsReport {
   }
 
   private static String firstOf(List<String> names) {
-    return String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
-        + (names.size() > MOST_NAMES ? ", ..." : "");
+    return String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())))
+        + (names.size() > MAX_NAMES ? ", ..." : "");
   }
 
   String toJson() {

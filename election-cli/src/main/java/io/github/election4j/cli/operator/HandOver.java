@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class HandOver {
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Client client;
   private final Optional<String> successor;
@@ -41,17 +41,17 @@ final class HandOver {
     ControlRequest request =
         successor.<ControlRequest>map(TransferRequest::new).orElseGet(ResignRequest::new);
     while (true) {
-      ClusterReport report = client.askAll();
+      ClusterReport report = client.queryAll();
       Optional<Member> named = report.namedLeader();
       if (named.filter(leader -> leader.address().isEmpty()).isPresent()) {
         // Fails at once, with the advice to give the address.
-        return client.tell(named.get(), request);
+        return client.execute(named.get(), request);
       }
       // Followers name a dead leader until their election timeout.
-      Optional<StatusReply> leader = client.askLeader(named);
+      Optional<StatusReply> leader = client.queryLeader(named);
       Answer answer;
       if (leader.isPresent()) {
-        answer = client.with(client.members(), timeLeft()).tell(named.orElseThrow(), request);
+        answer = client.with(client.members(), timeLeft()).execute(named.orElseThrow(), request);
         if (is(answer, Outcome.NOT_FINISHED)) {
           return awaitNext(leader.get(), answer);
         }
@@ -59,7 +59,7 @@ final class HandOver {
           return answer;
         }
       } else {
-        answer = named.map(HandOver::silentLeader).orElseGet(() -> Answer.noLeader(report));
+        answer = named.map(HandOver::unresponsiveLeader).orElseGet(() -> Answer.noLeader(report));
       }
       if (report.isRefusedByAll() || !pause()) {
         return answer;
@@ -74,7 +74,7 @@ final class HandOver {
             ClusterReport.known(client.members(), former.configuration()), client.timeout());
     while (pause()) {
       Optional<StatusReply> next =
-          all.askLeader(all.askAll().namedLeader()).filter(StatusReply::active);
+          all.queryLeader(all.queryAll().namedLeader()).filter(StatusReply::active);
       if (next.isPresent()) {
         String id = next.get().sender().id();
         String detail = "'%s' leads term %d".formatted(id, next.get().term());
@@ -86,7 +86,7 @@ final class HandOver {
     return unfinished;
   }
 
-  private static Answer silentLeader(Member leader) {
+  private static Answer unresponsiveLeader(Member leader) {
     return new Answer(
         Client.NO_ANSWER,
         "member '%s' at %s does not respond as the leader, although other members follow it; check election status"
@@ -101,15 +101,16 @@ final class HandOver {
   /** A command that leaves just before the deadline still gets the time for a reply. */
   private Duration timeLeft() {
     return Duration.ofNanos(
-        Math.max(deadlineNanos - System.nanoTime(), client.hasty().timeout().toNanos()));
+        Math.max(
+            deadlineNanos - System.nanoTime(), client.withSearchTimeout().timeout().toNanos()));
   }
 
   /** Returns false, without waiting, if the timeout is over. */
   private boolean pause() throws InterruptedException {
-    if (deadlineNanos - System.nanoTime() < PAUSE.toNanos()) {
+    if (deadlineNanos - System.nanoTime() < POLL_INTERVAL.toNanos()) {
       return false;
     }
-    new CountDownLatch(1).await(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+    new CountDownLatch(1).await(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
     return true;
   }
 }

@@ -15,7 +15,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.TlsOptions;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
-import io.github.election4j.cli.operator.ClusterReport.Question;
+import io.github.election4j.cli.operator.ClusterReport.Query;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.wire.ConfigurationId;
@@ -62,23 +62,23 @@ public final class HealthSubcommand extends Subcommand {
       throws UsageException, InterruptedException {
     Member member = member(arguments);
     List<String> groups = ClusterOptions.groups(arguments);
-    Demand demand = new Demand(arguments.has("ready"), arguments.has("voter"));
+    Requirement required = new Requirement(arguments.has("ready"), arguments.has("voter"));
     Verdict verdict;
     try (Client named = Client.of(List.of(member), arguments, 1, 5)) {
       Client first = arguments.has("groups") ? named.to(groups.getFirst()) : named;
       verdict =
           groups.size() > 1
-              ? checkAll(member, named, groups, demand)
-              : check(member, first, MemberAnswer::ask, demand);
+              ? checkAll(member, named, groups, required)
+              : check(member, first, MemberAnswer::ask, required);
     }
     terminal.print(PlainText.line(verdict.text()));
-    return verdict.well() ? EXIT_DONE : EXIT_NOT_DONE;
+    return verdict.healthy() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 
-  private record Verdict(boolean well, String text) {}
+  private record Verdict(boolean healthy, String text) {}
 
   /** What a probe requires of a live member: a known leader, a vote, or both. */
-  private record Demand(boolean leader, boolean vote) {
+  private record Requirement(boolean leader, boolean vote) {
 
     boolean isReadiness() {
       return leader || vote;
@@ -86,16 +86,17 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /** One failed group is enough for "not live", because only a restart brings it back. */
-  private static Verdict checkAll(Member member, Client client, List<String> groups, Demand demand)
+  private static Verdict checkAll(
+      Member member, Client client, List<String> groups, Requirement required)
       throws InterruptedException {
-    Question each = MemberAnswer::ask;
-    Question question = each.skippingSilent();
+    Query each = MemberAnswer::ask;
+    Query query = each.skippingUnreachable();
     Map<String, Verdict> verdicts =
-        client.inEach(groups, group -> check(member, group, question, demand));
+        client.inEach(groups, group -> check(member, group, query, required));
     List<String> failing =
-        groups.stream().filter(group -> !requireNonNull(verdicts.get(group)).well()).toList();
+        groups.stream().filter(group -> !requireNonNull(verdicts.get(group)).healthy()).toList();
     if (failing.isEmpty()) {
-      String word = demand.isReadiness() ? "ready" : "live";
+      String word = required.isReadiness() ? "ready" : "live";
       return new Verdict(
           true, "%s: '%s' in each of %d groups".formatted(word, member.id(), groups.size()));
     }
@@ -103,11 +104,11 @@ public final class HealthSubcommand extends Subcommand {
     return new Verdict(false, first.text() + "; " + GroupsReport.where(failing, groups.size()));
   }
 
-  private static Verdict check(Member member, Client client, Question question, Demand demand)
+  private static Verdict check(Member member, Client client, Query query, Requirement required)
       throws InterruptedException {
-    boolean ready = demand.isReadiness();
+    boolean ready = required.isReadiness();
     long start = System.nanoTime();
-    MemberAnswer answer = question.ask(member, client);
+    MemberAnswer answer = query.send(member, client);
     if (ready && answer.hasLostVote()) {
       return new Verdict(
           false, "not ready: '%s' %s".formatted(member.id(), MemberAnswer.LOST_VOTE));
@@ -119,25 +120,28 @@ public final class HealthSubcommand extends Subcommand {
               .formatted(describe(answer)));
     }
     Optional<String> noVoter =
-        answer.status().filter(status -> demand.vote()).flatMap(HealthSubcommand::whyNoVoter);
+        answer.status().filter(status -> required.vote()).flatMap(HealthSubcommand::whyNoVoter);
     if (noVoter.isPresent()) {
       return new Verdict(false, "not ready: '%s' %s".formatted(member.id(), noVoter.get()));
     }
     Duration left = client.timeout().minusNanos(System.nanoTime() - start);
     // Members explain problems only to callers whose admin commands they accept.
     Optional<String> diagnosis =
-        demand.leader() && left.isPositive()
+        required.leader() && left.isPositive()
             ? answer.withPeers(client.with(List.of(), left)).peers().flatMap(PeersReply::diagnosis)
             : Optional.empty();
     boolean refused = !ready && answer.silence().map(Client.NoAnswer::refusal).orElse(false);
     // A member that refuses to answer is live, too.
-    boolean well =
+    boolean healthy =
         refused
             || (diagnosis.isEmpty()
-                && answer.status().filter(status -> isWell(status, demand.leader())).isPresent());
+                && answer
+                    .status()
+                    .filter(status -> isHealthy(status, required.leader()))
+                    .isPresent());
     return new Verdict(
-        well,
-        (well ? "" : "not ")
+        healthy,
+        (healthy ? "" : "not ")
             + (ready ? "ready: " : refused ? "live (it refused the request): " : "live: ")
             + diagnosis.orElseGet(() -> describe(answer)));
   }
@@ -163,7 +167,7 @@ public final class HealthSubcommand extends Subcommand {
         : Optional.empty();
   }
 
-  private static boolean isWell(StatusReply status, boolean needsLeader) {
+  private static boolean isHealthy(StatusReply status, boolean needsLeader) {
     return switch (status.role()) {
       case CLOSED, FAILED -> false;
       case LEADER -> !needsLeader || status.active();
@@ -185,7 +189,7 @@ public final class HealthSubcommand extends Subcommand {
     return "'%s' is %s in term %d, and knows %s".formatted(id, role, status.term(), leader);
   }
 
-  /** {@code ELECTION_MEMBERS} may name several members, but a probe asks one. */
+  /** {@code ELECTION_MEMBERS} may name several members, but a probe checks one. */
   private static Member member(Arguments arguments) throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     if (replicas.isPresent()) {

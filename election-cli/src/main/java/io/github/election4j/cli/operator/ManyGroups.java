@@ -50,19 +50,19 @@ final class ManyGroups {
   private final AtomicInteger timeouts = new AtomicInteger();
   private final AtomicInteger done = new AtomicInteger();
 
-  /** Asks each group for its members. Blocks. */
+  /** Queries the members of each group. Blocks. */
   ManyGroups(Client given, List<String> groups, boolean json, Terminal terminal)
       throws InterruptedException {
-    this.client = withoutSilent(given.to(groups.getFirst()));
+    this.client = withoutUnreachable(given.to(groups.getFirst()));
     this.groups = groups;
     this.json = json;
     this.terminal = terminal;
-    found = client.inEach(groups, GroupMembers::ask);
+    found = client.inEach(groups, GroupMembers::query);
   }
 
   /** A machine that is gone would cost a timeout in each group. */
-  private static Client withoutSilent(Client client) throws InterruptedException {
-    ClusterReport report = client.askAll();
+  private static Client withoutUnreachable(Client client) throws InterruptedException {
+    ClusterReport report = client.queryAll();
     List<Member> present =
         report.answers().stream()
             .filter(answer -> answer.silence().map(Client.NoAnswer::refusal).orElse(true))
@@ -93,7 +93,7 @@ final class ManyGroups {
       terminal.print(table.toString());
     }
     if (!json) {
-      tellFailures(failed);
+      printFailures(failed);
     }
     return failed.isEmpty() ? Subcommand.EXIT_DONE : Subcommand.EXIT_NOT_DONE;
   }
@@ -138,7 +138,7 @@ final class ManyGroups {
         && current.values().stream()
             .flatMap(List::stream)
             .noneMatch(member -> member.id().equals(command.id()))) {
-      terminal.tell(
+      terminal.printMessage(
           "election members: '%s' is not a member of any of the groups; it was already removed, or the id is mistyped"
               .formatted(command.id()));
     }
@@ -182,7 +182,7 @@ final class ManyGroups {
         terminal.print(
             "%d of %d groups have the requested members".formatted(count, groups.size()));
       }
-    } else if (MembersChange.PASSING.contains(answer.outcome())) {
+    } else if (MembersChange.RETRYABLE.contains(answer.outcome())) {
       timeouts.incrementAndGet();
     }
     if (json) {
@@ -198,7 +198,7 @@ final class ManyGroups {
     String summary =
         "%d of %d groups have the requested members".formatted(done.get(), groups.size());
     if (!json) {
-      tellFailures(failed);
+      printFailures(failed);
     }
     String outcome = (failed.isEmpty() ? answers : failed).values().iterator().next().outcome();
     return new Answer(outcome, summary + advice(failed), Optional.empty())
@@ -220,7 +220,7 @@ final class ManyGroups {
   }
 
   /** One message for each outcome and leader, with the detail of the first such group. */
-  private void tellFailures(Map<String, Answer> failed) {
+  private void printFailures(Map<String, Answer> failed) {
     Map<List<Object>, List<Map.Entry<String, Answer>>> alike = new LinkedHashMap<>();
     for (Map.Entry<String, Answer> entry : failed.entrySet()) {
       List<Object> kind = List.of(entry.getValue().outcome(), entry.getValue().member());
@@ -229,7 +229,7 @@ final class ManyGroups {
     for (List<Map.Entry<String, Answer>> entries : alike.values()) {
       List<String> names = entries.stream().limit(NAMED_GROUPS).map(Map.Entry::getKey).toList();
       int more = entries.size() - names.size();
-      terminal.tell(
+      terminal.printMessage(
           Table.fit(
               "election members: %s%s: %s"
                   .formatted(

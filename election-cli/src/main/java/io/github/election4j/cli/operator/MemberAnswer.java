@@ -58,7 +58,7 @@ record MemberAnswer(
   private static MemberAnswer askStatus(Member member, Client client) throws InterruptedException {
     long start = System.nanoTime();
     try {
-      Reply reply = client.ask(member, new StatusRequest());
+      Reply reply = client.call(member, new StatusRequest());
       if (!(reply instanceof StatusReply status)) {
         throw new IOException("its reply is not a status");
       }
@@ -105,7 +105,8 @@ record MemberAnswer(
   /** Adds the member's view of the others, if it accepts this client's admin commands. Blocks. */
   MemberAnswer withPeers(Client client) throws InterruptedException {
     try {
-      return status.isPresent() && client.ask(member, new PeersRequest()) instanceof PeersReply told
+      return status.isPresent()
+              && client.call(member, new PeersRequest()) instanceof PeersReply told
           ? with(told)
           : this;
     } catch (IOException noAnswer) {

@@ -30,25 +30,25 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Sends a change of the members to one leader after the other, until it is complete. It asks for
+ * Sends a change of the members to one leader after the other, until it is complete. It requests
  * the {@link Removal} of a healthy voter only when the leader can do it at once, and withdraws the
  * request if it fails nevertheless.
  */
 final class MembersChange {
 
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
   /** The interval for reading the configuration while the leader works. */
-  private static final Duration LOOK = Duration.ofMillis(20);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
   /** With less time left, no new attempt starts. */
-  private static final Duration TOO_LITTLE = Duration.ofMillis(100);
+  private static final Duration MIN_ATTEMPT_TIME = Duration.ofMillis(100);
 
-  /** With less time left, a leader that is still working is not asked again. */
-  private static final Duration ANOTHER_TURN = Duration.ofSeconds(1);
+  /** With less time left, a leader that is still working gets no further request. */
+  private static final Duration MIN_REQUEST_TIMEOUT = Duration.ofSeconds(1);
 
   /** The longest request, after which the leader is searched anew. */
-  private static final Duration TURN = Duration.ofSeconds(3);
+  private static final Duration MAX_REQUEST_TIMEOUT = Duration.ofSeconds(3);
 
   /** Of the last request, one part in so many is kept for the answer. */
   private static final int RESERVE = 10;
@@ -61,7 +61,7 @@ final class MembersChange {
   static final String NOT_FINISHED = Values.word(Outcome.NOT_FINISHED);
 
   /** The outcomes after which another attempt may succeed. */
-  static final Set<String> PASSING =
+  static final Set<String> RETRYABLE =
       Set.of(
           Client.NO_LEADER,
           Client.NO_ANSWER,
@@ -75,8 +75,8 @@ final class MembersChange {
    * @param rank gives the wanted members their priorities
    * @param votes whether the member to replace is a voter in some group. Where it is an observer,
    *     an interrupted command has then left it so
-   * @param refusals the answer of each leader that takes no admin commands from this machine. It is
-   *     not asked again, because it logs each refusal
+   * @param refusals the answer of each leader that takes no admin commands from this machine. It
+   *     gets no further request, because it logs each refusal
    */
   record Batch(UnaryOperator<List<Member>> rank, boolean votes, Map<String, Answer> refusals) {}
 
@@ -88,7 +88,7 @@ final class MembersChange {
   private Client client;
   private List<Member> wanted = List.of();
   private boolean begun;
-  private boolean hopeless;
+  private boolean allUnreachable;
 
   /** Whether a member that is to be added again must first be removed. */
   private boolean removing;
@@ -116,7 +116,7 @@ final class MembersChange {
     if (!postponed.isEmpty() && answer.isDone()) {
       answer = attemptUntilDecided();
     }
-    if (!postponed.isEmpty() && (answer.isDone() || PASSING.contains(answer.outcome()))) {
+    if (!postponed.isEmpty() && (answer.isDone() || RETRYABLE.contains(answer.outcome()))) {
       // The preparation is done twice only if another operator has undone it.
       answer =
           new Answer(
@@ -136,11 +136,11 @@ final class MembersChange {
    * A leader continues a change until it gets another one, so it is given one without a removal.
    */
   private Answer withdraw(Answer failure) throws InterruptedException {
-    Client patient = client.with(client.members(), TURN);
+    Client withdrawing = client.with(client.members(), MAX_REQUEST_TIMEOUT);
     for (int attempt = 0; attempt < WITHDRAWAL_ATTEMPTS; attempt++) {
-      ClusterReport report = patient.askAll();
+      ClusterReport report = withdrawing.queryAll();
       Optional<Member> leader = report.namedLeader().map(named -> withAddress(named, report));
-      Optional<StatusReply> status = patient.askLeader(leader);
+      Optional<StatusReply> status = withdrawing.queryLeader(leader);
       if (status.isEmpty()) {
         continue;
       }
@@ -152,7 +152,8 @@ final class MembersChange {
       // A member that was removed only to be added again must not stay out.
       List<Member> members =
           leavers.isEmpty() ? command.from(current) : MembersCommand.membersOf(current);
-      Answer answer = patient.tell(leader.orElseThrow(), request(members, current, ANOTHER_TURN));
+      Answer answer =
+          withdrawing.execute(leader.orElseThrow(), request(members, current, MIN_REQUEST_TIMEOUT));
       if (answer.isDone() && leavers.isEmpty()) {
         return answer;
       }
@@ -163,7 +164,7 @@ final class MembersChange {
         return new Answer(
             failure.outcome(),
             "the change of the members is not finished, so the removal of %s was withdrawn; the remaining voters need a majority and an eligible member: check election status --all, then repeat the command%s"
-                .formatted(Removal.names(leavers), whoIsSilent()),
+                .formatted(Removal.names(leavers), describeUnreachable()),
             failure.member());
       }
     }
@@ -181,27 +182,29 @@ final class MembersChange {
     deadlineNanos = System.nanoTime() + timeout.toNanos();
     client = client.with(client.members(), timeout);
     Answer answer = attempt();
-    // The last answer of the leader says more than a timeout of one more request.
-    while (PASSING.contains(answer.outcome())
-        && !hopeless
-        && remaining().compareTo(answer.outcome().equals(NOT_FINISHED) ? ANOTHER_TURN : TOO_LITTLE)
+    // The last answer of the leader explains more than a timeout of one more request.
+    while (RETRYABLE.contains(answer.outcome())
+        && !allUnreachable
+        && remaining()
+                .compareTo(
+                    answer.outcome().equals(NOT_FINISHED) ? MIN_REQUEST_TIMEOUT : MIN_ATTEMPT_TIME)
             > 0) {
-      new CountDownLatch(1).await(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+      new CountDownLatch(1).await(RETRY_DELAY.toNanos(), TimeUnit.NANOSECONDS);
       answer = attempt();
     }
-    if (!begun || !PASSING.contains(answer.outcome())) {
+    if (!begun || !RETRYABLE.contains(answer.outcome())) {
       return answer;
     }
     String more =
         answer.outcome().equals(NOT_FINISHED)
-            ? whoIsSilent()
+            ? describeUnreachable()
             : "; the change may be in progress: check election members list";
     return new Answer(answer.outcome(), answer.detail() + more, answer.member());
   }
 
   private Answer attempt() throws InterruptedException {
-    ClusterReport report = client.askAll();
-    hopeless = report.replies().isEmpty() && !begun;
+    ClusterReport report = client.queryAll();
+    allUnreachable = report.replies().isEmpty() && !begun;
     Optional<Member> leader = report.namedLeader().map(named -> withAddress(named, report));
     if (leader.isPresent() && leader.get().address().isEmpty()) {
       String id = leader.get().id();
@@ -211,19 +214,19 @@ final class MembersChange {
               .formatted(id),
           Optional.of(id));
     }
-    Optional<StatusReply> status = client.askLeader(leader);
+    Optional<StatusReply> status = client.queryLeader(leader);
     if (status.isEmpty()) {
       return Answer.noLeader(report);
     }
     if (batch.isEmpty()) {
       steps.accept(status.get());
     }
-    return tell(
+    return requestChange(
         MemberAnswer.reached(leader.orElseThrow(), status.get(), Duration.ZERO),
         withAddresses(status.get().configuration(), report));
   }
 
-  /** Members hide addresses from other machines, but one on this machine may have told them. */
+  /** Members hide addresses from other machines, but one on this machine may have revealed them. */
   private static Member withAddress(Member leader, ClusterReport report) {
     return report.replies().stream()
         .flatMap(reply -> reply.configuration().member(leader.id()).stream())
@@ -242,13 +245,14 @@ final class MembersChange {
         .orElse(current);
   }
 
-  private Answer tell(MemberAnswer found, Configuration current) throws InterruptedException {
+  private Answer requestChange(MemberAnswer found, Configuration current)
+      throws InterruptedException {
     Member leader = found.member();
     UpdateMembersRequest request;
     Removal removal;
     try {
       if (!begun) {
-        command.requireSense(current, batch.isPresent());
+        command.requireApplicable(current, batch.isPresent());
         if (batch.filter(Batch::votes).isEmpty()) {
           command.requireSameVote(current);
         }
@@ -258,21 +262,25 @@ final class MembersChange {
         }
       }
       Duration left = remaining();
-      Duration longest = TURN.multipliedBy(2);
+      Duration limit = MAX_REQUEST_TIMEOUT.multipliedBy(2);
       List<Member> known = ClusterReport.known(client.members(), current);
-      client = client.with(known, left.compareTo(longest) < 0 ? left : longest);
+      client = client.with(known, left.compareTo(limit) < 0 ? left : limit);
       // With set, a repeated request must treat the same members as new.
       wanted = begun && command.verb() == Verb.SET ? wanted : wantedAfter(current);
       removal = new Removal(current, wanted);
-      MemberAnswer view = removal.leavers().isEmpty() ? found : found.withPeers(client.hasty());
+      MemberAnswer view =
+          removal.leavers().isEmpty() ? found : found.withPeers(client.withSearchTimeout());
       Optional<List<Member>> preparation = removal.preparation(view);
       postponed = preparation.isPresent() ? removal.healthyLeavers(view) : List.of();
       Optional<String> obstacle = removal.obstacle(view);
       if (preparation.isEmpty() && obstacle.isPresent()) {
         return new Answer(NOT_FINISHED, obstacle.get(), Optional.of(leader.id()));
       }
-      Duration turn = left.compareTo(TURN) < 0 ? left.minus(left.dividedBy(RESERVE)) : TURN;
-      request = request(preparation.orElse(wanted), current, turn);
+      Duration requestTimeout =
+          left.compareTo(MAX_REQUEST_TIMEOUT) < 0
+              ? left.minus(left.dividedBy(RESERVE))
+              : MAX_REQUEST_TIMEOUT;
+      request = request(preparation.orElse(wanted), current, requestTimeout);
     } catch (IllegalArgumentException impossible) {
       return new Answer(
           Values.word(Outcome.INVALID),
@@ -281,19 +289,19 @@ final class MembersChange {
     }
     Answer answer =
         batch.isPresent()
-            ? tellOnce(leader, request, current, batch.get().refusals())
-            : tellAndWatch(leader, request);
+            ? executeUnlessRefused(leader, request, current, batch.get().refusals())
+            : executeAndWatch(leader, request);
     begun |= !answer.outcome().equals(Values.word(Outcome.OUTDATED));
     if (answer.isDone()) {
       requested = List.of();
     } else if (postponed.isEmpty()
         && !removal.leavers().isEmpty()
-        && PASSING.contains(answer.outcome())) {
+        && RETRYABLE.contains(answer.outcome())) {
       requested = removal.leavers();
     }
     if (answer.isDone() && batch.isEmpty()) {
       // The last steps may be faster than the interval.
-      client.askLeader(client.askAll().namedLeader()).ifPresent(steps);
+      client.queryLeader(client.queryAll().namedLeader()).ifPresent(steps);
     }
     return answer;
   }
@@ -308,12 +316,12 @@ final class MembersChange {
             .member(given.id())
             .filter(known -> known.voter() && known.isAt(given.address()))
             .isPresent()
-        && MemberAnswer.ask(given, client.hasty())
+        && MemberAnswer.ask(given, client.withSearchTimeout())
             .status()
             .filter(own -> own.role() != MemberRole.OBSERVER)
             .filter(own -> own.configuration().id().equals(current.id()))
             .isPresent()
-        && !MemberAnswer.askWithPeers(leader, client.hasty()).deniesVoteOf(given.id());
+        && !MemberAnswer.askWithPeers(leader, client.withSearchTimeout()).deniesVoteOf(given.id());
   }
 
   private List<Member> wantedAfter(Configuration current) {
@@ -325,9 +333,11 @@ final class MembersChange {
   }
 
   private static UpdateMembersRequest request(
-      List<Member> members, Configuration current, Duration turn) {
+      List<Member> members, Configuration current, Duration requestTimeout) {
     return new UpdateMembersRequest(
-        members.stream().map(MembersChange::toWire).toList(), current.id(), turn.toNanos());
+        members.stream().map(MembersChange::toWire).toList(),
+        current.id(),
+        requestTimeout.toNanos());
   }
 
   private static ConfigurationMember toWire(Member member) {
@@ -343,14 +353,14 @@ final class MembersChange {
    * A refusal does not matter if the group has the wanted members. So a command that is run on each
    * machine in turn succeeds on the last one.
    */
-  private Answer tellOnce(
+  private Answer executeUnlessRefused(
       Member leader,
       UpdateMembersRequest request,
       Configuration current,
       Map<String, Answer> refusals)
       throws InterruptedException {
     Answer refusal = refusals.get(leader.id());
-    Answer answer = refusal == null ? client.tell(leader, request) : refusal;
+    Answer answer = refusal == null ? client.execute(leader, request) : refusal;
     if (!answer.outcome().equals(NOT_ALLOWED)) {
       return answer;
     }
@@ -363,26 +373,26 @@ final class MembersChange {
         : answer;
   }
 
-  private Answer tellAndWatch(Member leader, UpdateMembersRequest request)
+  private Answer executeAndWatch(Member leader, UpdateMembersRequest request)
       throws InterruptedException {
-    FutureTask<Answer> work = new FutureTask<>(() -> client.tell(leader, request));
-    Thread.ofVirtual().name("tell-" + leader.id()).start(work);
+    FutureTask<Answer> work = new FutureTask<>(() -> client.execute(leader, request));
+    Thread.ofVirtual().name("change-members-" + leader.id()).start(work);
     while (true) {
       try {
-        return work.get(LOOK.toNanos(), TimeUnit.NANOSECONDS);
-      } catch (TimeoutException goesOn) {
-        client.askLeader(Optional.of(leader)).ifPresent(steps);
+        return work.get(POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException stillRunning) {
+        client.queryLeader(Optional.of(leader)).ifPresent(steps);
       } catch (ExecutionException mistake) {
         throw new IllegalStateException(mistake.getCause());
       }
     }
   }
 
-  private String whoIsSilent() throws InterruptedException {
+  private String describeUnreachable() throws InterruptedException {
     List<Member> members = wanted.stream().map(to -> Member.of(to.id(), to.address())).toList();
-    List<String> silent =
-        ClusterReport.ask(client.with(members, Duration.ofSeconds(1)), false).silent();
-    return silent.isEmpty() ? "" : "; no reply from " + String.join("; ", silent);
+    List<String> unreachable =
+        ClusterReport.query(client.with(members, Duration.ofSeconds(1)), false).unreachable();
+    return unreachable.isEmpty() ? "" : "; no reply from " + String.join("; ", unreachable);
   }
 
   private Duration remaining() {

@@ -44,7 +44,7 @@ record MembersCommand(
    * @param ofMany a removed member is no fault then, because an interrupted command leaves groups
    *     in which it is finished
    */
-  void requireSense(Configuration current, boolean ofMany) {
+  void requireApplicable(Configuration current, boolean ofMany) {
     boolean needsMember =
         switch (verb) {
           case MOVE -> true;

@@ -175,7 +175,7 @@ public final class MembersSubcommand extends Subcommand {
   }
 
   private int list(Client client, boolean json, Terminal terminal) throws InterruptedException {
-    GroupMembers members = GroupMembers.ask(client);
+    GroupMembers members = GroupMembers.query(client);
     if (members.source().isEmpty()) {
       return Client.Answer.noLeader(members.report()).print(name(), json, terminal);
     }

@@ -88,7 +88,7 @@ public final class RecoverSubcommand extends Subcommand {
       }
       throw new UsageException(String.join("; ", faults));
     } catch (ElectionException failed) {
-      terminal.tell("election recover: " + UsageException.describe(failed));
+      terminal.printMessage("election recover: " + UsageException.describe(failed));
       return EXIT_NOT_DONE;
     }
   }

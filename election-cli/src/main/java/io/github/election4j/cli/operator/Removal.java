@@ -44,7 +44,7 @@ record Removal(Configuration current, List<Member> wanted) {
         .toList();
   }
 
-  /** The members to ask for first: new and moved voters beside the healthy leavers. */
+  /** The members to request first: new and moved voters beside the healthy leavers. */
   Optional<List<Member>> preparation(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);
     if (kept.isEmpty() || wantedVoters().stream().allMatch(this::votesAlready)) {
@@ -69,15 +69,15 @@ record Removal(Configuration current, List<Member> wanted) {
   Optional<String> obstacle(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);
     List<String> voters = wantedVoters().stream().map(Member::id).toList();
-    List<String> silent = voters.stream().filter(id -> !leader.hears(id)).toList();
-    int heard = voters.size() - silent.size();
+    List<String> unreachable = voters.stream().filter(id -> !leader.hears(id)).toList();
+    int reachable = voters.size() - unreachable.size();
     // Without any voter the request is invalid, which the leader explains.
-    if (kept.isEmpty() || voters.isEmpty() || heard > voters.size() / 2) {
+    if (kept.isEmpty() || voters.isEmpty() || reachable > voters.size() / 2) {
       return Optional.empty();
     }
     return Optional.of(
         "%s, because only %d of the %d remaining voters would count; expected a majority: first start, repair or remove '%s', then repeat the command"
-            .formatted(keep(kept), heard, voters.size(), String.join("', '", silent)));
+            .formatted(keep(kept), reachable, voters.size(), String.join("', '", unreachable)));
   }
 
   /** For example "'c' keeps its vote". */

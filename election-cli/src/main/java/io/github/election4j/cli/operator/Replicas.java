@@ -69,7 +69,7 @@ final class Replicas {
     return new SocketTransport().addressFault(text).isEmpty();
   }
 
-  /** The replica that a probe asks: the one that the options name, or that of this machine. */
+  /** The replica that a probe checks: the one that the options name, or that of this machine. */
   static Member own(ReplicaList list, Arguments arguments) throws UsageException {
     if (arguments.has("replica-address")) {
       return named(list, List.of(), arguments, "replica-address");

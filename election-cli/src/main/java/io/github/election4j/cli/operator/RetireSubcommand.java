@@ -56,7 +56,7 @@ public final class RetireSubcommand extends Subcommand {
           ? retireOthers(state, given, terminal)
           : retire(state, given, terminal);
     } catch (ElectionException failed) {
-      terminal.tell("election retire: " + UsageException.describe(failed));
+      terminal.printMessage("election retire: " + UsageException.describe(failed));
       return EXIT_NOT_DONE;
     }
   }
@@ -65,7 +65,7 @@ public final class RetireSubcommand extends Subcommand {
     List<String> onRecord = Election.groupsOnRecord(state);
     onRecord.forEach(terminal::print);
     if (onRecord.isEmpty()) {
-      terminal.tell("election retire: no group is stored in '%s'".formatted(state));
+      terminal.printMessage("election retire: no group is stored in '%s'".formatted(state));
     }
     return EXIT_DONE;
   }
@@ -75,7 +75,7 @@ public final class RetireSubcommand extends Subcommand {
     // A mistyped name would retire the group that it was meant to keep.
     List<String> unknown = without(kept, onRecord);
     if (!unknown.isEmpty()) {
-      terminal.tell(
+      terminal.printMessage(
           "election retire: nothing was retired: --all-except names %s, not found in '%s'; correct or remove the name (--list prints the stored groups)"
               .formatted(GroupNames.some(unknown), state));
       return EXIT_NOT_DONE;
@@ -87,7 +87,7 @@ public final class RetireSubcommand extends Subcommand {
     List<String> retired = Election.retire(state, groups);
     List<String> unknown = without(groups, retired);
     if (!unknown.isEmpty()) {
-      terminal.tell(
+      terminal.printMessage(
           "election retire: not found in '%s': %s".formatted(state, GroupNames.some(unknown)));
     }
     terminal.print(

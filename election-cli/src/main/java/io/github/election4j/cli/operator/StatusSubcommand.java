@@ -86,9 +86,9 @@ public final class StatusSubcommand extends Subcommand {
       throw new UsageException("--every requires --watch");
     }
     if (groups.size() > 1) {
-      GroupsReport report = GroupsReport.ask(client, groups, all);
+      GroupsReport report = GroupsReport.query(client, groups, all);
       terminal.print(arguments.has("json") ? report.toJson() : report.toText());
-      return report.isWell() ? EXIT_DONE : EXIT_NOT_DONE;
+      return report.isHealthy() ? EXIT_DONE : EXIT_NOT_DONE;
     }
     ClusterReport report = ClusterReport.survey(client);
     if (!all) {
@@ -103,7 +103,7 @@ public final class StatusSubcommand extends Subcommand {
     return missing.isEmpty() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 
-  /** Asks the members repeatedly, and shows a page on a terminal, else a line for each change. */
+  /** Polls the members, and shows a page on a terminal, else a line for each change. */
   private record StatusWatch(Client client, Duration every) {
 
     /** The number of lines that fit the smallest usual terminal. */
@@ -111,15 +111,15 @@ public final class StatusSubcommand extends Subcommand {
 
     void run(Terminal terminal, boolean json) throws InterruptedException {
       boolean page = !json && terminal.canRedraw();
-      List<Member> asked = client.members();
+      List<Member> targets = client.members();
       Map<String, String> known = Map.of();
       List<String> latest = new ArrayList<>();
       while (terminal.isRead()) {
-        ClusterReport report = ClusterReport.survey(client.with(asked, client.timeout()));
-        asked = withFound(asked, report);
-        client.connections().keepOnly(asked);
+        ClusterReport report = ClusterReport.survey(client.with(targets, client.timeout()));
+        targets = withFound(targets, report);
+        client.connections().keepOnly(targets);
         Instant now = Instant.now();
-        Map<String, String> seen = standings(report);
+        Map<String, String> seen = states(report);
         List<String> changes = changes(known, seen);
         if (page) {
           String time = Timestamps.timeOfDay(now).substring(0, 8);
@@ -138,18 +138,20 @@ public final class StatusSubcommand extends Subcommand {
       }
     }
 
-    /** Others that the answers name are asked, too, even after the named member has died. */
-    private List<Member> withFound(List<Member> asked, ClusterReport report) {
-      List<Member> told =
+    /** Others that the answers name are polled, too, even after the named member has died. */
+    private List<Member> withFound(List<Member> targets, ClusterReport report) {
+      List<Member> mentioned =
           report.answers().stream().flatMap(answer -> answer.knows().stream()).toList();
       Map<String, Member> all = new LinkedHashMap<>();
       client.listed().forEach(member -> all.put(member.id(), member));
-      told.forEach(member -> all.putIfAbsent(member.id(), member));
-      return told.isEmpty() && client.replicas().isEmpty() ? asked : List.copyOf(all.values());
+      mentioned.forEach(member -> all.putIfAbsent(member.id(), member));
+      return mentioned.isEmpty() && client.replicas().isEmpty()
+          ? targets
+          : List.copyOf(all.values());
     }
 
     /** A sentence about each member, by id, and about the whole cluster. */
-    private static Map<String, String> standings(ClusterReport report) {
+    private static Map<String, String> states(ClusterReport report) {
       Map<String, String> seen = new LinkedHashMap<>();
       for (MemberAnswer answer : report.answers()) {
         String id = answer.member().id();

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /**
  * The condition of {@code status --all} in one group: there is a leader, every voter of its
  * configuration follows it with a vote that counts, and a majority and an eligible member remain
- * without any one voter. A cluster that is too small for one of the last two is not asked for it,
+ * without any one voter. A cluster that is too small for one of the last two is exempt from it,
  * because it could never be restarted.
  */
 final class VoterCheck {
@@ -134,7 +134,7 @@ final class VoterCheck {
     List<String> cautions = new ArrayList<>();
     List<MemberAnswer> candidates = candidates(current.get(), report);
     if (current.get().voterCount() < REDUNDANT_VOTERS) {
-      // A replica that stops in order passes its vote on.
+      // A replica that shuts down gracefully passes its vote on.
       if (!report.isOfReplicas()) {
         cautions.add(
             "with fewer than %d voters, there is no leader while one is stopped"
@@ -191,7 +191,7 @@ final class VoterCheck {
     if (id.equals(leaderId)) {
       return Optional.empty();
     }
-    Optional<String> trouble = answerOf(leaderId, report).flatMap(told -> told.troubleWith(id));
+    Optional<String> trouble = answerOf(leaderId, report).flatMap(view -> view.troubleWith(id));
     if (trouble.isPresent()) {
       return Optional.of("is not counted by the leader: " + trouble.get());
     }
@@ -207,7 +207,7 @@ final class VoterCheck {
     return answer
         .peers()
         .flatMap(PeersReply::diagnosis)
-        .map(unheard -> "receives no heartbeats from the leader");
+        .map(diagnosis -> "receives no heartbeats from the leader");
   }
 
   private static Optional<MemberAnswer> answerOf(String id, ClusterReport report) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A Linux control group (version 2) with all processes that a program starts. The kernel tells
+ * A Linux control group (version 2) with all processes that a program starts. The kernel reports
  * whether it is empty, and kills all at once, even those of other users. To create it needs a
  * permission, such as {@code Delegate=yes} of systemd.
  */

@@ -39,8 +39,8 @@ public final class GatedProgram {
       """
           .formatted(InheritedPipe.DESCRIPTOR);
 
-  private static final int LONGEST_LINE = 65_536;
-  private static final Duration LAST_OUTPUT = Duration.ofMillis(100);
+  private static final int MAX_LINE_BYTES = 65_536;
+  private static final Duration OUTPUT_TIMEOUT = Duration.ofMillis(100);
   private static final String DEFAULT_PATH = "/usr/bin:/bin";
 
   /** Names of variables that every shell passes on; dash and busybox drop others. */
@@ -146,7 +146,7 @@ public final class GatedProgram {
   /** Waits until the last output is passed on, but only briefly if the output is not read. */
   public void awaitOutput() throws InterruptedException {
     if (relay.isPresent()) {
-      relay.get().join(LAST_OUTPUT);
+      relay.get().join(OUTPUT_TIMEOUT);
     }
   }
 
@@ -180,7 +180,7 @@ public final class GatedProgram {
         if (next >= 0) {
           line.write(next);
         }
-        boolean unfinished = next < 0 ? line.size() > 0 : line.size() == LONGEST_LINE;
+        boolean unfinished = next < 0 ? line.size() > 0 : line.size() == MAX_LINE_BYTES;
         if (next == '\n' || unfinished) {
           if (next != '\n') {
             line.write('\n');

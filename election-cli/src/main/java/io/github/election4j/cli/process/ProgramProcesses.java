@@ -25,13 +25,13 @@ import java.util.stream.Stream;
 public final class ProgramProcesses {
 
   /** How long processes may take to end after SIGKILL before they are reported. */
-  public static final Duration AFTER_FORCE = Duration.ofMillis(750);
+  public static final Duration KILL_TIMEOUT = Duration.ofMillis(750);
 
   /** How often to search for invisible processes, because each search starts a process. */
-  private static final long LOOK_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long SEARCH_INTERVAL_NANOS = Duration.ofMillis(100).toNanos();
 
   /** The capability SYS_PTRACE, with which all processes are visible. */
-  private static final int SEES_ALL = 19;
+  private static final int CAP_SYS_PTRACE = 19;
 
   /** On macOS the listing of processes fails now and then, while their number grows. */
   private static final int LISTING_ATTEMPTS = 10;
@@ -40,7 +40,7 @@ public final class ProgramProcesses {
     ENDED,
     ENDING,
     /** SIGKILL was sent long ago, and some processes may still run. */
-    STUBBORN
+    STUCK
   }
 
   private final long program;
@@ -50,11 +50,11 @@ public final class ProgramProcesses {
   private final LongFunction<Optional<ProcessHandle>> processes;
   private final boolean canHide;
 
-  /** The known processes. Each look adds new ones. */
+  /** The known processes. Each check adds new ones. */
   private final Set<ProcessHandle> found = new LinkedHashSet<>();
 
-  private Optional<Long> lookedAtNanos = Optional.empty();
-  private boolean groupWasAsked;
+  private Optional<Long> searchedAtNanos = Optional.empty();
+  private boolean groupTerminated;
   private boolean byForce;
 
   /** Whether a process was signalled although its children could not be listed. */
@@ -93,7 +93,7 @@ public final class ProgramProcesses {
       controlGroup.ifPresent(ControlGroup::delete);
       return Progress.ENDED;
     }
-    return forcedForNanos < AFTER_FORCE.toNanos() ? Progress.ENDING : Progress.STUBBORN;
+    return forcedForNanos < KILL_TIMEOUT.toNanos() ? Progress.ENDING : Progress.STUCK;
   }
 
   private boolean haveEnded() {
@@ -115,10 +115,10 @@ public final class ProgramProcesses {
       return true;
     }
     long now = System.nanoTime();
-    if (lookedAtNanos.filter(at -> now - at < LOOK_NANOS).isPresent()) {
+    if (searchedAtNanos.filter(at -> now - at < SEARCH_INTERVAL_NANOS).isPresent()) {
       return false;
     }
-    lookedAtNanos = Optional.of(now);
+    searchedAtNanos = Optional.of(now);
     // A missing permission does not prove that the process has ended.
     if (noneLeft && signalGroup("0").contains("No such process")) {
       return true;
@@ -168,8 +168,8 @@ public final class ProgramProcesses {
   private void signalGroups() {
     if (byForce) {
       signalGroup("KILL");
-    } else if (!groupWasAsked) {
-      groupWasAsked = true;
+    } else if (!groupTerminated) {
+      groupTerminated = true;
       signalGroup("TERM");
       controlGroup.ifPresent(ControlGroup::terminate);
     }
@@ -265,6 +265,6 @@ public final class ProgramProcesses {
     return status.stream()
         .filter(line -> line.startsWith("CapEff:"))
         .map(line -> Long.parseUnsignedLong(line.substring("CapEff:".length()).strip(), 16))
-        .anyMatch(capabilities -> ((capabilities >> SEES_ALL) & 1) == 1);
+        .anyMatch(capabilities -> ((capabilities >> CAP_SYS_PTRACE) & 1) == 1);
   }
 }

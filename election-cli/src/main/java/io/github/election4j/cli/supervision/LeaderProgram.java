@@ -47,18 +47,18 @@ public final class LeaderProgram implements AutoCloseable {
   public record Plan(List<String> program, Duration grace, boolean restart, boolean replica) {}
 
   /** The least time to a hand-over: a program that ends at once must not pass leadership around. */
-  private static final Duration LEAST_TENURE = Duration.ofSeconds(1);
+  private static final Duration MIN_TENURE = Duration.ofSeconds(1);
 
-  /** The supervisor is told of the lease at least this many times while it holds. */
+  /** The supervisor gets a renewal of the lease at least this many times while it holds. */
   private static final int RENEWALS_PER_LEASE = 4;
 
   /** Longer than the default lease. Nothing depends on it. */
   private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration ORDERLY_END = Duration.ofSeconds(2);
+  private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
   /** After the grace and this time without a report, the member ends the supervisor itself. */
-  private static final Duration OVERDUE = ProgramProcesses.AFTER_FORCE.plusMillis(250);
+  private static final Duration OVERDUE = ProgramProcesses.KILL_TIMEOUT.plusMillis(250);
 
   /** The exit status of a shell for a program that was killed by SIGKILL. */
   private static final int STATUS_OF_KILLED = 137;
@@ -67,7 +67,7 @@ public final class LeaderProgram implements AutoCloseable {
    * The program cannot be stopped. After other exit statuses a member may be restarted, but this
    * one must not run beside the old program.
    */
-  private static final int EXIT_PROGRAM_GOES_ON = 4;
+  private static final int EXIT_PROGRAM_STUCK = 4;
 
   private static final Executor VIRTUAL_THREADS =
       task -> Thread.ofVirtual().name("hand-over").start(task);
@@ -88,7 +88,7 @@ public final class LeaderProgram implements AutoCloseable {
   private final Map<String, Run> running = new ConcurrentHashMap<>();
   private volatile boolean gone;
   private volatile boolean closed;
-  private volatile boolean goesOn;
+  private volatile boolean programStuck;
 
   /** Starts the supervisor but no program yet. One thread passes on all reports. */
   @SuppressWarnings("FutureReturnValueIgnored") // Closing the socket has no result.
@@ -118,19 +118,19 @@ public final class LeaderProgram implements AutoCloseable {
     try {
       ProgramArguments.write(plan.program(), supervisor.getOutputStream());
     } catch (IOException supervisorIsGone) {
-      // The end of its reports says so as well, and is acted upon.
+      // The reader of its reports notices that too, and handles it.
     }
   }
 
   private void warnOfLimits(HostSystem host) {
     if (!host.findsDetachedChildren()) {
-      terminal.tell(
+      terminal.printMessage(
           "election run: Detached child processes of the program cannot be found, because this"
               + " system has no /proc. They would keep running beside the next leader's program."
               + " Make the program wait for its children.");
     }
     if (host == HostSystem.WINDOWS) {
-      terminal.tell(
+      terminal.printMessage(
           "election run: On Windows the program is killed as soon as the leadership ends; --grace"
               + " has no effect.");
     }
@@ -183,7 +183,8 @@ public final class LeaderProgram implements AutoCloseable {
     try {
       member.whileLeader(
           leadership -> {
-            // A supervisor that is still starting reads the order late, when a renewed lease holds.
+            // A supervisor that is still starting reads the instruction late, when a renewed lease
+            // holds.
             Run run;
             do {
               run = new Run(group, id, member, leadership);
@@ -191,7 +192,7 @@ public final class LeaderProgram implements AutoCloseable {
             } while (run.over.join().kind() == Kind.TOO_LATE && leadership.isValid());
           });
     } catch (IllegalStateException endsAlready) {
-      // Its last event says why.
+      // The member has ended, and its last event has the reason.
     }
   }
 
@@ -252,7 +253,7 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /**
-   * Asks the supervisor to end the program. If it does not report long after the grace, it was
+   * Instructs the supervisor to end the program. If it does not report long after the grace, it was
    * stopped or hangs, and this process ends the program.
    */
   private void end(Run run) {
@@ -263,7 +264,7 @@ public final class LeaderProgram implements AutoCloseable {
     CompletableFuture.delayedExecutor(plan.grace().plus(OVERDUE).toNanos(), TimeUnit.NANOSECONDS)
         .execute(
             () -> {
-              if (!run.over.isDone() && !goesOn) {
+              if (!run.over.isDone() && !programStuck) {
                 run.overdue = true;
                 supervisor.destroyForcibly();
               }
@@ -280,7 +281,7 @@ public final class LeaderProgram implements AutoCloseable {
             run.message(kind, run.leaseUntilNanos, kind == Kind.RUN ? run.id : "")
                 .write(supervisor.getOutputStream());
           } catch (IOException supervisorIsGone) {
-            // The end of its reports says so as well, and is acted upon.
+            // The reader of its reports notices that too, and handles it.
           }
         });
   }
@@ -295,8 +296,8 @@ public final class LeaderProgram implements AutoCloseable {
       stayOut(run, over.number(), backOff.afterFailure(isAlone(run.member)));
       return;
     }
-    if (over.kind() == Kind.ENDED_BY_ITSELF && passed < LEAST_TENURE.toNanos()) {
-      terminal.tell(
+    if (over.kind() == Kind.ENDED_BY_ITSELF && passed < MIN_TENURE.toNanos()) {
+      terminal.printMessage(
           "election run: The program exited right after it started, so each next leader will run it"
               + " again. The program must keep running while its member leads; for a periodic job,"
               + " use a loop that sleeps.");
@@ -304,7 +305,7 @@ public final class LeaderProgram implements AutoCloseable {
     if (over.isByItself() && !plan.restart()) {
       ended.complete((int) over.number());
     } else if (leadership.isValid()) {
-      long pause = over.isByItself() ? Math.max(0, LEAST_TENURE.toNanos() - passed) : 0;
+      long pause = over.isByItself() ? Math.max(0, MIN_TENURE.toNanos() - passed) : 0;
       // On another thread, because a hand-over waits for this task.
       CompletableFuture.delayedExecutor(pause, TimeUnit.NANOSECONDS, VIRTUAL_THREADS)
           .execute(() -> handOver(run.member, leadership));
@@ -322,7 +323,7 @@ public final class LeaderProgram implements AutoCloseable {
   /** An ineligible member hands over, and is passed by, so the program reaches every other one. */
   private void stayOut(Run run, long status, Duration pause) {
     run.member.eligible(false);
-    terminal.tell(
+    terminal.printMessage(
         "election run: The program of group '%s' failed with status %d. This member will not lead for %d s, so that another one can try. If the program fails on all members, none leads."
             .formatted(run.group, status, pause.toSeconds()));
     CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, VIRTUAL_THREADS)
@@ -339,7 +340,7 @@ public final class LeaderProgram implements AutoCloseable {
       // Another member may lead now, as intended.
     } catch (TimeoutException nobodyTookOver) {
       // This member has resigned and takes part in the next election.
-    } catch (InterruptedException nobodyDoesThat) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
@@ -367,17 +368,17 @@ public final class LeaderProgram implements AutoCloseable {
     if (report.kind() != Kind.TOO_LATE) {
       reports.accept(report);
     }
-    if (report.kind() == Kind.GOES_ON) {
+    if (report.kind() == Kind.STUCK) {
       // Until this process has ended, it must not win an election beside the old program.
       run.ifPresent(stuck -> stuck.member.eligible(false));
     }
-    if (report.kind() == Kind.GOES_ON && !goesOn) {
+    if (report.kind() == Kind.STUCK && !programStuck) {
       // The leadership task does not return in this case, so the lease is not released.
-      goesOn = true;
-      terminal.tell(
+      programStuck = true;
+      terminal.printMessage(
           "election run: The program cannot be ended: %s. This member exits without a hand-over. When its lease has expired, another member may lead while the program still runs. Kill the program before you restart this member."
               .formatted(report.text()));
-      ended.complete(EXIT_PROGRAM_GOES_ON);
+      ended.complete(EXIT_PROGRAM_STUCK);
     } else if (report.isOver()) {
       run.ifPresent(finished -> finished.over.complete(report));
     }
@@ -388,7 +389,7 @@ public final class LeaderProgram implements AutoCloseable {
     boolean expected = closed;
     boolean over = endOrphans(new ArrayList<>(running.values()));
     if (!expected) {
-      terminal.tell(
+      terminal.printMessage(
           "election run: The program's supervisor process has died, so this member exits."
               + (over ? "" : " The program may still run; find and kill it.")
               + " Restart the member.");
@@ -411,13 +412,13 @@ public final class LeaderProgram implements AutoCloseable {
         if (progress == Progress.ENDED) {
           take(run.message(Kind.ENDED, STATUS_OF_KILLED, "the supervisor is gone"));
           left.remove(run);
-        } else if (progress == Progress.STUBBORN) {
+        } else if (progress == Progress.STUCK) {
           over = false;
-          take(run.message(Kind.GOES_ON, 0, processes.describeRest()));
+          take(run.message(Kind.STUCK, 0, processes.describeRest()));
           left.remove(run);
         }
       }
-      LockSupport.parkNanos(Supervision.LOOK_NANOS);
+      LockSupport.parkNanos(Supervision.POLL_NANOS);
     }
     return over;
   }
@@ -435,11 +436,11 @@ public final class LeaderProgram implements AutoCloseable {
           }
         });
     try {
-      boolean ended = supervisor.waitFor(ORDERLY_END.toNanos(), TimeUnit.NANOSECONDS);
+      boolean ended = supervisor.waitFor(EXIT_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
       if (!ended && running.isEmpty()) {
         supervisor.destroyForcibly();
       }
-      reader.join(ORDERLY_END);
+      reader.join(EXIT_TIMEOUT);
     } catch (InterruptedException noTimeLeft) {
       Thread.currentThread().interrupt();
     }

@@ -19,7 +19,7 @@ import java.io.OutputStream;
  */
 public record Message(Kind kind, String group, long term, long number, String text) {
 
-  private static final int LONGEST_TEXT = 2_000;
+  private static final int MAX_TEXT_LENGTH = 2_000;
 
   /** The kinds of messages. Their comments explain the number; the text is for people. */
   public enum Kind {
@@ -31,7 +31,7 @@ public record Message(Kind kind, String group, long term, long number, String te
     /** The program runs. Number: its process id. Text: its control group, if it has one. */
     STARTED,
     /** The program got SIGKILL long ago, and some of its processes may still run. */
-    GOES_ON,
+    STUCK,
     /** The program could not be started. Number: the exit status. */
     NOT_STARTED,
     /** The lease of a {@link #RUN} had ended when it was read, so nothing was started. */
@@ -41,7 +41,7 @@ public record Message(Kind kind, String group, long term, long number, String te
     /** The program was ended, with all its children. Number: its exit status. Text: the reason. */
     ENDED,
     /** Internal to the supervisor: a program may have ended. */
-    LOOK,
+    CHECK,
     /** Internal to the supervisor: it got a signal to end. */
     SIGNALLED,
     /** Internal to the supervisor: the member has ended. */
@@ -49,7 +49,7 @@ public record Message(Kind kind, String group, long term, long number, String te
   }
 
   public Message {
-    text = text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT) + "...";
+    text = text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
   }
 
   static Message of(Kind kind) {

@@ -28,8 +28,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Starts and ends the program of one group by order of the member, and ends it without a timely
- * renewal of the lease or without the member. Any thread may pass messages.
+ * Starts and ends the program of one group on the member's instructions, and ends it without a
+ * timely renewal of the lease or without the member. Any thread may pass messages.
  *
  * <p>All supervisions of a member run in one process. Instructions arrive on standard input, which
  * is closed when the member's process ends. Reports go through a {@link ReportSocket}, because the
@@ -47,13 +47,13 @@ public final class Supervision {
   static final int CANNOT_START = 127;
 
   /** How often to check the processes of an ending program. */
-  static final long LOOK_NANOS = Duration.ofMillis(10).toNanos();
+  static final long POLL_NANOS = Duration.ofMillis(10).toNanos();
 
   /** The same, after it was reported that the program does not end. */
-  private static final long LATER_LOOK_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long STUCK_POLL_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** A signal usually goes to the member, too, which then ends its supervisor within this time. */
-  private static final Duration GOES_ON_AFTER_SIGNAL = Duration.ofSeconds(5);
+  private static final Duration EXIT_TIMEOUT_AFTER_SIGNAL = Duration.ofSeconds(5);
 
   private static final long IDLE_NANOS = Duration.ofHours(1).toNanos();
 
@@ -69,21 +69,21 @@ public final class Supervision {
   private boolean memberGone;
 
   private static final class Run {
-    private final Message order;
+    private final Message instruction;
     private final GatedProgram program;
     private final ProgramProcesses processes;
     private long leaseUntilNanos;
-    private boolean saidToGoOn;
+    private boolean reportedStuck;
 
     private String cause = "";
 
     private long forceAtNanos;
 
-    Run(Message order, GatedProgram program) {
-      this.order = order;
+    Run(Message instruction, GatedProgram program) {
+      this.instruction = instruction;
       this.program = program;
       processes = program.processes();
-      leaseUntilNanos = order.number();
+      leaseUntilNanos = instruction.number();
     }
   }
 
@@ -104,21 +104,21 @@ public final class Supervision {
   private void run() {
     try {
       while (running.isPresent() || !memberGone) {
-        Message message = messages.poll(untilNextLookNanos(), TimeUnit.NANOSECONDS);
+        Message message = messages.poll(untilNextCheckNanos(), TimeUnit.NANOSECONDS);
         if (message != null) {
           take(message);
           takeWaiting();
         }
         if (running.isPresent()) {
-          look(running.get());
+          check(running.get());
         }
       }
-    } catch (InterruptedException nobodyDoesThat) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private long untilNextLookNanos() {
+  private long untilNextCheckNanos() {
     if (running.isEmpty()) {
       return IDLE_NANOS;
     }
@@ -126,7 +126,7 @@ public final class Supervision {
     if (run.cause.isEmpty()) {
       return run.leaseUntilNanos - System.nanoTime();
     }
-    return run.saidToGoOn ? LATER_LOOK_NANOS : LOOK_NANOS;
+    return run.reportedStuck ? STUCK_POLL_NANOS : POLL_NANOS;
   }
 
   /** Before the lease is judged, because a later renewal may be among the waiting messages. */
@@ -151,42 +151,43 @@ public final class Supervision {
         end(MEMBER);
       }
       default -> {
-        // Seen by looking.
+        // The check after each message handles the other kinds.
       }
     }
   }
 
-  private void start(Message order) {
+  private void start(Message instruction) {
     if (running.isPresent()) {
       return;
     }
-    if (hasPassed(order.number())) {
-      member.accept(order.reply(Kind.TOO_LATE, 0, ""));
+    if (hasPassed(instruction.number())) {
+      member.accept(instruction.reply(Kind.TOO_LATE, 0, ""));
       return;
     }
     try {
-      GatedProgram started = GatedProgram.start(processBuilder(order));
-      Run run = new Run(order, started);
+      GatedProgram started = GatedProgram.start(processBuilder(instruction));
+      Run run = new Run(instruction, started);
       running = Optional.of(run);
       // The member must know the process first, to end it if this supervisor dies.
-      member.accept(order.reply(Kind.STARTED, started.process().pid(), started.controlGroup()));
+      member.accept(
+          instruction.reply(Kind.STARTED, started.process().pid(), started.controlGroup()));
       // The creation of the process may have outlasted the lease.
       takeWaiting();
       if (hasPassed(run.leaseUntilNanos)) {
         end(LEASE);
         started.cancel();
       } else {
-        started.go(() -> on(Message.of(Kind.LOOK)));
+        started.go(() -> on(Message.of(Kind.CHECK)));
       }
     } catch (IOException impossible) {
       if (running.isEmpty()) {
         String reason = UsageException.describe(impossible).strip();
-        member.accept(order.reply(Kind.NOT_STARTED, CANNOT_START, reason));
+        member.accept(instruction.reply(Kind.NOT_STARTED, CANNOT_START, reason));
       }
     }
   }
 
-  private ProcessBuilder processBuilder(Message order) {
+  private ProcessBuilder processBuilder(Message instruction) {
     ProcessBuilder builder =
         new ProcessBuilder(new ArrayList<>(plan.program()))
             .redirectOutput(
@@ -194,9 +195,9 @@ public final class Supervision {
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     OwnLauncher.restore(builder.environment());
     builder.environment().putAll(plan.environment());
-    builder.environment().put("ELECTION_ID", order.text());
-    builder.environment().put("ELECTION_GROUP", order.group());
-    builder.environment().put("ELECTION_TERM", Long.toString(order.term()));
+    builder.environment().put("ELECTION_ID", instruction.text());
+    builder.environment().put("ELECTION_GROUP", instruction.group());
+    builder.environment().put("ELECTION_TERM", Long.toString(instruction.term()));
     return builder;
   }
 
@@ -208,7 +209,7 @@ public final class Supervision {
   }
 
   /** Does all due work. It also ends processes that a program has left behind. */
-  private void look(Run run) throws InterruptedException {
+  private void check(Run run) throws InterruptedException {
     Process process = run.program.process();
     if (!process.isAlive()) {
       end(ITSELF);
@@ -224,10 +225,10 @@ public final class Supervision {
       running = Optional.empty();
       run.program.awaitOutput();
       Kind kind = run.cause.equals(ITSELF) ? Kind.ENDED_BY_ITSELF : Kind.ENDED;
-      member.accept(run.order.reply(kind, process.exitValue(), run.cause));
-    } else if (progress == Progress.STUBBORN && !run.saidToGoOn) {
-      run.saidToGoOn = true;
-      member.accept(run.order.reply(Kind.GOES_ON, 0, run.processes.describeRest()));
+      member.accept(run.instruction.reply(kind, process.exitValue(), run.cause));
+    } else if (progress == Progress.STUCK && !run.reportedStuck) {
+      run.reportedStuck = true;
+      member.accept(run.instruction.reply(Kind.STUCK, 0, run.processes.describeRest()));
     }
   }
 
@@ -239,7 +240,7 @@ public final class Supervision {
     OutputStream reports = ReportSocket.connect(Path.of(words[0]));
     Map<String, Supervision> groups = new ConcurrentHashMap<>();
     Thread main = Thread.currentThread();
-    Runtime.getRuntime().addShutdownHook(new Thread(() -> endInOrder(groups, main), "end"));
+    Runtime.getRuntime().addShutdownHook(new Thread(() -> endAfterSignal(groups, main), "end"));
     DataInputStream instructions = new DataInputStream(new BufferedInputStream(System.in));
     try {
       Plan plan =
@@ -278,12 +279,12 @@ public final class Supervision {
   }
 
   /** After a signal, which may have gone to the whole terminal, the programs end first. */
-  private static void endInOrder(Map<String, Supervision> groups, Thread main) {
+  private static void endAfterSignal(Map<String, Supervision> groups, Thread main) {
     groups.values().forEach(group -> group.on(Message.of(Kind.SIGNALLED)));
     try {
-      main.join(GOES_ON_AFTER_SIGNAL);
+      main.join(EXIT_TIMEOUT_AFTER_SIGNAL);
       end(groups);
-    } catch (InterruptedException nobodyDoesThat) {
+    } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
     }
   }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.transport.socket.SocketTransport;
@@ -106,9 +106,9 @@ class FloodProcessTest {
     }
     assertTrue(
         cluster.takeUntil(
-            () -> cluster.chronicle(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent(),
+            () -> cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent(),
             PATIENCE));
-    Tenure before = cluster.chronicle(LocalCluster.GROUP).leaderOf(cluster.running()).orElseThrow();
+    Tenure before = cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).orElseThrow();
     Member leader =
         cluster.members().stream()
             .filter(member -> member.id().equals(before.leader()))
@@ -125,9 +125,7 @@ class FloodProcessTest {
     assertEquals(before.term(), answer(operator, leader).term());
     boolean none = cluster.takeUntil(() -> false, Duration.ofMillis(1));
     assertEquals(
-        List.of(before),
-        cluster.chronicle(LocalCluster.GROUP).tenures(),
-        () -> none + " " + events);
+        List.of(before), cluster.history(LocalCluster.GROUP).tenures(), () -> none + " " + events);
     List<String> messages = Files.readAllLines(cluster.messages(leader.id()));
     assertTrue(
         messages.stream().noneMatch(line -> line.contains("OutOfMemory")), messages::toString);

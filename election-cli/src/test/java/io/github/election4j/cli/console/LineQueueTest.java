@@ -95,13 +95,13 @@ class LineQueueTest {
     PrintStream messages = terminal.messageStream();
     messages.println("é 😀");
     messages.printf("two%nlines");
-    terminal.tell("three");
+    terminal.printMessage("three");
     messages.println(" and more");
     for (int number = 0; number < 2 * LineQueue.CAPACITY; number++) {
       messages.println("some");
     }
     stream.read();
-    assertTrue(terminal.awaitTold());
+    assertTrue(terminal.flushMessages());
     String text = stream.text();
     assertTrue(text.startsWith("é 😀\ntwo\nthree\nlines and more\nsome\n"), text);
     assertTrue(

@@ -52,8 +52,8 @@ class TerminalTest {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(output, messages);
     terminal.print("result");
-    terminal.tell("message");
-    assertTrue(terminal.awaitTold());
+    terminal.printMessage("message");
+    assertTrue(terminal.flushMessages());
     assertEquals("result\n", output.toString(StandardCharsets.UTF_8));
     assertEquals("message\n", messages.toString(StandardCharsets.UTF_8));
   }
@@ -65,8 +65,8 @@ class TerminalTest {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(output, messages);
     terminal.print("a\u001b[2J\nb\tc");
-    terminal.tell("\u001b]0;title\u0007 d");
-    assertTrue(terminal.awaitTold());
+    terminal.printMessage("\u001b]0;title\u0007 d");
+    assertTrue(terminal.flushMessages());
     assertEquals("a?[2J\nb\tc\n", output.toString(StandardCharsets.UTF_8));
     assertEquals("?]0;title? d\n", messages.toString(StandardCharsets.UTF_8));
   }
@@ -85,8 +85,8 @@ class TerminalTest {
         };
     Terminal terminal = new Terminal(broken, broken);
     terminal.print("x");
-    terminal.tell("y");
-    assertTrue(terminal.awaitTold());
+    terminal.printMessage("y");
+    assertTrue(terminal.flushMessages());
     assertEquals(List.of("write", "write"), tried);
   }
 
@@ -96,7 +96,7 @@ class TerminalTest {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(OutputStream.nullOutputStream(), messages);
     terminal.messageStream().print("one\r\ntwo\r\n");
-    assertTrue(terminal.awaitTold());
+    assertTrue(terminal.flushMessages());
     assertEquals("one\ntwo\n", messages.toString(StandardCharsets.UTF_8));
   }
 }

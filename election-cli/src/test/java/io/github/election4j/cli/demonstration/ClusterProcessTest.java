@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle.Failover;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Failover;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.cluster.LocalCluster;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.event.EventKind;
@@ -118,7 +118,7 @@ class ClusterProcessTest {
       takeUntil(
           () -> {
             assertFalse(saysThatItLeads(stopped), "it answers that it leads in its old term");
-            return cluster.chronicle(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent();
+            return cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent();
           });
       List<EventLine> afterwards = events.subList(eventsBefore, events.size());
       assertFalse(
@@ -136,7 +136,7 @@ class ClusterProcessTest {
     Tenure leader = awaitLeader(cluster.running());
     Process process = cluster.release(leader.leader());
     process.destroy();
-    takeUntil(() -> !cluster.chronicle(LocalCluster.GROUP).knows(leader.leader()));
+    takeUntil(() -> !cluster.history(LocalCluster.GROUP).knows(leader.leader()));
     assertTrue(process.waitFor(PATIENCE.toNanos(), TimeUnit.NANOSECONDS));
     assertEquals(0, process.exitValue());
     Tenure successor = awaitLeader(cluster.running());
@@ -145,13 +145,13 @@ class ClusterProcessTest {
   }
 
   private Failover killAndRestart(Tenure victim) throws Exception {
-    int tenuresBefore = cluster.chronicle(LocalCluster.GROUP).tenures().size();
+    int tenuresBefore = cluster.history(LocalCluster.GROUP).tenures().size();
     Instant killedAt = Instant.now();
     cluster.kill(victim.leader());
     awaitLeader(cluster.running());
     restart(victim.leader());
     awaitLeader(cluster.running());
-    List<Tenure> tenures = cluster.chronicle(LocalCluster.GROUP).tenures();
+    List<Tenure> tenures = cluster.history(LocalCluster.GROUP).tenures();
     return new Failover(victim, killedAt, killedAt, tenures.subList(tenuresBefore, tenures.size()));
   }
 
@@ -160,8 +160,8 @@ class ClusterProcessTest {
   }
 
   private Tenure awaitLeader(Set<String> members) throws Exception {
-    takeUntil(() -> cluster.chronicle(LocalCluster.GROUP).leaderOf(members).isPresent());
-    return cluster.chronicle(LocalCluster.GROUP).leaderOf(members).orElseThrow();
+    takeUntil(() -> cluster.history(LocalCluster.GROUP).leaderOf(members).isPresent());
+    return cluster.history(LocalCluster.GROUP).leaderOf(members).orElseThrow();
   }
 
   private void takeUntil(BooleanSupplier condition) throws Exception {
@@ -170,7 +170,7 @@ class ClusterProcessTest {
 
   private boolean hasSuccessor(Set<String> members, Tenure before) {
     return cluster
-        .chronicle(LocalCluster.GROUP)
+        .history(LocalCluster.GROUP)
         .leaderOf(members)
         .filter(after -> after.term() > before.term())
         .isPresent();
@@ -201,7 +201,7 @@ class ClusterProcessTest {
 
   private void assertOneLeaderATerm() {
     Map<Long, String> leaders = new HashMap<>();
-    for (Tenure tenure : cluster.chronicle(LocalCluster.GROUP).tenures()) {
+    for (Tenure tenure : cluster.history(LocalCluster.GROUP).tenures()) {
       String other = leaders.putIfAbsent(tenure.term(), tenure.leader());
       assertTrue(other == null, () -> "two leaders in term " + tenure.term());
     }

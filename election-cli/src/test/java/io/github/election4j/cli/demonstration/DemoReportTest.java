@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle.Failover;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Failover;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.demonstration.DemoSummary.Kill;
 import io.github.election4j.cli.event.EventKind;

@@ -57,7 +57,7 @@ class HistoryTest {
     Arrow vote = arrows.get(0);
     assertTrue(vote.vote());
     assertEquals("b a", vote.giver() + " " + vote.receiver());
-    assertEquals(List.of(10_000L, 20_000L), List.of(vote.asked(), vote.to()));
+    assertEquals(List.of(10_000L, 20_000L), List.of(vote.requested(), vote.to()));
     Arrow promise = arrows.get(1);
     assertEquals("b a", promise.giver() + " " + promise.receiver());
     assertEquals(35_000, promise.to());
@@ -145,7 +145,7 @@ class HistoryTest {
     assertEquals(
         new Stretch(30_000, 50_000, Look.ACTIVE), lane(history, "a").stretches().getLast());
     assertEquals(new Gap(50_000, 90_000), history.gaps().getLast());
-    assertEquals(1, lane(history, "a").marks().stream().filter(History.Mark::grave).count());
+    assertEquals(1, lane(history, "a").marks().stream().filter(History.Mark::processEnded).count());
   }
 
   @Test

@@ -92,15 +92,15 @@ class PictureTest {
   @Test
   @DisplayName("keeps the newest events, and says how many it has left out")
   void boundsEvents() throws IOException {
-    Picture picture = Logs.read(Logs.longLog(Picture.MOST_ENTRIES + 10, 3));
+    Picture picture = Logs.read(Logs.longLog(Picture.MAX_ENTRIES + 10, 3));
     assertTrue(Logs.page(picture).contains("left out the first 10 events"));
   }
 
   @Test
   @DisplayName("draws the first members only, and says how many events of others there were")
   void boundsMembers() throws IOException {
-    Picture picture = Logs.read(Logs.longLog(5 * (Lanes.MOST + 2), 1_000));
-    assertEquals(Lanes.MOST, picture.histories().getFirst().lanes().size());
+    Picture picture = Logs.read(Logs.longLog(5 * (Lanes.MAX_LANES + 2), 1_000));
+    assertEquals(Lanes.MAX_LANES, picture.histories().getFirst().lanes().size());
     assertTrue(Logs.page(picture).contains("left out 10 events of members after the first 64"));
   }
 
@@ -123,13 +123,13 @@ class PictureTest {
   void severalFiles() throws IOException {
     Logs all = new Logs();
     for (String member : List.of("a", "b")) {
-      for (int at = 0; at < Picture.MOST_ENTRIES; at++) {
+      for (int at = 0; at < Picture.MAX_ENTRIES; at++) {
         all.say(at, member, EventKind.LEADER_ELECTED, 1, "follower");
       }
     }
     History history = Logs.read(all.text()).histories().getFirst();
     assertEquals(List.of("a", "b"), history.lanes().stream().map(History.Lane::member).toList());
-    assertEquals(Picture.MOST_ENTRIES / 2, history.lanes().getFirst().marks().size());
+    assertEquals(Picture.MAX_ENTRIES / 2, history.lanes().getFirst().marks().size());
   }
 
   @Test

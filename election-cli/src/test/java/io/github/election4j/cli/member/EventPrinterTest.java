@@ -239,7 +239,7 @@ class EventPrinterTest {
   void stretchedLease() {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     EventPrinter printer = printer(output, true);
-    printer.followTimesOf(() -> ElectionSettings.Timing.WIDE);
+    printer.useTimingOf(() -> ElectionSettings.Timing.WIDE);
     printer.onEvent(AT, new ElectionEvent.LeadershipGained(7));
     awaitWritten(printer);
     String line = output.toString(StandardCharsets.UTF_8);
@@ -249,8 +249,8 @@ class EventPrinterTest {
   private static void awaitWritten(EventPrinter printer) {
     try {
       assertTrue(printer.awaitWritten(Duration.ofMinutes(1)));
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 

@@ -7,7 +7,7 @@ package io.github.election4j.cli.member;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.cluster.LocalCluster;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
@@ -153,8 +153,7 @@ class LeaderProgramClusterProcessTest {
   }
 
   private Optional<Note> programOfLeader(Set<String> members, Predicate<Tenure> wanted) {
-    Optional<Tenure> tenure =
-        cluster.chronicle(LocalCluster.GROUP).leaderOf(members).filter(wanted);
+    Optional<Tenure> tenure = cluster.history(LocalCluster.GROUP).leaderOf(members).filter(wanted);
     return notes().stream()
         .filter(note -> tenure.filter(its -> isOf(its, note)).isPresent())
         .findFirst();

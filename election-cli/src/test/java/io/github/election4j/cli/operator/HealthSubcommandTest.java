@@ -55,8 +55,8 @@ class HealthSubcommandTest {
             List.of(new HealthSubcommand()), new Terminal(output, messages), environment);
     try {
       return commandLine.run(Stream.concat(Stream.of("health"), Stream.of(options)).toList());
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 

@@ -360,8 +360,8 @@ class MembersSubcommandTest {
     messages.reset();
     try {
       return run(words) == 1 && messages().contains(reason);
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 

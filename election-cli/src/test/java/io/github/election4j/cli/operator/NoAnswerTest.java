@@ -89,7 +89,7 @@ class NoAnswerTest {
             true,
             new Connections(Optional.empty()),
             Duration.ofSeconds(timeoutSeconds))) {
-      return client.hasty().timeout().toSeconds();
+      return client.withSearchTimeout().timeout().toSeconds();
     }
   }
 }

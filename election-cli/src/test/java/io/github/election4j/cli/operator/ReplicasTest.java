@@ -89,8 +89,8 @@ class ReplicasTest {
             Map.of("ELECTION_REPLICAS", list));
     try {
       return commandLine.run(List.of((line + " --timeout 15s").split(" ")));
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 
@@ -195,7 +195,7 @@ class ReplicasTest {
             true,
             new Connections(Optional.empty()),
             PATIENCE)) {
-      told = (StatusReply) client.ask(member, new StatusRequest());
+      told = (StatusReply) client.call(member, new StatusRequest());
     }
     Configuration hidden =
         told.configuration()

@@ -168,8 +168,8 @@ class StatusSubcommandTest {
     try {
       return commandLine.run(
           List.of("status", "--member", asked + "=" + addresses.get(asked), "--timeout", "5s"));
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ProgramProcessesTest {
 
   private static final long IN_GRACE = -1;
-  private static final long LONG_AFTER_KILL = ProgramProcesses.AFTER_FORCE.toNanos();
+  private static final long LONG_AFTER_KILL = ProgramProcesses.KILL_TIMEOUT.toNanos();
 
   private final FakeProcess program = new FakeProcess();
 
@@ -39,7 +39,7 @@ class ProgramProcessesTest {
   void hiddenCommand() {
     program.killable = false;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
-    assertEquals(Progress.STUBBORN, processes.end(LONG_AFTER_KILL));
+    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
     program.alive = false;
     assertEquals(Progress.ENDED, processes.end(LONG_AFTER_KILL));
   }
@@ -60,7 +60,7 @@ class ProgramProcessesTest {
     program.failingListings = Integer.MAX_VALUE;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
     assertFalse(program.alive);
-    assertEquals(Progress.STUBBORN, processes.end(LONG_AFTER_KILL));
+    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
     assertTrue(processes.describeRest().contains("failed to list"), processes::describeRest);
   }
 

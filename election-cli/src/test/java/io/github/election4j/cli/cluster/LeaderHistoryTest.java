@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.Chronicle.Failover;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Failover;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import java.time.Instant;
@@ -21,24 +21,23 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The chronicle of a cluster")
-class ChronicleTest {
+class LeaderHistoryTest {
 
   private static final Instant START = Instant.EPOCH;
 
-  private final Chronicle chronicle = new Chronicle();
+  private final LeaderHistory history = new LeaderHistory();
 
   @Test
   @DisplayName("knows a leader when it is active and all follow it")
   void findsTheLeader() {
     tell("a", EventKind.LEADER_ELECTED, 1, "a");
     tell("b", EventKind.LEADER_ELECTED, 1, "a");
-    assertEquals(Optional.empty(), chronicle.leaderOf(Set.of("a", "b")), "not active yet");
+    assertEquals(Optional.empty(), history.leaderOf(Set.of("a", "b")), "not active yet");
     tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
-    assertEquals(Optional.of(new Tenure("g", "a", 1, START)), chronicle.leaderOf(Set.of("a", "b")));
-    assertEquals(Optional.empty(), chronicle.leaderOf(Set.of("a", "b", "c")), "c said nothing");
+    assertEquals(Optional.of(new Tenure("g", "a", 1, START)), history.leaderOf(Set.of("a", "b")));
+    assertEquals(Optional.empty(), history.leaderOf(Set.of("a", "b", "c")), "c said nothing");
     tell("c", EventKind.LEADER_ELECTED, 0, "a");
-    assertEquals(
-        Optional.empty(), chronicle.leaderOf(Set.of("a", "b", "c")), "c is in another term");
+    assertEquals(Optional.empty(), history.leaderOf(Set.of("a", "b", "c")), "c is in another term");
   }
 
   @Test
@@ -47,13 +46,13 @@ class ChronicleTest {
     for (EventKind end : List.of(EventKind.LEADERSHIP_LOST, EventKind.STOPPED)) {
       tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
       tell("a", end, 1, "a");
-      assertEquals(Optional.empty(), chronicle.leaderOf(Set.of()));
+      assertEquals(Optional.empty(), history.leaderOf(Set.of()));
     }
     tell("a", EventKind.LEADERSHIP_GAINED, 2, "a");
-    assertTrue(chronicle.knows("a"));
-    chronicle.forget("a");
-    assertEquals(Optional.empty(), chronicle.leaderOf(Set.of()));
-    assertFalse(chronicle.knows("a"));
+    assertTrue(history.knows("a"));
+    history.forget("a");
+    assertEquals(Optional.empty(), history.leaderOf(Set.of()));
+    assertFalse(history.knows("a"));
   }
 
   @Test
@@ -62,10 +61,9 @@ class ChronicleTest {
     tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
     tell("b", EventKind.LEADERSHIP_GAINED, 2, "b");
     tell("a", EventKind.LEADERSHIP_LOST, 2, "b");
-    assertEquals(Optional.of(new Tenure("g", "b", 2, START)), chronicle.leaderOf(Set.of("a", "b")));
+    assertEquals(Optional.of(new Tenure("g", "b", 2, START)), history.leaderOf(Set.of("a", "b")));
     assertEquals(
-        List.of(new Tenure("g", "a", 1, START), new Tenure("g", "b", 2, START)),
-        chronicle.tenures());
+        List.of(new Tenure("g", "a", 1, START), new Tenure("g", "b", 2, START)), history.tenures());
   }
 
   @Test
@@ -91,17 +89,17 @@ class ChronicleTest {
       "counts ended leaderships, and knows one that had ended before its leader was killed")
   void countsLosses() {
     tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
-    assertEquals(0, chronicle.ended());
+    assertEquals(0, history.ended());
     tell("a", EventKind.LEADERSHIP_LOST, 1, "a");
     tell("b", EventKind.LEADERSHIP_GAINED, 2, "b");
-    assertEquals(1, chronicle.ended());
-    Tenure lost = chronicle.lastTenureOf("a").orElseThrow();
-    assertTrue(chronicle.after(lost, START.plusMillis(1)).endedBeforeKill());
-    assertFalse(chronicle.after(lost, START.minusMillis(1)).endedBeforeKill());
+    assertEquals(1, history.ended());
+    Tenure lost = history.lastTenureOf("a").orElseThrow();
+    assertTrue(history.after(lost, START.plusMillis(1)).endedBeforeKill());
+    assertFalse(history.after(lost, START.minusMillis(1)).endedBeforeKill());
   }
 
   private void tell(String member, EventKind kind, long term, String leader) {
-    chronicle.accept(
+    history.accept(
         new EventLine(START, member, "g", kind, term, Optional.of(leader), "follower", Map.of()));
   }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Combines the events of all members of a group: leaderships, and whom each member follows. */
-public final class Chronicle {
+public final class LeaderHistory {
 
   public record Tenure(String group, String leader, long term, Instant since) {}
 
@@ -80,7 +80,7 @@ public final class Chronicle {
     return lastEvents.containsKey(member);
   }
 
-  /** The number of running members that vote, by their own last word. */
+  /** The number of running members that vote, by their last events. */
   public long voters() {
     return lastEvents.values().stream()
         .filter(last -> Set.of("leader", "follower").contains(last.role()))
