@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,12 +24,7 @@ public final class Arguments {
 
   private static final Pattern PLACE = Pattern.compile("(?!--).*?:([0-9]{1,9}): ");
 
-  private final Map<String, List<String>> given = new LinkedHashMap<>();
-
-  /** The values as they were written, before a list was split. */
-  private final Map<String, String> written = new HashMap<>();
-
-  private final Map<String, Source> sources = new HashMap<>();
+  private final Map<String, Given> given = new HashMap<>();
   private final List<String> words;
   private final List<String> program;
   private final Set<String> faults = new LinkedHashSet<>();
@@ -62,6 +56,9 @@ public final class Arguments {
     }
   }
 
+  /** {@code text} is the option as it was written, before a list was split into its values. */
+  private record Given(List<String> values, String text, Source source) {}
+
   @FunctionalInterface
   public interface Part<T> {
 
@@ -70,23 +67,16 @@ public final class Arguments {
 
   /** {@code texts} has one text for each time that the option is given. */
   void put(Options.Option option, List<String> texts, Source source) {
-    put(
-        option.name(),
-        texts.stream().flatMap(text -> option.split(text).stream()).toList(),
-        source);
-    written.put(option.name(), String.join(",", texts));
+    List<String> values = texts.stream().flatMap(text -> option.split(text).stream()).toList();
+    given.put(option.name(), new Given(values, String.join(",", texts), source));
   }
 
   void put(String name, List<String> values, Source source) {
-    given.put(name, values);
-    written.put(name, String.join(",", values));
-    sources.put(name, source);
+    given.put(name, new Given(values, String.join(",", values), source));
   }
 
   void remove(String name) {
     given.remove(name);
-    written.remove(name);
-    sources.remove(name);
   }
 
   void sendWarningsTo(Consumer<String> receiver) {
@@ -118,17 +108,21 @@ public final class Arguments {
   }
 
   public List<String> values(String name) {
-    return given.getOrDefault(name, List.of());
+    return find(name).map(Given::values).orElse(List.of());
   }
 
   /** The text of an option, with any comma at its end. */
   Optional<String> text(String name) {
-    return Optional.ofNullable(written.get(name));
+    return find(name).map(Given::text);
   }
 
   /** The source of an option; for a missing option, its name on the command line. */
   public Source source(String name) {
-    return sources.getOrDefault(name, Source.of("--" + name));
+    return find(name).map(Given::source).orElse(Source.of("--" + name));
+  }
+
+  private Optional<Given> find(String name) {
+    return Optional.ofNullable(given.get(name));
   }
 
   public List<String> words() {

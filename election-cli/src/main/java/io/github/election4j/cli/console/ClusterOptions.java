@@ -6,6 +6,9 @@ package io.github.election4j.cli.console;
 
 import io.github.election4j.Member;
 import io.github.election4j.MembershipRules;
+import io.github.election4j.cli.console.Options.Option;
+import io.github.election4j.settings.Setting;
+import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ElectionProperties;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
@@ -27,36 +30,30 @@ public final class ClusterOptions {
 
   private ClusterOptions() {}
 
-  private static final String MEMBER =
-      "member ID=HOST:PORT * | %s; or a comma-separated list in ELECTION_MEMBERS"
-          + " | ELECTION_MEMBERS";
-
   public static Options addTo(Options options, String help) {
-    return options
-        .add(MEMBER.formatted(help))
-        .add(
-            "group NAME | the group (the name of the election); or in ELECTION_GROUP; default:"
-                + " default | ELECTION_GROUP");
+    return options.add(Option.of(setting("member"), help)).add(List.of(setting("group")));
   }
 
   public static Options addGroupsTo(Options options, String help) {
-    return addGroupsTo(options.add(MEMBER.formatted(help)));
+    return addGroupsTo(options.add(Option.of(setting("member"), help)));
   }
 
   public static Options addGroupsTo(Options options) {
-    return options.add(
-        """
-        group NAME * | the group (the name of the election); repeat for several; or in \
-        ELECTION_GROUP; default: default | ELECTION_GROUP
-        groups FILE | a file of group names, one on each line, at most 10000; # begins a \
-        comment\
-        """);
+    Setting group = setting("group");
+    return options
+        .add(Option.of(group, group.help() + "; repeat for several").repeated())
+        .add(
+            "groups FILE | a file of group names, one on each line, at most 10000; # begins a"
+                + " comment");
   }
 
   public static Options addReplicasTo(Options options, String help) {
-    return options.add(
-        "replicas NAME:PORT | %s; a DNS name, or a comma-separated list of HOST:PORT; or in ELECTION_REPLICAS | ELECTION_REPLICAS"
-            .formatted(help));
+    String forms = "; a DNS name, or a comma-separated list of HOST:PORT";
+    return options.add(Option.of(setting("replicas"), help + forms));
+  }
+
+  private static Setting setting(String key) {
+    return Settings.named(key).orElseThrow();
   }
 
   /** The command line overrides the environment also if they name the cluster in different ways. */

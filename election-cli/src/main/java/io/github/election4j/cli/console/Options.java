@@ -39,9 +39,9 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
           form[0], form.length > 1 ? form[1] : "", form.length > 2, parts[1], variable);
     }
 
-    /** The help names the variable and the default. */
-    static Option of(Setting setting) {
-      StringJoiner help = new StringJoiner("; ").add(setting.help());
+    /** The help begins with the description, and names the variable and the default. */
+    static Option of(Setting setting, String description) {
+      StringJoiner help = new StringJoiner("; ").add(description);
       if (!setting.variable().isEmpty()) {
         help.add(
             (setting.isList() ? "or a comma-separated list in " : "or in ") + setting.variable());
@@ -56,6 +56,10 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
           setting.isList(),
           help.toString(),
           setting.variable());
+    }
+
+    Option repeated() {
+      return new Option(name, placeholder, true, help, variable);
     }
 
     public boolean takesValue() {
@@ -82,7 +86,11 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
 
   /** Adds an option for each of these rows of the table of settings. */
   public Options add(List<Setting> settings) {
-    return add(settings.stream().map(Option::of));
+    return add(settings.stream().map(setting -> Option.of(setting, setting.help())));
+  }
+
+  Options add(Option option) {
+    return add(Stream.of(option));
   }
 
   private Options add(Stream<Option> added) {

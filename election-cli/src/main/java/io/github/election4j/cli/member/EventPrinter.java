@@ -18,6 +18,7 @@ import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.supervision.Message;
+import io.github.election4j.settings.SettingValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ final class EventPrinter implements ElectionListener {
         print(at, EventKind.LEADER_ELECTED, term);
       }
       case ElectionEvent.LeadershipGained gained ->
-          print(at, EventKind.LEADERSHIP_GAINED, term, "lease", lease().map(Values::text));
+          print(at, EventKind.LEADERSHIP_GAINED, term, "lease", lease().map(SettingValues::text));
       case ElectionEvent.LeadershipLost lost ->
           print(at, EventKind.LEADERSHIP_LOST, term, "reason", lost.reason());
       case ElectionEvent.TaskOverrun late ->

@@ -17,9 +17,9 @@ import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Options.Option;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.UsageException;
-import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.supervision.LeaderProgram;
 import io.github.election4j.settings.Setting;
+import io.github.election4j.settings.SettingValues;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -193,18 +194,6 @@ public final class RunOptions {
       return start(plan);
     }
 
-    /** The values that the builder has worked out for a replica. */
-    Optional<String> inForce(String name) {
-      return replicas.map(
-          list ->
-              switch (name) {
-                case "replica-address" -> address;
-                case "replica-staleness" -> Values.text(list.staleness());
-                case "priority", "minimum-quorum" -> "";
-                default -> null;
-              });
-    }
-
     @Override
     public Election start(ElectionPlan plan) {
       throw new ElectionException("nothing is started");
@@ -230,15 +219,10 @@ public final class RunOptions {
     }
     // A value with a fault may be no valid path.
     arguments.refuseFaults();
+    Map<String, String> inForce = valuesInForce(arguments, members.size(), builder, engine);
     Table table = new Table();
     for (Option option : all().all()) {
       String name = option.name();
-      boolean ranked = name.equals("priority") && members.size() > 1;
-      String inForce =
-          engine.inForce(name).orElse(ranked ? "differs by group" : inForce(name, builder));
-      if (name.equals("group") && arguments.has("groups")) {
-        inForce = "";
-      }
       if (arguments.has(name)) {
         Arguments.Source source = arguments.source(name);
         String value = option.takesValue() ? String.join(", ", arguments.values(name)) : "true";
@@ -246,8 +230,8 @@ public final class RunOptions {
             "  " + name,
             source.line() > 0 ? "line " + source.line() : source.name(),
             option.isPath() ? Path.of(value).toAbsolutePath().normalize().toString() : value);
-      } else if (!inForce.isEmpty()) {
-        table.row("  " + name, "not given", inForce);
+      } else if (inForce.containsKey(name)) {
+        table.row("  " + name, "not given", inForce.get(name));
       }
     }
     if (!arguments.program().isEmpty()) {
@@ -264,12 +248,26 @@ public final class RunOptions {
     return "%s of %s can be started with:\n%s".formatted(who, of, table);
   }
 
-  private static String inForce(String name, ElectionBuilder builder) {
-    // The command's option grace is not the setting that has this other name.
-    return Settings.named(name)
-        .filter(setting -> setting.key().equals(name))
-        .flatMap(setting -> setting.valueIn(builder))
-        .orElse("");
+  /** The values that apply to options which are not given, by the option's name. */
+  private static Map<String, String> valuesInForce(
+      Arguments arguments, int groups, ElectionBuilder builder, NoEngine engine) {
+    Map<String, String> values = new HashMap<>();
+    for (Setting setting : Settings.ALL) {
+      setting.valueIn(builder).ifPresent(value -> values.put(setting.key(), value));
+    }
+    if (groups > 1) {
+      values.put("priority", "differs by group");
+    }
+    if (arguments.has("groups")) {
+      values.remove("group");
+    }
+    if (engine.replicas.isPresent()) {
+      values.put("replica-address", engine.address);
+      values.put("replica-staleness", SettingValues.text(engine.replicas.get().staleness()));
+      values.remove("priority");
+      values.remove("minimum-quorum");
+    }
+    return values;
   }
 
   static UsageException toUsageException(ConfigurationException refused, Arguments arguments) {
