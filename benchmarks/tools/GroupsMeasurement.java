@@ -45,7 +45,7 @@ final class GroupsMeasurement {
   private static final List<String> IDS = List.of("a", "b", "c");
   private static final String NEWCOMER = "d";
   private static final List<String> ALL_IDS = List.of("a", "b", "c", NEWCOMER);
-  private static final long PATIENCE_NANOS = Duration.ofMinutes(2).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
   private static final Path TCP = Path.of("/proc/net/snmp");
 
   private GroupsMeasurement() {}
@@ -136,7 +136,7 @@ final class GroupsMeasurement {
         long left = process.ask("replace")[0];
         open += process.id.equals(IDS.getFirst()) ? 0 : left;
       }
-      if (System.nanoTime() - begun > PATIENCE_NANOS) {
+      if (System.nanoTime() - begun > TIMEOUT_NANOS) {
         throw new IllegalStateException("groups still have the old member: " + open);
       }
       pause(20);
@@ -225,7 +225,7 @@ final class GroupsMeasurement {
   private static void awaitLeaders(List<Served> processes, long groups) throws Exception {
     long begun = System.nanoTime();
     while (sum(processes, "leads")[0] < groups) {
-      if (System.nanoTime() - begun > PATIENCE_NANOS) {
+      if (System.nanoTime() - begun > TIMEOUT_NANOS) {
         throw new IllegalStateException("leaders are missing: " + sum(processes, "leads")[0]);
       }
       // The question itself takes a millisecond for a thousand elections.

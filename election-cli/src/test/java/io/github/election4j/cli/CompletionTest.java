@@ -65,9 +65,9 @@ class CompletionTest {
       "in bash gives the subcommands and their options, but where a value or a program stands")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
   void bash(String words, String completed) throws Exception {
-    List<String> asked = new ArrayList<>(List.of("bash", "-c", BASH, "bash", script("bash")));
-    asked.addAll(List.of(words.split(" ")));
-    List<String> answer = run(asked);
+    List<String> command = new ArrayList<>(List.of("bash", "-c", BASH, "bash", script("bash")));
+    command.addAll(List.of(words.split(" ")));
+    List<String> answer = run(command);
     assertEquals(completed.isEmpty() ? List.of("") : List.of(completed), answer);
   }
 
@@ -131,7 +131,7 @@ class CompletionTest {
     Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(process.waitFor(ElectionImage.PATIENCE_SECONDS, TimeUnit.SECONDS));
+    assertTrue(process.waitFor(ElectionImage.TIMEOUT_SECONDS, TimeUnit.SECONDS));
     return List.of(output.stripTrailing().split("\n"));
   }
 }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Holds what scripts and people rely on: subcommands, options, variables, exit statuses, event
  * lines, JSON fields and messages. A change of the file is a change for users.
  */
-@DisplayName("What the command takes and says")
+@DisplayName("The command's options and output")
 class GoldenTest {
 
   private static final Path GOLDEN = Path.of("src/test/resources/command.txt");
@@ -159,8 +159,8 @@ class GoldenTest {
       completion fish
       """;
 
-  /** Asked of a real leader. Numbers differ each time, and the width of columns with them. */
-  private static final String ORDERS =
+  /** Run against a real leader. Numbers differ each time, and the width of columns with them. */
+  private static final String ADMIN_COMMANDS =
       """
       status
       status --json
@@ -178,27 +178,28 @@ class GoldenTest {
 
   @RegisterExtension static final Unshown WARNINGS = new Unshown();
 
-  private final StringBuilder said = new StringBuilder();
+  private final StringBuilder transcript = new StringBuilder();
 
   @Test
   @DisplayName("stays as it was released")
   void stays() throws Exception {
     for (var subcommand : Main.subcommands()) {
-      say("%s --help".formatted(subcommand.name()), List.of(), false);
+      run("%s --help".formatted(subcommand.name()), List.of(), false);
     }
-    assertTrue(said.toString().lines().allMatch(line -> line.length() <= 80), "80 columns");
+    assertTrue(transcript.toString().lines().allMatch(line -> line.length() <= 80), "80 columns");
     for (String line : WORDS.lines().toList()) {
-      say(line, List.of(), false);
+      run(line, List.of(), false);
     }
     events();
-    orders();
+    adminCommands();
     if (Boolean.getBoolean("golden.update")) {
-      Files.writeString(GOLDEN, said);
+      Files.writeString(GOLDEN, transcript);
     }
-    assertEquals(Files.readString(GOLDEN), said.toString(), "to write it again: -Dgolden.update");
+    assertEquals(
+        Files.readString(GOLDEN), transcript.toString(), "to write it again: -Dgolden.update");
   }
 
-  private void say(String line, List<String> more, boolean varies) throws Exception {
+  private void run(String line, List<String> more, boolean varies) throws Exception {
     Map<String, String> environment = new HashMap<>();
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     while (words.getFirst().startsWith("ELECTION_")) {
@@ -213,14 +214,14 @@ class GoldenTest {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     int status =
         new CommandLine(Main.subcommands(), new Terminal(output, messages), environment).run(words);
-    said.append("$ ").append(line).append("  => ").append(status).append('\n');
+    transcript.append("$ ").append(line).append("  => ").append(status).append('\n');
     for (ByteArrayOutputStream stream : List.of(output, messages)) {
       // Only a module knows its version.
       String text =
           stream
               .toString(StandardCharsets.UTF_8)
               .replaceAll("(?m)^election (\\(version unknown\\)|[0-9]\\S*)$", "election VERSION");
-      said.append(
+      transcript.append(
           varies
               ? text.replaceAll("127.0.0.1:[0-9]+", "ADDRESS")
                   .replaceAll("[0-9]+(\\.[0-9]+)?", "N")
@@ -229,7 +230,7 @@ class GoldenTest {
                   .replaceAll(" +", " ")
               : text);
     }
-    said.append('\n');
+    transcript.append('\n');
   }
 
   private void events() {
@@ -238,11 +239,11 @@ class GoldenTest {
     for (EventKind kind : EventKind.values()) {
       EventLine line =
           new EventLine(Instant.EPOCH, "a", "g", kind, 4, Optional.of("b"), "follower", details);
-      said.append(line.toJson()).append('\n').append(line.toSentence()).append("\n\n");
+      transcript.append(line.toJson()).append('\n').append(line.toSentence()).append("\n\n");
     }
   }
 
-  private void orders() throws Exception {
+  private void adminCommands() throws Exception {
     String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
     List<String> member = List.of("--member", "a=" + address, "--timeout", "5s");
     try (Election election =
@@ -253,13 +254,13 @@ class GoldenTest {
             .timing(ElectionSettings.Timing.SHARED)
             .closeTimeout(Duration.ofMillis(700)) // resigning takes longer, and is not waited for
             .start()) {
-      for (String line : ORDERS.lines().toList()) {
+      for (String line : ADMIN_COMMANDS.lines().toList()) {
         Await.until("it leads", election::isLeader);
-        say(line.replace("ADDRESS", address), member, true);
+        run(line.replace("ADDRESS", address), member, true);
       }
     }
-    String text = said.toString().replace(address, "ADDRESS");
-    said.setLength(0);
-    said.append(text);
+    String text = transcript.toString().replace(address, "ADDRESS");
+    transcript.setLength(0);
+    transcript.append(text);
   }
 }

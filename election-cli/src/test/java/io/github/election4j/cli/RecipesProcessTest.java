@@ -147,7 +147,7 @@ class RecipesProcessTest {
       String here = here(line);
       if (here.startsWith("election run ")) {
         List<String> words = new ArrayList<>(List.of(here.split("\\s+")));
-        words.addAll(ElectionImage.PATIENT_TIMING);
+        words.addAll(ElectionImage.SLOW_TIMING);
         members.add(ElectionImage.start(words.stream().skip(1).toArray(String[]::new)));
       } else {
         shell.run("until { %s; }; do sleep 0.5; done".formatted(here));

@@ -60,7 +60,7 @@ class ShardsLifeProcessTest {
 
   private static final Path MANUAL = Path.of("..", "module-info-docs");
   private static final Pattern ADDRESS = Pattern.compile("10\\.0\\.0\\.(\\d):7400");
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final Map<String, ElectionImage> running = new TreeMap<>();
 
@@ -180,14 +180,14 @@ class ShardsLifeProcessTest {
       if (wanted.test(result)) {
         return;
       }
-      assertTrue(System.nanoTime() - start < PATIENCE.toNanos(), () -> command + ": " + result);
+      assertTrue(System.nanoTime() - start < TIMEOUT.toNanos(), () -> command + ": " + result);
     }
   }
 
   private Result run(String id, String command) throws Exception {
     try (ElectionImage process = launch(id, command)) {
       // A change prints nothing for a long time, which awaitEnd would take for a hang.
-      assertTrue(process.process().waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS), command);
+      assertTrue(process.process().waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), command);
       return process.awaitEnd();
     }
   }

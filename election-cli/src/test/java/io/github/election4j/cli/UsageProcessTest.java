@@ -30,14 +30,14 @@ class UsageProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("says so of a state directory that cannot be made")
+  @DisplayName("reports that of a state directory that cannot be made")
   void refusesAnUnwritableDirectory() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
     assertRefused(file.toString(), member("a", "default", freePort(), file.resolve("state")));
   }
 
   @Test
-  @DisplayName("says so of a port that is in use")
+  @DisplayName("reports that of a port that is in use")
   void refusesAPortInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
@@ -46,7 +46,7 @@ class UsageProcessTest {
   }
 
   @Test
-  @DisplayName("says so of a state directory of another member, or of a running one")
+  @DisplayName("reports that of a state directory of another member, or of a running one")
   void refusesTheStateOfOthers() throws Exception {
     Path state = folder.resolve("state");
     try (ElectionImage running = ElectionImage.start(member("a", "default", freePort(), state))) {

@@ -46,7 +46,7 @@ class AttackedClusterTest {
   @RegisterExtension static final Unshown WARNINGS = new Unshown();
 
   private static final String GROUP = "default";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
   private ThreeMembers cluster;
@@ -71,7 +71,7 @@ class AttackedClusterTest {
           + " it says in the name of a member")
   void nothingChanges() throws Exception {
     for (long start : Attack.LATER_STARTS) {
-      for (String attack : told(start).requests().keySet()) {
+      for (String attack : attackFor(start).requests().keySet()) {
         expectNothingOf(attack, start);
       }
     }
@@ -85,7 +85,7 @@ class AttackedClusterTest {
   private void expectNothingOf(String attack, long start) throws Exception {
     List<String> before = cluster.view();
     String leader = cluster.leader();
-    for (PeerRequest request : told(start).requests().get(attack)) {
+    for (PeerRequest request : attackFor(start).requests().get(attack)) {
       for (Member member : cluster.members()) {
         if (!member.id().equals(request.header().sender().id())) {
           send(member, request);
@@ -101,15 +101,15 @@ class AttackedClusterTest {
   }
 
   /** Members tell anybody who the others are, and no more than is good for them. */
-  private Attack told(long start) throws Exception {
+  private Attack attackFor(long start) throws Exception {
     ElectionStatus status = cluster.get("a").status();
     String address = cluster.members().getFirst().address();
-    StatusReply told =
-        (StatusReply) SocketTransport.ask(address, GROUP, new StatusRequest(), PATIENCE);
+    StatusReply reply =
+        (StatusReply) SocketTransport.ask(address, GROUP, new StatusRequest(), TIMEOUT);
     return new Attack(
         status.leader().orElseThrow().id(),
         status.term(),
-        told.configuration(),
+        reply.configuration(),
         "127.0.0.1:" + trap.getLocalPort(),
         start);
   }
@@ -126,7 +126,7 @@ class AttackedClusterTest {
   private void send(Member member, PeerRequest request) throws Exception {
     String[] address = member.address().split(":", 2);
     try (Socket socket = new Socket(address[0], Integer.parseInt(address[1]))) {
-      socket.setSoTimeout((int) PATIENCE.toMillis());
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       Sender sender = request.header().sender();
       bytes.write(FloodKinds.hello(GROUP, sender.id(), sender.incarnation()));

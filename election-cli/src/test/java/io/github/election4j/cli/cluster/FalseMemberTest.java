@@ -94,7 +94,7 @@ class FalseMemberTest {
         new Sender("a", 1, 1), MemberRole.LEADER, 1, Optional.of("a"), true, 1, members);
   }
 
-  private int askStatus(List<String> more) throws InterruptedException {
+  private int runStatus(List<String> more) throws InterruptedException {
     String place = "a=127.0.0.1:" + port.getLocalPort();
     List<String> words = new ArrayList<>(List.of("status", "--group", GROUP, "--member", place));
     words.addAll(more);
@@ -109,7 +109,7 @@ class FalseMemberTest {
   @Test
   @DisplayName("cannot write lines or escape sequences onto an operator's terminal")
   void plain() throws Exception {
-    assertEquals(1, askStatus(List.of()));
+    assertEquals(1, runStatus(List.of()));
     assertTrue(answers.get() > 0);
     ForgedText.expectNoneIn(shown());
   }
@@ -118,7 +118,7 @@ class FalseMemberTest {
   @DisplayName("is told nothing by an operator with TLS, who hears nothing from it either")
   void secured() throws Exception {
     try (MeasuredTls tls = MeasuredTls.make()) {
-      assertEquals(1, askStatus(tls.identity("operator")));
+      assertEquals(1, runStatus(tls.identity("operator")));
     }
     assertEquals(0, answers.get());
     ForgedText.expectNoneIn(shown());

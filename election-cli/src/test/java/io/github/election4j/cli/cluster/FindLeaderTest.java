@@ -68,7 +68,7 @@ class FindLeaderTest {
   }
 
   @Test
-  @DisplayName("is told why it finds none")
+  @DisplayName("learns why it finds none")
   void explains() throws Exception {
     try (Election election = start()) {
       Await.until("the member leads", election::isLeader);

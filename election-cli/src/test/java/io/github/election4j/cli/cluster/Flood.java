@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 final class Flood {
 
   private static final int REST = 3;
-  private static final long LEAST_REST_NANOS = 3_000_000;
+  private static final long MIN_REST_NANOS = 3_000_000;
 
   /** So many connections of a kind are made in a second or two, whatever their number. */
   private static final int PASSES = 250;
@@ -34,18 +34,18 @@ final class Flood {
   private static final int BUSY = 8;
 
   /** What strangers of a kind do. */
-  record Kind(int most, byte[] first, int firstParts, byte[] again) {
+  record Kind(int count, byte[] first, int firstParts, byte[] again) {
 
-    static Kind that(int most, byte[] sends) {
-      return new Kind(most, sends, 1, new byte[0]);
+    static Kind that(int count, byte[] sends) {
+      return new Kind(count, sends, 1, new byte[0]);
     }
 
     Kind inParts(int parts) {
-      return new Kind(most, first, parts, again);
+      return new Kind(count, first, parts, again);
     }
 
     Kind andAgain(byte[] more) {
-      return new Kind(most, first, firstParts, more);
+      return new Kind(count, first, firstParts, more);
     }
   }
 
@@ -89,15 +89,15 @@ final class Flood {
 
     Crowd(Kind kind) {
       this.kind = kind;
-      this.missing = new CountDownLatch(kind.most());
+      this.missing = new CountDownLatch(kind.count());
     }
 
     void visit(InetSocketAddress target) throws IOException {
-      for (int i = Math.ceilDiv(kind.most(), PASSES); i > 0; i--) {
+      for (int i = Math.ceilDiv(kind.count(), PASSES); i > 0; i--) {
         Visit visit = new Visit(target, kind);
         visits.add(visit);
         beginning.add(visit);
-        if (visits.size() > kind.most()) {
+        if (visits.size() > kind.count()) {
           visits.remove().channel.close();
         }
       }
@@ -159,7 +159,7 @@ final class Flood {
         }
         crowd.sendMore();
       }
-      LockSupport.parkNanos(Math.max(LEAST_REST_NANOS, REST * (System.nanoTime() - begin)));
+      LockSupport.parkNanos(Math.max(MIN_REST_NANOS, REST * (System.nanoTime() - begin)));
     }
   }
 

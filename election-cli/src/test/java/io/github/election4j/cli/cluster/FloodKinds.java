@@ -36,7 +36,7 @@ final class FloodKinds {
   private static final int SOME = 150;
 
   /** So many are sent at a time. */
-  private static final int QUESTIONS = 100;
+  private static final int REQUESTS = 100;
 
   private FloodKinds() {}
 
@@ -49,14 +49,14 @@ final class FloodKinds {
     byte[] ghost = hello(group, "ghost", 1);
     byte[] twin = hello(group, memberId, Long.MAX_VALUE);
     byte[] half = half();
-    byte[] questions = questions(group);
+    byte[] requests = requests(group);
     return List.of(
-        Kind.that(UNREAD, hello(group, "", 0)).andAgain(questions),
+        Kind.that(UNREAD, hello(group, "", 0)).andAgain(requests),
         Kind.that(IDLE, ghost),
         Kind.that(SOME, join(ghost, half)),
         Kind.that(SOME, ghost).inParts(ghost.length),
         Kind.that(SOME, half),
-        Kind.that(SOME, twin).andAgain(questions),
+        Kind.that(SOME, twin).andAgain(requests),
         Kind.that(SILENT, new byte[0]));
   }
 
@@ -67,12 +67,12 @@ final class FloodKinds {
    */
   static List<Kind> secured(String group, String memberId) throws GeneralSecurityException {
     byte[] beginning = beginningOfTls();
-    byte[] twin = join(hello(group, memberId, Long.MAX_VALUE), questions(group));
+    byte[] twin = join(hello(group, memberId, Long.MAX_VALUE), requests(group));
     byte[] largeRecord = new byte[LARGE];
     System.arraycopy(beginning, 0, largeRecord, 0, 3);
     Arrays.fill(largeRecord, 3, LARGE, (byte) 0x40);
     return List.of(
-        Kind.that(UNREAD, twin).andAgain(questions(group)),
+        Kind.that(UNREAD, twin).andAgain(requests(group)),
         Kind.that(IDLE, beginning),
         Kind.that(SOME, Arrays.copyOf(beginning, beginning.length / 2)),
         Kind.that(SOME, beginning).inParts(beginning.length),
@@ -93,9 +93,9 @@ final class FloodKinds {
     }
   }
 
-  private static byte[] questions(String group) {
+  private static byte[] requests(String group) {
     byte[] one = request(new WireCodec(group).encode(new ControlRequest.StatusRequest()));
-    ByteBuffer all = ByteBuffer.allocate(QUESTIONS * one.length);
+    ByteBuffer all = ByteBuffer.allocate(REQUESTS * one.length);
     while (all.hasRemaining()) {
       all.put(one);
     }

@@ -38,16 +38,16 @@ class FloodProcessTest {
   /** For so long all are there at once. */
   private static final Duration FLOOD = Duration.ofMillis(1_000 * Long.getLong("flood.seconds", 1));
 
-  private static final Duration PATIENCE = Duration.ofSeconds(ElectionImage.PATIENCE_SECONDS);
+  private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /** So soon after the strangers have left an operator is answered. */
   private static final Duration ANSWER = Duration.ofSeconds(2);
 
   private final List<AutoCloseable> opened = new ArrayList<>();
 
-  /** Asks a member in a way that its security accepts. */
+  /** Queries a member in a way that its security accepts. */
   private interface Operator {
-    StatusReply ask(Member member, Duration timeout) throws IOException, InterruptedException;
+    StatusReply query(Member member, Duration timeout) throws IOException, InterruptedException;
   }
 
   @AfterEach
@@ -60,7 +60,7 @@ class FloodProcessTest {
   @Test
   @DisplayName("and answers an operator soon after the strangers have left")
   void plain() throws Exception {
-    expectCalm(
+    expectStableLeader(
         UnaryOperator.identity(),
         leader -> FloodKinds.plain(LocalCluster.GROUP, leader.equals("a") ? "b" : "a"),
         (member, timeout) ->
@@ -75,7 +75,7 @@ class FloodProcessTest {
   void secured() throws Exception {
     MeasuredTls tls = MeasuredTls.make();
     opened.add(tls);
-    expectCalm(
+    expectStableLeader(
         arguments -> {
           List<String> more = new ArrayList<>(arguments);
           more.addAll(tls.options(arguments.get(arguments.indexOf("--id") + 1)));
@@ -94,7 +94,7 @@ class FloodProcessTest {
     List<Flood.Kind> of(String leader) throws Exception;
   }
 
-  private void expectCalm(
+  private void expectStableLeader(
       UnaryOperator<List<String>> security, Strangers strangers, Operator operator)
       throws Exception {
     List<EventLine> events = new ArrayList<>();
@@ -107,7 +107,7 @@ class FloodProcessTest {
     assertTrue(
         cluster.takeUntil(
             () -> cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent(),
-            PATIENCE));
+            TIMEOUT));
     Tenure before = cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).orElseThrow();
     Member leader =
         cluster.members().stream()
@@ -134,7 +134,7 @@ class FloodProcessTest {
 
   private static List<String> launcher(List<String> arguments) {
     List<String> words = ElectionImage.words(arguments);
-    words.addAll(ElectionImage.PATIENT_TIMING);
+    words.addAll(ElectionImage.SLOW_TIMING);
     return words;
   }
 
@@ -143,7 +143,7 @@ class FloodProcessTest {
     Optional<IOException> refused = Optional.empty();
     while (System.nanoTime() - start < ANSWER.toNanos()) {
       try {
-        return operator.ask(member, ANSWER.minusNanos(System.nanoTime() - start));
+        return operator.query(member, ANSWER.minusNanos(System.nanoTime() - start));
       } catch (IOException stillThere) {
         // The ends of the strangers' connections may be on their way.
         refused = Optional.of(stillThere);

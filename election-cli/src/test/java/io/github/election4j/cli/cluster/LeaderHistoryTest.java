@@ -20,7 +20,7 @@ import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The chronicle of a cluster")
+@DisplayName("The leader history of a cluster")
 class LeaderHistoryTest {
 
   private static final Instant START = Instant.EPOCH;
@@ -30,13 +30,13 @@ class LeaderHistoryTest {
   @Test
   @DisplayName("knows a leader when it is active and all follow it")
   void findsTheLeader() {
-    tell("a", EventKind.LEADER_ELECTED, 1, "a");
-    tell("b", EventKind.LEADER_ELECTED, 1, "a");
+    accept("a", EventKind.LEADER_ELECTED, 1, "a");
+    accept("b", EventKind.LEADER_ELECTED, 1, "a");
     assertEquals(Optional.empty(), history.leaderOf(Set.of("a", "b")), "not active yet");
-    tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
+    accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
     assertEquals(Optional.of(new Tenure("g", "a", 1, START)), history.leaderOf(Set.of("a", "b")));
     assertEquals(Optional.empty(), history.leaderOf(Set.of("a", "b", "c")), "c said nothing");
-    tell("c", EventKind.LEADER_ELECTED, 0, "a");
+    accept("c", EventKind.LEADER_ELECTED, 0, "a");
     assertEquals(Optional.empty(), history.leaderOf(Set.of("a", "b", "c")), "c is in another term");
   }
 
@@ -44,11 +44,11 @@ class LeaderHistoryTest {
   @DisplayName("knows no leader after it lost its leadership, stopped or was killed")
   void forgetsTheLeader() {
     for (EventKind end : List.of(EventKind.LEADERSHIP_LOST, EventKind.STOPPED)) {
-      tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
-      tell("a", end, 1, "a");
+      accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
+      accept("a", end, 1, "a");
       assertEquals(Optional.empty(), history.leaderOf(Set.of()));
     }
-    tell("a", EventKind.LEADERSHIP_GAINED, 2, "a");
+    accept("a", EventKind.LEADERSHIP_GAINED, 2, "a");
     assertTrue(history.knows("a"));
     history.forget("a");
     assertEquals(Optional.empty(), history.leaderOf(Set.of()));
@@ -56,11 +56,11 @@ class LeaderHistoryTest {
   }
 
   @Test
-  @DisplayName("keeps the leader when another one's loss is told late")
+  @DisplayName("keeps the leader when another one's loss is reported late")
   void keepsTheLeader() {
-    tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
-    tell("b", EventKind.LEADERSHIP_GAINED, 2, "b");
-    tell("a", EventKind.LEADERSHIP_LOST, 2, "b");
+    accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
+    accept("b", EventKind.LEADERSHIP_GAINED, 2, "b");
+    accept("a", EventKind.LEADERSHIP_LOST, 2, "b");
     assertEquals(Optional.of(new Tenure("g", "b", 2, START)), history.leaderOf(Set.of("a", "b")));
     assertEquals(
         List.of(new Tenure("g", "a", 1, START), new Tenure("g", "b", 2, START)), history.tenures());
@@ -88,17 +88,17 @@ class LeaderHistoryTest {
   @DisplayName(
       "counts ended leaderships, and knows one that had ended before its leader was killed")
   void countsLosses() {
-    tell("a", EventKind.LEADERSHIP_GAINED, 1, "a");
+    accept("a", EventKind.LEADERSHIP_GAINED, 1, "a");
     assertEquals(0, history.ended());
-    tell("a", EventKind.LEADERSHIP_LOST, 1, "a");
-    tell("b", EventKind.LEADERSHIP_GAINED, 2, "b");
+    accept("a", EventKind.LEADERSHIP_LOST, 1, "a");
+    accept("b", EventKind.LEADERSHIP_GAINED, 2, "b");
     assertEquals(1, history.ended());
     Tenure lost = history.lastTenureOf("a").orElseThrow();
     assertTrue(history.after(lost, START.plusMillis(1)).endedBeforeKill());
     assertFalse(history.after(lost, START.minusMillis(1)).endedBeforeKill());
   }
 
-  private void tell(String member, EventKind kind, long term, String leader) {
+  private void accept(String member, EventKind kind, long term, String leader) {
     history.accept(
         new EventLine(START, member, "g", kind, term, Optional.of(leader), "follower", Map.of()));
   }

@@ -65,7 +65,7 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("found a cluster of 50, and follow another leader when the first one closes")
+  @DisplayName("bootstrap a cluster of 50, and follow another leader when the first one closes")
   void fiftyElect() throws Exception {
     replicas.start(50);
     replicas.stop(replicas.awaitSettled());
@@ -139,7 +139,7 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("admit 100; the others stay out, say why, and take the places that become free")
+  @DisplayName("admit 100; the others stay out, report why, and take the places that become free")
   void surplusStaysOut() throws Exception {
     replicas.start(5);
     replicas.awaitSettled();
@@ -149,7 +149,7 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("keep to that limit if more than 100 found the cluster")
+  @DisplayName("keep to that limit if more than 100 bootstrap the cluster")
   void surplusOfFoundersStaysOut() throws Exception {
     replicas.start(LIMIT + SURPLUS);
     expectSurplusOut();

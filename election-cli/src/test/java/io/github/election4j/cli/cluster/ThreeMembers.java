@@ -33,7 +33,7 @@ final class ThreeMembers implements AutoCloseable {
   private static final long WITH_DISKS = 3;
 
   private static final Duration HEARTBEAT = Duration.ofMillis(200);
-  private static final Duration LONGEST_PROMISE = Duration.ofSeconds(2);
+  private static final Duration MAX_PROMISE = Duration.ofSeconds(2);
 
   /** Sets the options of one member. */
   interface Choice {
@@ -89,7 +89,7 @@ final class ThreeMembers implements AutoCloseable {
             .members(known)
             .stateDirectory(state)
             .heartbeatInterval(HEARTBEAT)
-            .electionTimeout(Duration.ofSeconds(1), LONGEST_PROMISE)
+            .electionTimeout(Duration.ofSeconds(1), MAX_PROMISE)
             .lease(Duration.ofSeconds(1));
     choice.of(id, member);
     return member.start();
@@ -135,7 +135,7 @@ final class ThreeMembers implements AutoCloseable {
       heldSinceNanos = System.nanoTime();
     }
     return common.term() == leader.term()
-        && (common.version() >= WITH_DISKS || heldFor().compareTo(LONGEST_PROMISE) > 0)
+        && (common.version() >= WITH_DISKS || heldFor().compareTo(MAX_PROMISE) > 0)
         && get(leader.id()).status().peers().stream().allMatch(this::hasAnsweredSince);
   }
 

@@ -48,7 +48,7 @@ class TlsClusterTest {
 
   private static final String GROUP = "default";
   private static final String OPERATOR = "election://default?role=operator";
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
 
@@ -102,8 +102,8 @@ class TlsClusterTest {
   }
 
   private OrderReply reset(ThreeMembers cluster, String id, String name) throws Exception {
-    Member asked = cluster.members().get(ThreeMembers.IDS.indexOf(id));
-    return (OrderReply) SocketTransport.ask(asked, GROUP, new ResetRequest(), PATIENCE, tls(name));
+    Member target = cluster.members().get(ThreeMembers.IDS.indexOf(id));
+    return (OrderReply) SocketTransport.ask(target, GROUP, new ResetRequest(), TIMEOUT, tls(name));
   }
 
   @Test
@@ -131,7 +131,7 @@ class TlsClusterTest {
   private boolean isAnswered(String from, Member to) {
     try {
       return to.id().equals(from)
-          || transports.get(from).call(to, new StatusRequest(), PATIENCE) instanceof StatusReply;
+          || transports.get(from).call(to, new StatusRequest(), TIMEOUT) instanceof StatusReply;
     } catch (IOException notConnected) {
       return false;
     } catch (InterruptedException interrupted) {
@@ -174,8 +174,8 @@ class TlsClusterTest {
   }
 
   @Test
-  @DisplayName("takes orders from operators, and not from members")
-  void orders() throws Exception {
+  @DisplayName("takes admin commands from operators, and not from members")
+  void adminCommands() throws Exception {
     try (ThreeMembers cluster = start()) {
       OrderReply refused = reset(cluster, cluster.leader(), "b");
       assertEquals(Outcome.NOT_ALLOWED, refused.outcome(), refused::detail);

@@ -47,7 +47,7 @@ class CommandLineTest {
   }
 
   @Test
-  @DisplayName("says in one line what a subcommand refuses, with status 2")
+  @DisplayName("reports in one line what a subcommand refuses, with status 2")
   void refuses() throws InterruptedException {
     assertEquals(2, commandLine.run(List.of("echo", "--loud")));
     assertEquals("", output());

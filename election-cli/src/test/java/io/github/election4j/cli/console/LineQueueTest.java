@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A queue of lines")
 class LineQueueTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final UnreadStream stream = new UnreadStream();
   private final LineQueue lines = new LineQueue("print", stream);
 
   @Test
-  @DisplayName("holds nobody up, leaves out what nobody reads, and says where and how much")
+  @DisplayName("holds nobody up, leaves out what nobody reads, and reports where and how much")
   void leavesOut() throws Exception {
     lines.print("first");
     stream.awaitWriter();
@@ -38,7 +38,7 @@ class LineQueueTest {
     lines.print("needed");
     lines.offer("other", count -> count + " more left out");
     stream.read();
-    assertTrue(lines.awaitWritten(PATIENCE));
+    assertTrue(lines.awaitWritten(TIMEOUT));
 
     List<String> written = stream.text().lines().toList();
     assertEquals("first", written.get(0));
@@ -48,7 +48,7 @@ class LineQueueTest {
         written.subList(1 + LineQueue.CAPACITY, written.size()));
 
     lines.offer("again", count -> count + " left out");
-    assertTrue(lines.awaitWritten(PATIENCE));
+    assertTrue(lines.awaitWritten(TIMEOUT));
     assertTrue(stream.text().endsWith("again\n"));
   }
 
@@ -61,7 +61,7 @@ class LineQueueTest {
     assertFalse(lines.awaitWritten(Duration.ofMillis(20)));
 
     Thread reader = Thread.ofPlatform().start(stream::read);
-    assertTrue(lines.awaitWritten(PATIENCE));
+    assertTrue(lines.awaitWritten(TIMEOUT));
     reader.join();
   }
 
@@ -83,7 +83,7 @@ class LineQueueTest {
     LineQueue queue = new LineQueue("print", broken);
     for (int number = 1; number <= 3; number++) {
       queue.print("x");
-      assertTrue(queue.awaitWritten(PATIENCE));
+      assertTrue(queue.awaitWritten(TIMEOUT));
       assertEquals(number, tried.get());
     }
   }

@@ -84,8 +84,8 @@ class OptionsFileTest {
   }
 
   @Test
-  @DisplayName("is told of all that is wrong with it at once, with the number of each line")
-  void tellsAllFaults() throws Exception {
+  @DisplayName("has all its faults reported at once, with the number of each line")
+  void reportsAllFaults() throws Exception {
     Arguments arguments =
         read(
             """

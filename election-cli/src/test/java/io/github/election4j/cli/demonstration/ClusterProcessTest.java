@@ -43,7 +43,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class ClusterProcessTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(ElectionImage.PATIENCE_SECONDS);
+  private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /** Each takes a second of processor time: the hosted build asks for more. */
   private static final int KILLS = Integer.getInteger("cluster.kills", 1);
@@ -117,7 +117,7 @@ class ClusterProcessTest {
       ElectionImage.signal("CONT", pid);
       takeUntil(
           () -> {
-            assertFalse(saysThatItLeads(stopped), "it answers that it leads in its old term");
+            assertFalse(claimsToLead(stopped), "it answers that it leads in its old term");
             return cluster.history(LocalCluster.GROUP).leaderOf(cluster.running()).isPresent();
           });
       List<EventLine> afterwards = events.subList(eventsBefore, events.size());
@@ -129,15 +129,15 @@ class ClusterProcessTest {
 
   @Test
   @DisplayName(
-      "lose their leader to SIGTERM in order: it stops leading, another leads, and its process ends"
-          + " with status 0")
+      "lose their leader to SIGTERM gracefully: it stops leading, another leads, and its process"
+          + " ends with status 0")
   void replaceALeaderThatEnds() throws Exception {
     startAll();
     Tenure leader = awaitLeader(cluster.running());
     Process process = cluster.release(leader.leader());
     process.destroy();
     takeUntil(() -> !cluster.history(LocalCluster.GROUP).knows(leader.leader()));
-    assertTrue(process.waitFor(PATIENCE.toNanos(), TimeUnit.NANOSECONDS));
+    assertTrue(process.waitFor(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
     assertEquals(0, process.exitValue());
     Tenure successor = awaitLeader(cluster.running());
     assertTrue(successor.term() > leader.term(), () -> leader + " then " + successor);
@@ -165,7 +165,7 @@ class ClusterProcessTest {
   }
 
   private void takeUntil(BooleanSupplier condition) throws Exception {
-    assertTrue(cluster.takeUntil(condition, PATIENCE), () -> "it did not come to that: " + events);
+    assertTrue(cluster.takeUntil(condition, TIMEOUT), () -> "it did not come to that: " + events);
   }
 
   private boolean hasSuccessor(Set<String> members, Tenure before) {
@@ -182,7 +182,7 @@ class ClusterProcessTest {
         && event.term() == tenure.term();
   }
 
-  private boolean saysThatItLeads(Tenure tenure) {
+  private boolean claimsToLead(Tenure tenure) {
     String address =
         ClusterOptions.find(cluster.members(), tenure.leader()).orElseThrow().address();
     try {

@@ -88,7 +88,7 @@ class DemoProcessTest {
     }
   }
 
-  /** Votes and leases are told by the members, as details of their lines. */
+  /** Votes and leases are reported by the members, as details of their lines. */
   private static void assertDrawn(String page) {
     assertTrue(page.contains("3 members, "), page);
     assertTrue(page.contains("Kill 1 of 2: "), page);
@@ -124,7 +124,7 @@ class DemoProcessTest {
   /** The demonstration with a folder for temporary files of its own. */
   private ElectionImage start(String... arguments) throws Exception {
     List<String> words = ElectionImage.words(List.of(arguments));
-    words.addAll(ElectionImage.PATIENT_TIMING);
+    words.addAll(ElectionImage.SLOW_TIMING);
     ProcessBuilder builder = new ProcessBuilder(words);
     builder.environment().put("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + folder);
     return ElectionImage.start(builder);
@@ -154,7 +154,7 @@ class DemoProcessTest {
 
   private static void awaitEnd(List<ProcessHandle> processes) throws Exception {
     for (ProcessHandle process : processes) {
-      process.onExit().get(ElectionImage.PATIENCE_SECONDS, TimeUnit.SECONDS);
+      process.onExit().get(ElectionImage.TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }
 }

@@ -124,8 +124,8 @@ class DemoReportTest {
   }
 
   @Test
-  @DisplayName("says which kills were not followed by exactly one leader")
-  void saysWhatIsWrong() {
+  @DisplayName("reports which kills were not followed by exactly one leader")
+  void reportsBadFailovers() {
     Tenure third = new Tenure("demo", "c", 3, START.plusMillis(900));
     List<Kill> kills =
         List.of(

@@ -32,8 +32,8 @@ class DrawSubcommandTest {
   @Test
   @DisplayName("makes one page of several files")
   void severalFiles() throws Exception {
-    Path first = write("a.log", new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text());
-    Path second = write("b.log", new Logs().say(5, "b", EventKind.STARTED, 1, "follower").text());
+    Path first = write("a.log", new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text());
+    Path second = write("b.log", new Logs().event(5, "b", EventKind.STARTED, 1, "follower").text());
     assertEquals(0, run(first.toString(), second.toString()));
     assertTrue(text(results).startsWith("<!DOCTYPE html>"));
     assertTrue(text(results).contains("2 members, 2 events"));
@@ -41,9 +41,9 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("writes a drawing into a file, and says how many lines it has left out")
+  @DisplayName("writes a drawing into a file, and reports how many lines it has left out")
   void intoAFile() throws Exception {
-    String line = new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path log = write("a.log", "noise\n" + line + "\nnoise\n");
     Path drawing = folder.resolve("a.svg");
     assertEquals(0, run("--svg", "--to", drawing.toString(), log.toString()));
@@ -56,7 +56,7 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("says so when there is nothing to draw, or a file is missing")
+  @DisplayName("reports that when there is nothing to draw, or a file is missing")
   void nothingToDraw() throws Exception {
     assertEquals(1, run(write("text.log", "09:05:00  a  started\n").toString()));
     assertEquals(
@@ -68,9 +68,9 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("says why the first line of a log without events is none")
+  @DisplayName("reports why the first line of a log without events is none")
   void reasonOfTheFirstLine() throws Exception {
-    String line = new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Map<String, String> reasons =
         Map.of(
             line.replace(",", ",\n"),
@@ -88,9 +88,10 @@ class DrawSubcommandTest {
     for (Map.Entry<String, String> reason : reasons.entrySet()) {
       messages.reset();
       assertEquals(1, run(write("a.log", "\n" + reason.getKey()).toString()));
-      String said = text(messages);
-      assertTrue(said.contains("a.log, line 2: ") && said.contains(reason.getValue()), said);
-      assertTrue(said.length() < 1_000, said);
+      String printed = text(messages);
+      assertTrue(
+          printed.contains("a.log, line 2: ") && printed.contains(reason.getValue()), printed);
+      assertTrue(printed.length() < 1_000, printed);
     }
   }
 
@@ -108,7 +109,7 @@ class DrawSubcommandTest {
   @Test
   @DisplayName("names a file without events among others, and refuses one in another encoding")
   void unreadFile() throws Exception {
-    String line = new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path good = write("a.log", line);
     Path other = write("b.log", "");
     assertEquals(0, run(good.toString(), other.toString()));

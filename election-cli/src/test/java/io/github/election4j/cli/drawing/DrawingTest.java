@@ -27,7 +27,7 @@ class DrawingTest {
 
   private static final Path GOLDEN = Path.of("..", "module-info-docs", "demo.svg");
 
-  /** How many lines of the recorded demonstration tell of its start and its first takeover. */
+  /** How many lines of the recorded demonstration cover its start and its first takeover. */
   private static final int TAKEOVER = 43;
 
   private static final Pattern SVG =
@@ -91,9 +91,9 @@ class DrawingTest {
       default ->
           Logs.read(
               new Logs()
-                  .say(0, "a".repeat(128), EventKind.STARTED, Long.MAX_VALUE, "follower")
-                  .say(1, "b".repeat(128), EventKind.STARTED, 1, "observer")
-                  .say(9, "b".repeat(128), EventKind.STOPPED, 1, "closed")
+                  .event(0, "a".repeat(128), EventKind.STARTED, Long.MAX_VALUE, "follower")
+                  .event(1, "b".repeat(128), EventKind.STARTED, 1, "observer")
+                  .event(9, "b".repeat(128), EventKind.STOPPED, 1, "closed")
                   .text());
     };
   }
@@ -122,7 +122,7 @@ class DrawingTest {
         Logs.page(
             Logs.read(
                 new Logs()
-                    .say(0, "a", EventKind.WARNING, 1, "follower")
+                    .event(0, "a", EventKind.WARNING, 1, "follower")
                     .with("message", evil)
                     .text()));
     assertFalse(page.contains("<script"));
@@ -155,7 +155,7 @@ class DrawingTest {
   @Test
   @DisplayName("keeps groups apart")
   void groups() throws IOException {
-    String line = new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     String page = Logs.page(Logs.read(line + "\n" + line.replace("\"g\"", "\"h\"")));
     assertTrue(page.contains("<h1>Elections of the group g</h1>"));
     assertTrue(page.contains("<h1>Elections of the group h</h1>"));

@@ -19,21 +19,21 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The history that a log tells")
+@DisplayName("The history in a log")
 class HistoryTest {
 
   /** Member a leads term 1 from 30 ms on, elected with the vote of b. */
   private static Logs aLeads() {
     return new Logs()
-        .say(0, "a", EventKind.STARTED, 0, "follower")
-        .say(0, "b", EventKind.STARTED, 0, "follower")
-        .say(10, "a", EventKind.ROLE_CHANGED, 1, "candidate")
-        .say(20, "a", EventKind.ROLE_CHANGED, 1, "leader")
+        .event(0, "a", EventKind.STARTED, 0, "follower")
+        .event(0, "b", EventKind.STARTED, 0, "follower")
+        .event(10, "a", EventKind.ROLE_CHANGED, 1, "candidate")
+        .event(20, "a", EventKind.ROLE_CHANGED, 1, "leader")
         .with("votes", "a b x")
-        .say(20, "a", EventKind.LEADER_ELECTED, 1, "leader of a")
-        .say(30, "a", EventKind.LEADERSHIP_GAINED, 1, "leader of a")
+        .event(20, "a", EventKind.LEADER_ELECTED, 1, "leader of a")
+        .event(30, "a", EventKind.LEADERSHIP_GAINED, 1, "leader of a")
         .with("lease", "120ms")
-        .say(35, "b", EventKind.LEADER_ELECTED, 1, "follower of a");
+        .event(35, "b", EventKind.LEADER_ELECTED, 1, "follower of a");
   }
 
   @Test
@@ -71,11 +71,11 @@ class HistoryTest {
   void gaps() throws IOException {
     History history =
         aLeads()
-            .say(100, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
-            .say(150, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
+            .event(100, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
+            .event(150, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
             .with("lease", "120ms")
-            .say(200, "b", EventKind.STOPPED, 2, "closed")
-            .say(210, "a", EventKind.WARNING, 2, "follower")
+            .event(200, "b", EventKind.STOPPED, 2, "closed")
+            .event(210, "a", EventKind.WARNING, 2, "follower")
             .history();
     assertEquals(
         List.of(new Gap(0, 30_000), new Gap(100_000, 150_000), new Gap(200_000, 210_000)),
@@ -87,12 +87,12 @@ class HistoryTest {
   void leases() throws IOException {
     History history =
         aLeads()
-            .say(100, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
-            .say(150, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
+            .event(100, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
+            .event(150, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
             .with("lease", "120ms")
-            .say(400, "b", EventKind.LEADERSHIP_LOST, 2, "leader of b")
-            .say(600, "a", EventKind.LEADERSHIP_GAINED, 3, "leader of a")
-            .say(700, "a", EventKind.WARNING, 3, "leader of a")
+            .event(400, "b", EventKind.LEADERSHIP_LOST, 2, "leader of b")
+            .event(600, "a", EventKind.LEADERSHIP_GAINED, 3, "leader of a")
+            .event(700, "a", EventKind.WARNING, 3, "leader of a")
             .history();
     List<Long> over = history.tenures().stream().map(Tenure::leaseOver).toList();
     assertEquals(List.of(150_000L, 520_000L, 700_000L), over);
@@ -100,14 +100,14 @@ class HistoryTest {
   }
 
   @Test
-  @DisplayName("lets a leader that says nothing more lead until the others do without it")
-  void silentLeader() throws IOException {
+  @DisplayName("lets a leader that prints nothing more lead until the others do without it")
+  void leaderWithoutEvents() throws IOException {
     History history =
         aLeads()
-            .say(100, "b", EventKind.ROLE_CHANGED, 1, "pre-candidate of a")
-            .say(110, "b", EventKind.ROLE_CHANGED, 2, "candidate")
-            .say(200, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
-            .say(300, "a", EventKind.STARTED, 1, "follower")
+            .event(100, "b", EventKind.ROLE_CHANGED, 1, "pre-candidate of a")
+            .event(110, "b", EventKind.ROLE_CHANGED, 2, "candidate")
+            .event(200, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
+            .event(300, "a", EventKind.STARTED, 1, "follower")
             .history();
     assertEquals(List.of(new Gap(0, 30_000), new Gap(100_000, 200_000)), history.gaps());
     List<Stretch> stretches = lane(history, "a").stretches();
@@ -122,8 +122,8 @@ class HistoryTest {
   void hidesNoFault() throws IOException {
     History history =
         aLeads()
-            .say(100, "b", EventKind.LEADERSHIP_GAINED, 1, "leader of b")
-            .say(200, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
+            .event(100, "b", EventKind.LEADERSHIP_GAINED, 1, "leader of b")
+            .event(200, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
             .history();
     assertEquals(
         List.of(new Stretch(30_000, 200_000, Look.ACTIVE)),
@@ -137,9 +137,9 @@ class HistoryTest {
     String kill =
         "{\"at\":\"2026-01-31T09:05:00.050000Z\",\"group\":\"g\",\"event\":\"demo-killed\","
             + "\"member\":\"a\",\"term\":1}\n";
-    Logs late = aLeads().say(51, "a", EventKind.WARNING, 1, "leader of a");
+    Logs late = aLeads().event(51, "a", EventKind.WARNING, 1, "leader of a");
     History history =
-        Logs.read(kill + late.say(90, "b", EventKind.WARNING, 1, "follower of a").text())
+        Logs.read(kill + late.event(90, "b", EventKind.WARNING, 1, "follower of a").text())
             .histories()
             .getFirst();
     assertEquals(
@@ -153,8 +153,8 @@ class HistoryTest {
   void scenes() throws IOException {
     History history =
         aLeads()
-            .say(60_000, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
-            .say(62_000, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
+            .event(60_000, "a", EventKind.LEADERSHIP_LOST, 1, "leader of a")
+            .event(62_000, "b", EventKind.LEADERSHIP_GAINED, 2, "leader of b")
             .history();
     assertEquals(
         List.of("09:05:00.000000", "09:06:00.000000"),

@@ -47,8 +47,8 @@ final class Logs {
     return picture;
   }
 
-  /** A member says something, with its role and the leader that it knows. */
-  Logs say(long millis, String member, EventKind kind, long term, String belief) {
+  /** Adds an event of a member, with its role and the leader that it knows. */
+  Logs event(long millis, String member, EventKind kind, long term, String belief) {
     String[] words = belief.split(" of ");
     Optional<String> leader = words.length > 1 ? Optional.of(words[1]) : Optional.empty();
     Instant at = START.plusMillis(millis);
@@ -56,7 +56,7 @@ final class Logs {
     return this;
   }
 
-  /** What was said last has a detail. */
+  /** Gives the last event a detail. */
   Logs with(String name, String value) {
     lines.add(lines.removeLast().with(Map.of(name, value)));
     return this;
@@ -73,16 +73,16 @@ final class Logs {
   /** Leadership that goes from member to member, with that many events. */
   static String longLog(int events, int members) {
     Logs logs = new Logs();
-    int told = 0;
-    for (int term = 1; told < events; term++) {
+    int count = 0;
+    for (int term = 1; count < events; term++) {
       String leader = "m" + term % members;
       long at = term * 1_000L;
-      logs.say(at, leader, EventKind.ROLE_CHANGED, term, "candidate");
-      logs.say(at + 20, leader, EventKind.ROLE_CHANGED, term, "leader of " + leader);
-      logs.say(at + 30, leader, EventKind.LEADERSHIP_GAINED, term, "leader of " + leader);
-      logs.say(at + 300, leader, EventKind.LEADERSHIP_LOST, term, "leader of " + leader);
-      logs.say(at + 310, leader, EventKind.ROLE_CHANGED, term, "follower");
-      told += 5;
+      logs.event(at, leader, EventKind.ROLE_CHANGED, term, "candidate");
+      logs.event(at + 20, leader, EventKind.ROLE_CHANGED, term, "leader of " + leader);
+      logs.event(at + 30, leader, EventKind.LEADERSHIP_GAINED, term, "leader of " + leader);
+      logs.event(at + 300, leader, EventKind.LEADERSHIP_LOST, term, "leader of " + leader);
+      logs.event(at + 310, leader, EventKind.ROLE_CHANGED, term, "follower");
+      count += 5;
     }
     return logs.text();
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PictureTest {
 
   private static final String GOOD =
-      new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+      new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
 
   @Test
   @DisplayName("reads each line of a demonstration")
@@ -31,13 +31,13 @@ class PictureTest {
     List<String> members =
         picture.histories().getFirst().lanes().stream().map(History.Lane::member).toList();
     assertEquals(List.of("a", "b", "c"), members);
-    long told =
+    long count =
         Files.readString(Logs.DEMO).lines().filter(line -> line.contains("\"role\":")).count();
     long marks =
         picture.histories().getFirst().lanes().stream()
             .mapToLong(lane -> lane.marks().size())
             .sum();
-    assertEquals(told + 2, marks, "two kills besides");
+    assertEquals(count + 2, marks, "two kills besides");
   }
 
   @ParameterizedTest
@@ -81,7 +81,7 @@ class PictureTest {
   void boundsLines() throws IOException {
     String longLine =
         new Logs()
-            .say(0, "a", EventKind.WARNING, 1, "follower")
+            .event(0, "a", EventKind.WARNING, 1, "follower")
             .with("message", "x".repeat(70_000))
             .text();
     Picture picture = Logs.read(longLine + "\n" + GOOD);
@@ -90,14 +90,14 @@ class PictureTest {
   }
 
   @Test
-  @DisplayName("keeps the newest events, and says how many it has left out")
+  @DisplayName("keeps the newest events, and reports how many it has left out")
   void boundsEvents() throws IOException {
     Picture picture = Logs.read(Logs.longLog(Picture.MAX_ENTRIES + 10, 3));
     assertTrue(Logs.page(picture).contains("left out the first 10 events"));
   }
 
   @Test
-  @DisplayName("draws the first members only, and says how many events of others there were")
+  @DisplayName("draws the first members only, and reports how many events of others there were")
   void boundsMembers() throws IOException {
     Picture picture = Logs.read(Logs.longLog(5 * (Lanes.MAX_LANES + 2), 1_000));
     assertEquals(Lanes.MAX_LANES, picture.histories().getFirst().lanes().size());
@@ -124,7 +124,7 @@ class PictureTest {
     Logs all = new Logs();
     for (String member : List.of("a", "b")) {
       for (int at = 0; at < Picture.MAX_ENTRIES; at++) {
-        all.say(at, member, EventKind.LEADER_ELECTED, 1, "follower");
+        all.event(at, member, EventKind.LEADER_ELECTED, 1, "follower");
       }
     }
     History history = Logs.read(all.text()).histories().getFirst();
@@ -135,7 +135,7 @@ class PictureTest {
   @Test
   @DisplayName("takes a program's start once, which has a second line under its former name")
   void formerNames() throws IOException {
-    String started = new Logs().say(0, "a", EventKind.PROGRAM_STARTED, 1, "leader of a").text();
+    String started = new Logs().event(0, "a", EventKind.PROGRAM_STARTED, 1, "leader of a").text();
     assertEquals(2, started.lines().count());
     assertEquals(1, Logs.read(started).histories().getFirst().lanes().getFirst().marks().size());
     String former = started.lines().toList().get(1).replace("\"member\":\"a\",", "");
@@ -160,12 +160,12 @@ class PictureTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 200})
-  @DisplayName("draws whole groups over the same time, and says how many it has left out")
+  @DisplayName("draws whole groups over the same time, and reports how many it has left out")
   void boundsGroups(int events) throws IOException {
     Picture picture = new Picture();
     for (String member : List.of("a", "b", "c")) {
       for (int at = 0; at < events; at++) {
-        String line = new Logs().say(at, member, EventKind.WARNING, 1, "follower").text();
+        String line = new Logs().event(at, member, EventKind.WARNING, 1, "follower").text();
         for (int group = 0; group < 100; group++) {
           picture.takeLine(line.replace("\"g\"", "\"g" + group + "\""));
         }

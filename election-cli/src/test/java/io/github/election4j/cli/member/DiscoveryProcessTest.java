@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
-import io.github.election4j.cli.testkit.Question;
+import io.github.election4j.cli.testkit.StatusQuery;
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -105,7 +105,7 @@ class DiscoveryProcessTest {
   }
 
   private boolean oneLeads(int firstAddress) {
-    return IntStream.range(0, 3).anyMatch(each -> Question.leads(address(firstAddress + each)));
+    return IntStream.range(0, 3).anyMatch(each -> StatusQuery.leads(address(firstAddress + each)));
   }
 
   private void awaitAgreement(int firstAddress) {
@@ -122,10 +122,10 @@ class DiscoveryProcessTest {
 
   @Test
   @DisplayName(
-      "found one cluster once the name leads to all, take in who comes later, and find their"
+      "bootstrap one cluster once the name leads to all, take in who comes later, and find their"
           + " cluster again when all are started anew at other addresses")
-  void foundAndFindAgain() throws Exception {
-    foundAndEnd();
+  void bootstrapAndFindAgain() throws Exception {
+    bootstrapAndEnd();
     publish(3, 21);
     for (int number = 0; number < 3; number++) {
       assertTrue(start(number).process().isAlive());
@@ -133,7 +133,7 @@ class DiscoveryProcessTest {
     awaitAgreement(21);
   }
 
-  private void foundAndEnd() throws Exception {
+  private void bootstrapAndEnd() throws Exception {
     publish(2, 11);
     List<ElectionImage> founders = List.of(start(0), start(1), start(2));
     assertFalse(agree(11));

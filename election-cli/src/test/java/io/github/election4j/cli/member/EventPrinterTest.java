@@ -107,7 +107,7 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("says whom a follower follows")
+  @DisplayName("reports whom a follower follows")
   void namesTheLeaderOfAFollower() {
     ElectionEvent elected =
         new ElectionEvent.LeaderElected(3, Optional.of(new Leader("b", "h:2", 3)));
@@ -124,8 +124,8 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("tells of the end, and why the member failed")
-  void tellsTheEnd() {
+  @DisplayName("reports the end, and why the member failed")
+  void reportsTheEnd() {
     EventPrinter printer = printer(new ByteArrayOutputStream(), true);
     printer.onEvent(AT, new ElectionEvent.Started(0, Role.FOLLOWER));
     assertFalse(printer.stopped().isDone());
@@ -136,7 +136,7 @@ class EventPrinterTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @DisplayName(
-      "waits for no reader: it tells of each gain, loss and the end, and how many others it left"
+      "waits for no reader: it reports each gain, loss and the end, and how many others it left"
           + " out")
   void leavesOut(boolean json) throws Exception {
     UnreadStream unread = new UnreadStream();
@@ -160,14 +160,14 @@ class EventPrinterTest {
     assertEquals(terms, count(lines, json ? "\"leadership-gained\"" : "LEADS term "));
     assertEquals(terms, count(lines, json ? "\"leadership-lost\"" : "no longer leads term "));
     assertTrue(lines.getLast().contains("stopped"), lines::getLast);
-    long told = count(lines, json ? "\"role-changed\"" : "candidate -> leader");
+    long printed = count(lines, json ? "\"role-changed\"" : "candidate -> leader");
     long leftOut =
         lines.stream()
             .map(json ? EventPrinterTest::leftOutOf : EventPrinterTest::leftOutIn)
             .mapToLong(Long::longValue)
             .sum();
-    assertTrue(told < terms / 2, () -> told + " told");
-    assertEquals(terms, told + leftOut);
+    assertTrue(printed < terms / 2, () -> printed + " told");
+    assertEquals(terms, printed + leftOut);
   }
 
   private static long count(List<String> lines, String part) {
@@ -204,8 +204,8 @@ class EventPrinterTest {
   }
 
   @Test
-  @DisplayName("tells what becomes of the program that runs while the member leads")
-  void tellsOfTheProgram() {
+  @DisplayName("reports what becomes of the program that runs while the member leads")
+  void reportsTheProgram() {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     for (EventPrinter printer : List.of(printer(text, false), printer(json, true))) {

@@ -85,17 +85,17 @@ class FullHeapProcessTest {
   }
 
   @Test
-  @DisplayName("a program's member works on or fails, says which, and still writes to the log")
+  @DisplayName("a program's member works on or fails, reports which, and still writes to the log")
   void library() throws Exception {
     try (ElectionImage program =
         start(
             List.of("-XX:-ExitOnOutOfMemoryError"),
             List.of(folder.resolve("state").toString(), address))) {
       ElectionImage.Result result = program.awaitEnd();
-      String said = String.join("\n", result.output());
+      String output = String.join("\n", result.output());
       assertTrue(
-          said.matches("true (true well|false .*(heap is full|[Mm]emory).*)"),
-          () -> said + result.messages());
+          output.matches("true (true well|false .*(heap is full|[Mm]emory).*)"),
+          () -> output + result.messages());
       assertTrue(
           result.messages().stream().anyMatch(line -> line.contains(FullHeap.LOSS)),
           result.messages()::toString);

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramClusterProcessTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(ElectionImage.PATIENCE_SECONDS);
+  private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /** Programs do not say that they have run: one looks again. */
   private static final Duration GLANCE = Duration.ofMillis(20);
@@ -146,7 +146,7 @@ class LeaderProgramClusterProcessTest {
     long start = System.nanoTime();
     while (!cluster.takeUntil(() -> programOfLeader(members, wanted).isPresent(), GLANCE)) {
       assertTrue(
-          System.nanoTime() - start < PATIENCE.toNanos(),
+          System.nanoTime() - start < TIMEOUT.toNanos(),
           () -> "no leader's program has run: " + notes() + ", " + events);
     }
     return programOfLeader(members, wanted).orElseThrow();

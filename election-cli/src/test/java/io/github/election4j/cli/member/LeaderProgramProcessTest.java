@@ -43,7 +43,7 @@ class LeaderProgramProcessTest {
     String address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
     member = new ArrayList<>(List.of("run", "--id", "only", "--member", "only=" + address));
     member.addAll(List.of("--state", folder.resolve("state").toString()));
-    member.addAll(ElectionImage.PATIENT_TIMING);
+    member.addAll(ElectionImage.SLOW_TIMING);
   }
 
   @Test
@@ -65,7 +65,7 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("is told of among the events, with its process and its status")
+  @DisplayName("is reported among the events, with its process and its status")
   void events() throws Exception {
     ElectionImage.Result result = run("true", "--json");
     assertEquals(0, result.status());
@@ -107,16 +107,17 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("that fails runs again with --restart, after a back-off that doubles and is told")
+  @DisplayName(
+      "that fails runs again with --restart, after a back-off that doubles and is reported")
   void backOff() throws Exception {
     try (ElectionImage election = start("echo run $ELECTION_TERM; exit 3", "--restart")) {
       for (int run = 0; run < 3; run++) {
         election.awaitLine(line -> line.startsWith("run "));
       }
       ElectionImage.signal("TERM", election.process().pid());
-      String told = String.join(" ", election.awaitEnd().messages()).replaceAll("\\s+", " ");
-      assertTrue(told.contains("status 3. This member will not lead for 1 s"), told);
-      assertTrue(told.contains("status 3. This member will not lead for 2 s"), told);
+      String messages = String.join(" ", election.awaitEnd().messages()).replaceAll("\\s+", " ");
+      assertTrue(messages.contains("status 3. This member will not lead for 1 s"), messages);
+      assertTrue(messages.contains("status 3. This member will not lead for 2 s"), messages);
     }
   }
 

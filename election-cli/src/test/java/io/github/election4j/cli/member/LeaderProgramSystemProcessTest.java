@@ -100,7 +100,7 @@ class LeaderProgramSystemProcessTest {
   private static byte[] output(String... words) throws Exception {
     Process process = new ProcessBuilder(words).start();
     byte[] output = process.getInputStream().readAllBytes();
-    assertTrue(process.waitFor(ElectionImage.PATIENCE_SECONDS, TimeUnit.SECONDS));
+    assertTrue(process.waitFor(ElectionImage.TIMEOUT_SECONDS, TimeUnit.SECONDS));
     return output;
   }
 
@@ -153,8 +153,8 @@ class LeaderProgramSystemProcessTest {
     member.add(sleep + " 1001 & exec sleep 1001");
     ElectionImage.Result result = hidden("", member);
     assertEquals(0, result.status(), result.messages()::toString);
-    assertSays(result.output(), "program-ended");
-    assertSays(result.output(), "sleeping: 0");
+    assertPrints(result.output(), "program-ended");
+    assertPrints(result.output(), "sleeping: 0");
   }
 
   @Test
@@ -163,8 +163,8 @@ class LeaderProgramSystemProcessTest {
     requireNamespaces();
     ElectionImage.Result result = hidden("", memberWithForeignChild());
     assertEquals(4, result.status(), result.messages()::toString);
-    assertSays(result.messages(), "cannot be ended");
-    assertSays(result.output(), "sleeping: 1");
+    assertPrints(result.messages(), "cannot be ended");
+    assertPrints(result.output(), "sleeping: 1");
     assertFalse(
         result.output().stream().anyMatch(line -> line.contains("program-ended")),
         result.output()::toString);
@@ -177,9 +177,9 @@ class LeaderProgramSystemProcessTest {
     ElectionImage.Result result = hidden(DELEGATION, memberWithForeignChild());
     assumeTrue(result.status() != NOT_HERE, "no control group can be made here");
     assertEquals(0, result.status(), result.messages()::toString);
-    assertSays(result.output(), "program-ended");
-    assertSays(result.output(), "sleeping: 0");
-    assertSays(result.output(), "groups: 0");
+    assertPrints(result.output(), "program-ended");
+    assertPrints(result.output(), "sleeping: 0");
+    assertPrints(result.output(), "groups: 0");
   }
 
   private List<String> memberWithForeignChild() throws Exception {
@@ -190,7 +190,7 @@ class LeaderProgramSystemProcessTest {
     return member;
   }
 
-  private static void assertSays(List<String> lines, String text) {
+  private static void assertPrints(List<String> lines, String text) {
     assertTrue(lines.stream().anyMatch(line -> line.contains(text)), lines::toString);
   }
 

@@ -41,7 +41,7 @@ class NoDescriptorsProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("leads on, says so once, and listens again when it has some")
+  @DisplayName("leads on, reports that once, and listens again when it has some")
   void leadsOn() throws Exception {
     assumeTrue(Files.isExecutable(PRLIMIT), PRLIMIT + " is missing");
     int port = LoopbackPorts.find(1).get(0);

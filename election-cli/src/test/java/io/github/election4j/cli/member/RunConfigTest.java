@@ -58,8 +58,8 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("says what would run, and where each value comes from")
-  void saysWhatWouldRun() throws Exception {
+  @DisplayName("reports what would run, and where each value comes from")
+  void listsSettings() throws Exception {
     Path state = folder.resolve("state");
     Files.writeString(
         file,
@@ -100,8 +100,8 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("says all that is wrong at once, with the number of each line, in their order")
-  void saysAllFaults() throws Exception {
+  @DisplayName("reports all that is wrong at once, with the number of each line, in their order")
+  void reportsAllFaults() throws Exception {
     Files.writeString(
         file,
         """
@@ -242,8 +242,9 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("says that nobody can give orders by TLS where there is none, and goes on")
-  void ordersWithoutTls() throws Exception {
+  @DisplayName(
+      "reports that nobody can send admin commands by TLS where there is none, and goes on")
+  void adminWithoutTls() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = votes\nallow-admin = tls\n");
     assertEquals(0, check(Map.of(), "--id", "a"));
     assertTrue(

@@ -46,11 +46,10 @@ class RunProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TERM", "INT"})
-  @DisplayName(
-      "stops leading, says that it stopped and exits 0 when it is asked to end by a signal")
+  @DisplayName("stops leading, reports that it stopped and exits 0 on a signal")
   void endsOnASignal(String signal) throws Exception {
     // With short times a busy machine would have something to say.
-    arguments.addAll(ElectionImage.PATIENT_TIMING);
+    arguments.addAll(ElectionImage.SLOW_TIMING);
     try (ElectionImage command = start("--json")) {
       command.awaitLine(line -> line.contains("\"leadership-gained\""));
       ElectionImage.signal(signal, command.process().pid());
@@ -101,8 +100,8 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("tells its events as JSON lines, in the order in which they happened")
-  void tellsItsEvents() throws Exception {
+  @DisplayName("reports its events as JSON lines, in the order in which they happened")
+  void printsItsEvents() throws Exception {
     try (ElectionImage command = start("--json", "--group", "g")) {
       command.awaitLine(line -> line.contains("\"leadership-gained\""));
       command.process().destroy();

@@ -27,7 +27,7 @@ class RunReplicasProcessTest {
 
   private static ElectionImage start(String list) throws IOException {
     List<String> words = new ArrayList<>(List.of("run", "--replicas", list, "--json"));
-    words.addAll(ElectionImage.PATIENT_TIMING);
+    words.addAll(ElectionImage.SLOW_TIMING);
     words.addAll(
         List.of("--", "sh", "-c", "echo runs $ELECTION_ID $ELECTION_TERM; exec sleep 1000"));
     return ElectionImage.start(words.toArray(String[]::new));
@@ -40,7 +40,7 @@ class RunReplicasProcessTest {
   @Test
   @DisplayName(
       "takes a free address as its id, and on SIGTERM passes the program to the only other")
-  void leavesInOrder() throws Exception {
+  void leavesGracefully() throws Exception {
     List<String> addresses =
         LoopbackPorts.find(2).stream().map(port -> "127.0.0.1:" + port).toList();
     String list = String.join(",", addresses);

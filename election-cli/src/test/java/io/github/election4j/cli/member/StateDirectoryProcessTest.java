@@ -39,7 +39,7 @@ class StateDirectoryProcessTest {
     "head -c 4096 /dev/zero > full, No space left on device",
     "mount -o remount -r ., Read-only file system"
   })
-  @DisplayName("says which one, why, and what to do, if it cannot be used")
+  @DisplayName("reports which one, why, and what to do, if it cannot be used")
   void unusable(String preparation, String reason) throws Exception {
     String script =
         """

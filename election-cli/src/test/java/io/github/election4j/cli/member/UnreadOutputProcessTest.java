@@ -12,7 +12,7 @@ import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.FullPipe;
 import io.github.election4j.cli.testkit.FullPipe.Unread;
 import io.github.election4j.cli.testkit.Processes;
-import io.github.election4j.cli.testkit.Question;
+import io.github.election4j.cli.testkit.StatusQuery;
 import io.github.election4j.testkit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,13 +45,13 @@ class UnreadOutputProcessTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("leads, answers, goes on leading, and ends in order on SIGTERM")
+  @DisplayName("leads, answers, goes on leading, and ends gracefully on SIGTERM")
   void leadsOn(Unread unread) throws Exception {
     try (ElectionImage election = start(unread, List.of("--json"))) {
       awaitLeader();
       for (int times = 0; times < 3; times++) {
         // A sole voter loses its leadership to nobody, however busy the machine is.
-        assertTrue(Question.leads(address));
+        assertTrue(StatusQuery.leads(address));
       }
       assertEquals(0, operator("status").status());
       assertEquals(0, operator("reset", "--id", "only").status());
@@ -107,14 +107,14 @@ class UnreadOutputProcessTest {
     List<String> arguments =
         new ArrayList<>(
             List.of("run", "--id", "only", "--member", "only=" + address, "--state", state));
-    arguments.addAll(ElectionImage.PATIENT_TIMING);
+    arguments.addAll(ElectionImage.SLOW_TIMING);
     arguments.addAll(more);
     return ElectionImage.start(
         FullPipe.process(folder.resolve("pipe"), unread, ElectionImage.words(arguments)));
   }
 
   private void awaitLeader() {
-    Await.until("it leads", () -> Question.leads(address));
+    Await.until("it leads", () -> StatusQuery.leads(address));
   }
 
   private ElectionImage.Result operator(String... words) throws Exception {
@@ -125,7 +125,7 @@ class UnreadOutputProcessTest {
 
   private static int awaitStatus(ElectionImage election) throws Exception {
     assertTrue(
-        election.process().waitFor(ElectionImage.PATIENCE_SECONDS, TimeUnit.SECONDS),
+        election.process().waitFor(ElectionImage.TIMEOUT_SECONDS, TimeUnit.SECONDS),
         "the process goes on");
     return election.process().exitValue();
   }

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What members of a cluster of three say of themselves. */
+/** The status replies of the members of a cluster of three. */
 final class Answers {
 
   private static final Configuration CONFIGURATION =

@@ -96,8 +96,8 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("says of nobody that he does not lead if nobody answered, and each remedy once")
-  void judgesNobodyUnheard() {
+  @DisplayName("leaves the leader unknown if nobody answered, and names each remedy once")
+  void noneReachable() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.unreachable("a"), Answers.unreachable("c")));
     assertEquals(
@@ -119,7 +119,7 @@ class ClusterReportTest {
   }
 
   @Test
-  @DisplayName("says of a sole voter that its lease has no end")
+  @DisplayName("reports for a sole voter that its lease has no end")
   void hasNoEnd() {
     MemberAnswer sole =
         Answers.answer("a", MemberRole.LEADER, 4, "a", WireLimits.MAX_PROMISE_NANOS);
@@ -199,8 +199,8 @@ class ClusterReportTest {
   void notEligible() {
     MemberAnswer b = Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0);
     Map<String, Long> counters = Map.of("not-eligible-task-hangs", 1L);
-    PeersReply told = new PeersReply("b", Optional.empty(), List.of(), counters);
-    ClusterReport report = new ClusterReport(List.of(Answers.leader("a", 4), b.with(told)));
+    PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), counters);
+    ClusterReport report = new ClusterReport(List.of(Answers.leader("a", 4), b.with(peers)));
     String text = report.toText();
     assertTrue(text.contains("follower (not eligible)"), text);
     assertTrue(

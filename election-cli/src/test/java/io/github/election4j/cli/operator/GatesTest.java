@@ -197,17 +197,17 @@ class GatesTest {
     assertTrue(text().startsWith("'a' leads term "), this::text);
   }
 
-  private void await(int status, String asked, String words, String expected) throws Exception {
+  private void await(int status, String id, String words, String expected) throws Exception {
     try {
-      Await.until(words, () -> run(asked, words) == status && text().contains(expected));
+      Await.until(words, () -> run(id, words) == status && text().contains(expected));
     } catch (AssertionError never) {
       throw new AssertionError(text(), never);
     }
   }
 
-  private int run(String asked, String words) {
+  private int run(String id, String words) {
     output.reset();
-    String line = "%s --member %s=%s --timeout 1m".formatted(words, asked, addresses.get(asked));
+    String line = "%s --member %s=%s --timeout 1m".formatted(words, id, addresses.get(id));
     try {
       return commandLine.run(List.of(line.split(" ")));
     } catch (InterruptedException unexpected) {

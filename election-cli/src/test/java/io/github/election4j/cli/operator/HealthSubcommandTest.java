@@ -73,7 +73,8 @@ class HealthSubcommandTest {
   }
 
   @Test
-  @DisplayName("says that a leader is live and ready, also where the environment names the members")
+  @DisplayName(
+      "reports that a leader is live and ready, also where the environment names the members")
   void leader() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it is ready", () -> health("--member", "a=" + first, "--ready") == 0);
@@ -91,7 +92,7 @@ class HealthSubcommandTest {
   }
 
   @Test
-  @DisplayName("says that a member without a leader is live, and why it is not ready")
+  @DisplayName("reports that a member without a leader is live, and why it is not ready")
   void noLeader() {
     try (Election member = start("a", Map.of("a", first, "b", second))) {
       assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
@@ -103,7 +104,7 @@ class HealthSubcommandTest {
 
   @Test
   @DisplayName(
-      "says that an absent or a stopped member is not live, and one that refuses to answer is")
+      "reports that an absent or a stopped member is not live, and one that refuses to answer is")
   void notLive() throws Exception {
     assertEquals(1, health("--member", "a=" + first));
     assertTrue(line().startsWith("not live: 'a': "), line());
@@ -127,7 +128,8 @@ class HealthSubcommandTest {
   }
 
   @Test
-  @DisplayName("asks members of the default group, too, if the group is that of a program's leader")
+  @DisplayName(
+      "queries members of the default group, too, if the group is that of a program's leader")
   void groupOfTheEnvironment() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it is ready", () -> health("--member", "a=" + first, "--ready") == 0);

@@ -47,7 +47,7 @@ class ManyGroupsTest {
   private static final List<String> GROUPS =
       IntStream.rangeClosed(1, 12).mapToObj(number -> "shard-" + number).toList();
 
-  private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final Map<String, Member> members = new TreeMap<>();
   private final Map<String, List<Election>> running = new TreeMap<>();
 
@@ -134,7 +134,7 @@ class ManyGroupsTest {
   void replaces() throws Exception {
     bootstrap((id, builder) -> builder);
     String[] replace = {"replace", "c", text("d")};
-    assertSays(
+    assertPrints(
         1,
         "not tried, because 6 groups in a row timed out",
         "replace",
@@ -147,11 +147,11 @@ class ManyGroupsTest {
     succeeds(replace);
     awaitEven(members("a", "b", "d"));
 
-    assertSays(0, "12 of 12 groups have the requested members", replace);
-    assertSays(0, "'c' is not a member of any of the groups", "remove", "c");
-    assertSays(1, "'x' is not a member", "replace", "x", "e=127.0.0.1:9");
-    assertSays(0, members.get("d").address() + " voter 12 4 ", "list");
-    assertSays(0, "{\"group\":\"shard-12\",\"leader\":", "list", "--json");
+    assertPrints(0, "12 of 12 groups have the requested members", replace);
+    assertPrints(0, "'c' is not a member of any of the groups", "remove", "c");
+    assertPrints(1, "'x' is not a member", "replace", "x", "e=127.0.0.1:9");
+    assertPrints(0, members.get("d").address() + " voter 12 4 ", "list");
+    assertPrints(0, "{\"group\":\"shard-12\",\"leader\":", "list", "--json");
     awaitEven(members("a", "b", "d"));
   }
 
@@ -181,7 +181,7 @@ class ManyGroupsTest {
     bootstrap((id, builder) -> id.equals("c") ? builder.priority(0) : builder);
     Election.closeAll(running.get("c"));
     start("c", (group, builder) -> founder(group, builder).priority(0));
-    assertSays(
+    assertPrints(
         1, "is the address of member 'b'", "replace", "c", "c=" + members.get("b").address());
     succeeds("remove", "c", "--group", "shard-1");
     succeeds("replace", "c", text("c"));
@@ -196,9 +196,9 @@ class ManyGroupsTest {
   @DisplayName("names the leaders that refuse it, unless their groups need no change")
   void notAllowed() throws Exception {
     bootstrap((id, builder) -> builder.allowAdmin(AllowAdmin.NONE));
-    assertSays(1, "; run the same command on the machines of ", "remove", "c");
-    assertSays(0, "12 of 12 groups", "move", text("c"));
-    assertSays(1, "\"outcome\":\"not-allowed\"", "spread", "--json");
+    assertPrints(1, "; run the same command on the machines of ", "remove", "c");
+    assertPrints(0, "12 of 12 groups", "move", text("c"));
+    assertPrints(1, "\"outcome\":\"not-allowed\"", "spread", "--json");
   }
 
   @Test
@@ -208,26 +208,26 @@ class ManyGroupsTest {
     bootstrap((id, builder) -> builder.minimumQuorum(3));
     succeeds("spread");
     awaitEven(members("a", "b", "c"));
-    Await.until("it needs no removal", () -> run("replace", "c", text("c")) == 0, () -> said);
-    assertSays(1, "the minimum quorum is 3", "remove", "c");
+    Await.until("it needs no removal", () -> run("replace", "c", text("c")) == 0, () -> output);
+    assertPrints(1, "the minimum quorum is 3", "remove", "c");
   }
 
   private void succeeds(String... words) throws Exception {
-    assertSays(
+    assertPrints(
         0,
         "",
         Stream.concat(Stream.of(words), Stream.of("--timeout", "60s")).toArray(String[]::new));
   }
 
-  private void assertSays(int status, String part, String... words) {
+  private void assertPrints(int status, String part, String... words) {
     int actual = run(words);
-    String text = said.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+    String text = output.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
     assertEquals(status, actual, text);
     assertTrue(text.contains(part), text);
   }
 
   private int run(String... words) {
-    said.reset();
+    output.reset();
     List<String> all = new ArrayList<>(List.of("members"));
     all.addAll(List.of(words));
     all.addAll(List.of("--member", text("a")));
@@ -235,7 +235,8 @@ class ManyGroupsTest {
       all.addAll(List.of("--groups", folder.resolve("groups").toString()));
     }
     try {
-      return new CommandLine(List.of(new MembersSubcommand()), new Terminal(said, said), Map.of())
+      return new CommandLine(
+              List.of(new MembersSubcommand()), new Terminal(output, output), Map.of())
           .run(all);
     } catch (InterruptedException unexpected) {
       throw new IllegalStateException(unexpected);

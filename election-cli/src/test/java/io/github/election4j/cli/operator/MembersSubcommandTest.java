@@ -78,13 +78,13 @@ class MembersSubcommandTest {
             .start());
   }
 
-  private void found(String... ids) {
+  private void bootstrap(String... ids) {
     for (String id : ids) {
       ElectionBuilder builder = Election.builder(id);
       for (String member : List.of("a", "b", "c")) {
         builder.member(member, addresses.get(member));
       }
-      // It is told who leads by its rank, so that the tests need not ask.
+      // Its priority makes a the first leader.
       start(id, builder.priority(id.equals("a") ? 9 : 2));
     }
   }
@@ -123,7 +123,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("list shows who belongs to the cluster, as the leader says")
   void lists() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     assertEquals(0, run("list"), this::messages);
     List<String> lines = output().lines().toList();
@@ -146,7 +146,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("add takes in an observer, makes a voter of it, and shows each step")
   void adds() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     join("d");
     Election leader = leader();
     assertEquals(0, run("add", text("d"), "--observer", "--timeout", "60s"), this::messages);
@@ -179,7 +179,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("remove lets the leader go, too, after it has handed over")
   void removesTheLeader() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election old = leader();
     assertEquals(0, run("remove", id(old), "--timeout", "60s"), this::messages);
     assertFalse(old.isLeader());
@@ -191,7 +191,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("replace gives the new member the priority of the old one, also under the same id")
   void replaces() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     join("d");
     Await.until(
         "c has its priority",
@@ -210,7 +210,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("set wants exactly these, moves them, and leaves vote and priority alone")
   void sets() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     join("d");
     String moved = id(leader).equals("b") ? "c" : "b";
@@ -233,7 +233,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("move corrects the address of one, and leaves all else alone")
   void moves() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     String moved = id(leader).equals("b") ? "c" : "b";
     Await.until(
@@ -254,9 +254,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("that is not finished in time names the members in force and the silent ones")
+  @DisplayName("that is not finished in time names the members in force and the unreachable ones")
   void unfinished() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     Await.until(
         "the newcomer is expected",
@@ -270,9 +270,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("asks for no removal that would have to wait for a silent voter")
+  @DisplayName("requests no removal that would have to wait for an unreachable voter")
   void keepsMajority() throws Exception {
-    foundLedByA();
+    bootstrapLedByA();
     running.get("b").close();
     Await.until("a misses b", () -> leader().status().peers().getFirst().trouble().isPresent());
     String kept = "'c' keeps its vote, because only 1 of the 2 remaining voters";
@@ -281,15 +281,15 @@ class MembersSubcommandTest {
     awaitRefusal(kept, "set", text("a"), text("b"));
     awaitRefusal(kept, "add", text("c"), "--observer");
 
-    found("b");
+    bootstrap("b");
 
     assertStays("a", "b", "c");
   }
 
   @Test
-  @DisplayName("asks for the removal of a healthy voter only when its replacement votes")
+  @DisplayName("requests the removal of a healthy voter only when its replacement votes")
   void addsFirst() throws Exception {
-    foundLedByA();
+    bootstrapLedByA();
     awaitRefusal("'c' keeps its vote", "replace", "c", text("d"));
 
     join("d");
@@ -303,7 +303,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("withdraws a removal that the leader has not finished in time")
   void withdraws() throws Exception {
-    foundLedByA();
+    bootstrapLedByA();
     awaitRefusal("the removal of 'a' was withdrawn", "remove", "a");
 
     running.get("b").eligible(true);
@@ -312,8 +312,8 @@ class MembersSubcommandTest {
   }
 
   /** The others are not eligible. */
-  private void foundLedByA() {
-    found("a", "b", "c");
+  private void bootstrapLedByA() {
+    bootstrap("a", "b", "c");
     running.get("b").eligible(false);
     running.get("c").eligible(false);
     Await.until("a leads", () -> running.get("a").isLeader());
@@ -322,9 +322,9 @@ class MembersSubcommandTest {
   }
 
   private void awaitRefusal(String reason, String... words) {
-    String[] hasty =
+    String[] withTimeout =
         Stream.concat(Stream.of(words), Stream.of("--timeout", "1s")).toArray(String[]::new);
-    Await.until(reason, () -> isRefused(reason, hasty), this::messages);
+    Await.until(reason, () -> isRefused(reason, withTimeout), this::messages);
   }
 
   /** A leader takes a waiting step at the first reply that allows it, so two leases are enough. */
@@ -340,10 +340,10 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("that makes no sense for the members in force changes nothing, and says why")
+  @DisplayName("that makes no sense for the members in force changes nothing, and reports why")
   void nonsense() throws Exception {
     minimumQuorum = 3;
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     refused("is at " + addresses.get("b") + " already", "add", "b=127.0.0.1:9");
     refused("is the address of member 'b'", "add", "e=" + addresses.get("b"));
@@ -376,7 +376,7 @@ class MembersSubcommandTest {
   @DisplayName("is refused by members that take no commands, while list is answered")
   void notAllowed() throws Exception {
     allowAdmin = AllowAdmin.NONE;
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     refused("accepts admin commands from nobody", "remove", "c");
     refused("accepts admin commands from nobody", "add", text("d"));
@@ -386,9 +386,9 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("without a leader says so; list shows what those who answer hold")
+  @DisplayName("without a leader reports that; list shows what those who answer hold")
   void noLeader() throws Exception {
-    found("a");
+    bootstrap("a");
     assertEquals(1, run("list"));
     assertTrue(output().contains("No reachable member knows a leader"), this::output);
     output.reset();

@@ -42,7 +42,7 @@ class NoAnswerTest {
 
   @ParameterizedTest
   @MethodSource("failures")
-  @DisplayName("is told what to do, by the type of what failed or of its cause")
+  @DisplayName("gets a remedy, by the type of what failed or of its cause")
   void remedies(IOException failure, String remedy) {
     assertTrue(Client.NoAnswer.of(failure, false).remedy().orElseThrow().contains(remedy));
     Client.NoAnswer wrapped = Client.NoAnswer.of(new IOException("no call", failure), false);
@@ -51,7 +51,7 @@ class NoAnswerTest {
   }
 
   @Test
-  @DisplayName("is told the reason alone where nobody knows more")
+  @DisplayName("gets the reason alone where nobody knows more")
   void reasons() {
     assertEquals("broken", Client.NoAnswer.of(new IOException("broken"), false).sentence());
   }

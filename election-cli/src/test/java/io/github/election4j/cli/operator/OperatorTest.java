@@ -71,7 +71,7 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("is carried out by the member, which says what it did")
+  @DisplayName("is carried out by the member, which reports what it did")
   void done() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK, Duration.ofMillis(200))) {
       long term = election.status().term();
@@ -129,7 +129,7 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("with the name of another group is told which option to correct, and nothing twice")
+  @DisplayName("with the name of another group learns which option to correct, and nothing twice")
   void otherGroup() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       assertEquals(1, run("resign", "--group", "other"));

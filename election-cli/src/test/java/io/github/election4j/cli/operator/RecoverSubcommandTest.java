@@ -83,8 +83,8 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("tells a program what it did")
-  void tellsPrograms() throws Exception {
+  @DisplayName("reports its result as JSON")
+  void printsJson() throws Exception {
     survivor().close();
     assertEquals(0, recover("--members", "a=" + a, "--json"), this::messages);
     assertEquals(
@@ -180,7 +180,7 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("refuses members without the one whose state it is, and says who that is")
+  @DisplayName("refuses members without the one whose state it is, and reports who that is")
   void withoutOwner() throws Exception {
     survivor().close();
     assertEquals(1, recover("--members", "b=" + b));

@@ -46,7 +46,7 @@ class ReplicasTest {
 
   @RegisterExtension static final Unshown WARNINGS = new Unshown();
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final List<Election> running = new ArrayList<>();
@@ -94,12 +94,12 @@ class ReplicasTest {
     }
   }
 
-  private String said() {
+  private String printed() {
     return output.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
   }
 
-  private void assertSaid(String part) {
-    assertTrue(said().contains(part), this::said);
+  private void assertPrinted(String part) {
+    assertTrue(printed().contains(part), this::printed);
   }
 
   @Test
@@ -107,16 +107,16 @@ class ReplicasTest {
   void led() throws Exception {
     list(4);
     start(4);
-    String leader = SocketTransport.findLeader("default", list, PATIENCE).address();
+    String leader = SocketTransport.findLeader("default", list, TIMEOUT).address();
     Await.until("all vote", () -> election("status --all") == 0);
-    assertTrue(said().startsWith("ADDRESS ROLE "), this::said);
-    assertSaid(leader + " leads term ");
-    assertSaid("confirmed by 3 of 3 voters");
+    assertTrue(printed().startsWith("ADDRESS ROLE "), this::printed);
+    assertPrinted(leader + " leads term ");
+    assertPrinted("confirmed by 3 of 3 voters");
     assertEquals(0, election("status --json"));
-    assertSaid("\"address\":\"%s\",\"members\":".formatted(leader));
-    assertSaid("\"elections-won\":");
+    assertPrinted("\"address\":\"%s\",\"members\":".formatted(leader));
+    assertPrinted("\"elections-won\":");
     assertEquals(0, election("members list"));
-    assertEquals(1, said().split(" observer ", -1).length - 1, this::said);
+    assertEquals(1, printed().split(" observer ", -1).length - 1, this::printed);
     for (String address : addresses) {
       Await.until("ready", () -> election("health --ready --replica-address " + address) == 0);
     }
@@ -126,20 +126,21 @@ class ReplicasTest {
             .filter(one -> one.status().role() == Role.FOLLOWER)
             .findFirst()
             .orElseThrow();
-    assertEquals(0, election("transfer --to " + next.status().memberId()), this::said);
+    assertEquals(0, election("transfer --to " + next.status().memberId()), this::printed);
     assertTrue(next.isLeader());
-    assertEquals(0, election("reset --id " + leader), this::said);
+    assertEquals(0, election("reset --id " + leader), this::printed);
   }
 
   @Test
-  @DisplayName("say which address a founding waits for, and give no advice about disks or members")
-  void founding() throws Exception {
+  @DisplayName(
+      "report which address the bootstrap waits for, and give no advice about disks or members")
+  void bootstrap() throws Exception {
     list(2);
     start(1);
     String waits = "for a reply from %s".formatted(addresses.getLast());
-    Await.until("it says why", () -> election("status --all") == 1 && said().contains(waits));
+    Await.until("it says why", () -> election("status --all") == 1 && printed().contains(waits));
     for (String advice : List.of("disk", "directory", "election members", "--member")) {
-      assertFalse(said().contains(advice), this::said);
+      assertFalse(printed().contains(advice), this::printed);
     }
     assertEquals(0, election("health --replica-address " + addresses.getFirst()));
     assertEquals(1, election("health --ready --id " + addresses.getFirst()));
@@ -158,12 +159,12 @@ class ReplicasTest {
     list = list.replace("127.0.0.1", "localhost");
     // The name may have an IPv6 address too, at which no replica runs.
     running.add(replica().replicas(addresses.getFirst()).start());
-    Leader leader = SocketTransport.findLeader("default", list, PATIENCE);
+    Leader leader = SocketTransport.findLeader("default", list, TIMEOUT);
     assertEquals(addresses.getFirst(), leader.address());
-    assertEquals(0, election("status"), this::said);
-    assertEquals(0, election("health --ready --replica-address 127.0.0.1"), this::said);
+    assertEquals(0, election("status"), this::printed);
+    assertEquals(0, election("health --ready --replica-address 127.0.0.1"), this::printed);
     list = addresses.getFirst();
-    assertEquals(0, election("health --ready"), this::said);
+    assertEquals(0, election("health --ready"), this::printed);
   }
 
   @Test
@@ -184,9 +185,9 @@ class ReplicasTest {
   void answers() throws Exception {
     list(1);
     start(1);
-    SocketTransport.findLeader("default", list, PATIENCE);
+    SocketTransport.findLeader("default", list, TIMEOUT);
     Member member = Member.of(list, list);
-    StatusReply told;
+    StatusReply status;
     try (Client client =
         new Client(
             List.of(),
@@ -194,14 +195,16 @@ class ReplicasTest {
             "default",
             true,
             new Connections(Optional.empty()),
-            PATIENCE)) {
-      told = (StatusReply) client.call(member, new StatusRequest());
+            TIMEOUT)) {
+      status = (StatusReply) client.call(member, new StatusRequest());
     }
     Configuration hidden =
-        told.configuration()
+        status
+            .configuration()
             .mapMembers(one -> new ConfigurationMember(one.id(), "", 1, true, one.identity()));
     StatusReply remote =
-        new StatusReply(told.sender(), MemberRole.OBSERVER, 1, Optional.empty(), false, 0, hidden);
+        new StatusReply(
+            status.sender(), MemberRole.OBSERVER, 1, Optional.empty(), false, 0, hidden);
     MemberAnswer answer =
         MemberAnswer.reached(member, Replicas.withAddresses(remote), Duration.ZERO);
     assertEquals(List.of(member), answer.knows());
@@ -216,7 +219,7 @@ class ReplicasTest {
       IllegalArgumentException refused =
           assertThrows(
               IllegalArgumentException.class,
-              () -> SocketTransport.findLeader("default", text, PATIENCE));
+              () -> SocketTransport.findLeader("default", text, TIMEOUT));
       assertTrue(String.valueOf(refused.getMessage()).startsWith("replicas is '" + text + "'; "));
     }
   }

@@ -95,7 +95,8 @@ class StatusSubcommandTest {
 
   @Test
   @DisplayName(
-      "finds all members from one, names the unreachable with the reason, and says why none leads")
+      "finds all members from one, names the unreachable with the reason, and reports why none"
+          + " leads")
   void judgesTheCluster() throws Exception {
     Await.until(
         "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
@@ -135,17 +136,17 @@ class StatusSubcommandTest {
   }
 
   @Test
-  @DisplayName("tells with --watch of each change in a line, while members die and return")
+  @DisplayName("reports with --watch each change in a line, while members die and return")
   void watches() throws Exception {
     Await.until(
         "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
     output.reset();
-    String asked = "a=" + addresses.get("a");
+    String target = "a=" + addresses.get("a");
     FutureTask<Integer> watch =
         new FutureTask<>(
             () ->
                 commandLine.run(
-                    List.of("status", "--member", asked, "--watch", "--every", "100ms")));
+                    List.of("status", "--member", target, "--watch", "--every", "100ms")));
     Thread watching = Thread.ofVirtual().start(watch);
     try {
       Await.until("all are told of", () -> text().contains("confirmed by 3 of 3 voters"));
@@ -163,11 +164,11 @@ class StatusSubcommandTest {
     assertThrows(ExecutionException.class, watch::get);
   }
 
-  private int status(String asked) {
+  private int status(String target) {
     output.reset();
     try {
       return commandLine.run(
-          List.of("status", "--member", asked + "=" + addresses.get(asked), "--timeout", "5s"));
+          List.of("status", "--member", target + "=" + addresses.get(target), "--timeout", "5s"));
     } catch (InterruptedException interrupted) {
       throw new IllegalStateException(interrupted);
     }

@@ -103,7 +103,7 @@ class VoterCheckTest {
         "a:remote b c:ineligible",
         "a b c d:observer:ineligible"
       })
-  @DisplayName("asks for no more than a cluster of its size and with its witnesses can have")
+  @DisplayName("requires no more than a cluster of its size and with its witnesses can have")
   void survivesAsFarAsPossible(String members) {
     assertEquals("", missing(cluster(members)));
   }
@@ -153,7 +153,7 @@ class VoterCheckTest {
   }
 
   @Test
-  @DisplayName("says what a cluster cannot survive, and what could not be checked")
+  @DisplayName("reports what a cluster cannot survive, and what could not be checked")
   void cautions() {
     assertEquals("", cautions("a b c:witness"));
     assertEquals("", cautions("a b c:remote"));

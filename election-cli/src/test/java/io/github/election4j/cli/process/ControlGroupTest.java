@@ -39,7 +39,7 @@ class ControlGroupTest {
   }
 
   @Test
-  @DisplayName("is empty when the kernel says so or it is gone, and not when nothing is said")
+  @DisplayName("is empty when the kernel reports that or it is gone, and not when nothing is said")
   void empty() throws Exception {
     ControlGroup group = group();
     write("cgroup.events", "populated 1\nfrozen 0\n");

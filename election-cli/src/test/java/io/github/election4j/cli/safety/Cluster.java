@@ -159,7 +159,7 @@ final class Cluster implements AutoCloseable {
     return members.get(id(host)).priority() == 0;
   }
 
-  /** Changes the wanted members, and orders the leaders to bring the change about. */
+  /** Changes the wanted members, and instructs the leaders to bring the change about. */
   void changeMembers(List<String> removed, List<Member> added) {
     removed.forEach(members::remove);
     added.forEach(member -> members.put(member.id(), member));

@@ -89,7 +89,7 @@ final class Faults {
     cluster.jvm(host).ifPresent(jvm -> jvm.send("resign"));
   }
 
-  /** Orders all other members to hand their groups over to the member on {@code host}. */
+  /** Instructs all other members to hand their groups over to the member on {@code host}. */
   void transferTo(int host) {
     count("transfer", "to " + cluster.id(host));
     cluster.jvms().stream()

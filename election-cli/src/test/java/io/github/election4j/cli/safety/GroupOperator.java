@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Carries out the judge's orders on one election of a member process. */
+/** Carries out the judge's commands on one election of a member process. */
 final class GroupOperator {
 
   /**
@@ -88,7 +88,7 @@ final class GroupOperator {
     } catch (ElectionException refused) {
       MemberMain.log(group, "hand-over: " + refused);
     } catch (TimeoutException | InterruptedException | IllegalStateException failed) {
-      // The order may still be waiting in the member, so the reported range stays open.
+      // The command may still be waiting in the member, so the reported range stays open.
       MemberMain.log(group, "hand-over: " + failed);
       return;
     } finally {

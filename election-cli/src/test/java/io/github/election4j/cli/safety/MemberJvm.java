@@ -142,7 +142,7 @@ final class MemberJvm {
     }
   }
 
-  /** Closes the elections in order, and kills the process if that takes too long. */
+  /** Closes the elections gracefully, and kills the process if that takes too long. */
   void close() throws IOException {
     exitExpected = true;
     send("close");

@@ -16,7 +16,7 @@ record Violation(Kind kind, String detail) {
     TWO_LEADERS_IN_TERM,
     /** The term of a member went back, while it ran or across a restart. */
     TERM_WENT_BACK,
-    /** A member failed, or its process ended without an order. */
+    /** A member failed, or its process ended without a command. */
     MEMBER_FAILED,
     /** A group stayed without a leader or confirmed members after all faults had healed. */
     NO_PROGRESS

@@ -35,7 +35,7 @@ class OtherSystemProcessTest {
     List<String> words = new ArrayList<>(List.of("run", "--id=a", "--no-rehearsal"));
     words.add("--member=a=127.0.0.1:" + LoopbackPorts.find(1).getFirst());
     words.add("--state=" + folder.resolve("state"));
-    words.addAll(ElectionImage.PATIENT_TIMING);
+    words.addAll(ElectionImage.SLOW_TIMING);
     words.addAll(
         List.of("--", "sh", "-c", "cat; printf '[%s]' \"$@\"; echo", "sh", "*", "", "\"a b\""));
     ProcessBuilder builder = new ProcessBuilder(OwnLauncher.words(Main.class, words));

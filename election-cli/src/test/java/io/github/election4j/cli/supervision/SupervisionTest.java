@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, setsid and /proc")
 class SupervisionTest {
 
-  private static final Duration PATIENT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
   private final BlockingQueue<Message> reports = new LinkedBlockingQueue<>();
@@ -54,14 +54,14 @@ class SupervisionTest {
   @AfterEach
   void end() {
     supervision.on(Message.of(Kind.MEMBER_GONE));
-    assertTimeoutPreemptively(PATIENT, supervision::awaitEnd, "it goes on without a member");
+    assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd, "it goes on without a member");
   }
 
   @Test
   @DisplayName("passes on the names and the term, and the status that the program ends with")
   void passesOn() throws Exception {
     supervise(
-        PATIENT, "echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM > $FOLDER/out; cat; exit 9");
+        TIMEOUT, "echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM > $FOLDER/out; cat; exit 9");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), "a"));
     started();
     assertEquals(new Message(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
@@ -71,7 +71,7 @@ class SupervisionTest {
   @Test
   @DisplayName("runs one program after another, one at a time")
   void runsAgain() throws Exception {
-    supervise(PATIENT, "exec sleep 1000");
+    supervise(TIMEOUT, "exec sleep 1000");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
     instruct(new Message(Kind.RUN, "g", 8, inAnHour(), ""));
     assertEquals(7, next().term());
@@ -82,9 +82,9 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("ends the program and what that has started, and says so when all are dead")
+  @DisplayName("ends the program and what that has started, and reports that when all are dead")
   void endsTheTree() throws Exception {
-    supervise(PATIENT, "sleep 1000 & echo $! > $FOLDER/below; echo > $FOLDER/ready; wait");
+    supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; echo > $FOLDER/ready; wait");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
     long pid = started().number();
     awaitReady();
@@ -97,7 +97,7 @@ class SupervisionTest {
   @DisplayName("ends also what has left the tree of the program, and its session")
   void endsWhatHasLeft() throws Exception {
     supervise(
-        PATIENT,
+        TIMEOUT,
         "sh -c 'setsid sleep 1000 & echo $! > $FOLDER/below'; echo > $FOLDER/ready; wait;"
             + " exec sleep 1000");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -115,7 +115,7 @@ class SupervisionTest {
     controlGroup.ifPresent(ControlGroup::delete);
     assumeTrue(controlGroup.isPresent(), "no control group can be made here");
     supervise(
-        PATIENT,
+        TIMEOUT,
         "sh -c '(exec 9<&-; exec setsid sleep 1000) & echo $! > $FOLDER/below';"
             + " echo > $FOLDER/ready; exec sleep 1000");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
@@ -129,7 +129,7 @@ class SupervisionTest {
   @Test
   @DisplayName("ends what a program leaves behind that ends by itself, and passes on its status")
   void endsWhatIsLeftBehind() throws Exception {
-    supervise(PATIENT, "sleep 1000 & echo $! > $FOLDER/below; exit 9");
+    supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; exit 9");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
     assertEquals(new Message(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
@@ -156,7 +156,7 @@ class SupervisionTest {
   @Test
   @DisplayName("ends the program when the member does not renew its lease in time")
   void lease() throws Exception {
-    supervise(PATIENT, "echo > $FOLDER/ready; exec sleep 1000");
+    supervise(TIMEOUT, "echo > $FOLDER/ready; exec sleep 1000");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
     // A lease that ends before the program runs cancels the start instead.
@@ -166,9 +166,10 @@ class SupervisionTest {
   }
 
   @Test
-  @DisplayName("starts nothing if the lease has ended while the order waited, and says so")
-  void lateOrder() throws Exception {
-    supervise(PATIENT, "echo $ELECTION_TERM >> $FOLDER/out");
+  @DisplayName(
+      "starts nothing if the lease has ended while the instruction waited, and reports that")
+  void lateInstruction() throws Exception {
+    supervise(TIMEOUT, "echo $ELECTION_TERM >> $FOLDER/out");
     instruct(new Message(Kind.RUN, "g", 7, System.nanoTime(), ""));
     assertEquals(new Message(Kind.TOO_LATE, "g", 7, 0, ""), next());
     instruct(new Message(Kind.RUN, "g", 8, inAnHour(), ""));
@@ -183,7 +184,7 @@ class SupervisionTest {
     Path out = folder.resolve("out");
     supervision =
         new Supervision(
-            new Supervision.Plan(List.of("touch", out.toString()), Map.of(), PATIENT, false),
+            new Supervision.Plan(List.of("touch", out.toString()), Map.of(), TIMEOUT, false),
             report -> {
               instruct(new Message(Kind.RENEW, "g", 7, System.nanoTime(), ""));
               reports.add(report);
@@ -197,25 +198,25 @@ class SupervisionTest {
   @Test
   @DisplayName("ends the program when the member is gone, and then itself")
   void memberGone() throws Exception {
-    supervise(PATIENT, "exec sleep 1000");
+    supervise(TIMEOUT, "exec sleep 1000");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
     supervision.on(Message.of(Kind.MEMBER_GONE));
     assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.MEMBER), next());
-    assertTimeoutPreemptively(PATIENT, supervision::awaitEnd);
+    assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd);
   }
 
   @Test
   @DisplayName(
       "ends the program on a signal, and goes on reading instructions until the member ends it")
   void signal() throws Exception {
-    supervise(PATIENT, "exec sleep 1000");
+    supervise(TIMEOUT, "exec sleep 1000");
     instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
     supervision.on(Message.of(Kind.SIGNALLED));
     assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.SIGNAL), next());
     supervision.on(Message.of(Kind.MEMBER_GONE));
-    assertTimeoutPreemptively(PATIENT, supervision::awaitEnd);
+    assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd);
   }
 
   private static long inAnHour() {
@@ -233,7 +234,7 @@ class SupervisionTest {
   }
 
   private Message next() throws InterruptedException {
-    Message report = reports.poll(PATIENT.toSeconds(), TimeUnit.SECONDS);
+    Message report = reports.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     assertNotNull(report, "no report came");
     return report;
   }

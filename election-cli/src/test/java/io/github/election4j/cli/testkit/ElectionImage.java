@@ -28,10 +28,10 @@ import java.util.function.Predicate;
 public final class ElectionImage implements AutoCloseable {
 
   /** Far beyond what anything here takes, so that only what hangs meets it. */
-  public static final long PATIENCE_SECONDS = 60;
+  public static final long TIMEOUT_SECONDS = 60;
 
   /** With these a busy machine costs no leader its leadership. */
-  public static final List<String> PATIENT_TIMING =
+  public static final List<String> SLOW_TIMING =
       List.of("--heartbeat", "200ms", "--election-timeout", "1s..2s", "--lease", "1s");
 
   private final Process process;
@@ -126,22 +126,22 @@ public final class ElectionImage implements AutoCloseable {
     return fail(
         "the process ended without the line: "
             + taken
-            + messages.get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+            + messages.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
   }
 
   public Result awaitEnd() throws Exception {
     while (next().isPresent()) {
       // All lines are taken.
     }
-    assertTrue(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), "the process goes on");
+    assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "the process goes on");
     return new Result(
         process.exitValue(),
         taken,
-        messages.get(PATIENCE_SECONDS, TimeUnit.SECONDS).lines().toList());
+        messages.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).lines().toList());
   }
 
   private Optional<String> next() throws InterruptedException {
-    Optional<String> line = lines.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    Optional<String> line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertNotNull(line, () -> "the process is silent after " + taken);
     line.ifPresent(taken::add);
     return line;
@@ -155,6 +155,6 @@ public final class ElectionImage implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly().onExit().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    process.destroyForcibly().onExit().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
   }
 }

@@ -29,14 +29,14 @@ public final class FullHeap {
   public static final String LOSS = "a listener failed, on purpose";
 
   private static final String COMMAND = "io.github.election4j.cli.Main";
-  private static final int MOST_BYTES = 1 << 20;
-  private static final int LEAST_BYTES = 16;
+  private static final int MAX_BYTES = 1 << 20;
+  private static final int MIN_BYTES = 16;
   private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
 
   /** Longer than a lease, and than the thread of the log waits for a line. */
   private static final long FULL_NANOS = Duration.ofSeconds(12).toNanos();
 
-  private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** What fills the heap: each holds the one before. */
   private record Block(byte[] bytes, Object before) {}
@@ -90,7 +90,7 @@ public final class FullHeap {
     await(FULL_NANOS, () -> false);
     full.set(false);
     filling.join();
-    await(PATIENCE_NANOS, () -> election.isLeader() || failed(election));
+    await(TIMEOUT_NANOS, () -> election.isLeader() || failed(election));
     System.out.println(
         led + " " + election.isLeader() + " " + election.status().failure().orElse("well"));
     election.close();
@@ -118,12 +118,12 @@ public final class FullHeap {
   /** Takes what there is, and what others give back, down to the smallest piece. */
   private void fill() {
     Object last = this;
-    int bytes = MOST_BYTES;
+    int bytes = MAX_BYTES;
     while (full.get()) {
       try {
         last = new Block(new byte[bytes], last);
       } catch (OutOfMemoryError noMemory) {
-        bytes = Math.max(LEAST_BYTES, bytes / 2);
+        bytes = Math.max(MIN_BYTES, bytes / 2);
       }
     }
     if (last == this) {

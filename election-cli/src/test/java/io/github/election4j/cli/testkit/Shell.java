@@ -21,11 +21,11 @@ public final class Shell {
   private static final Path QUICK = Path.of("..", ".mvn", "quick.options").toAbsolutePath();
 
   /**
-   * What asks members, and by itself waits for a second: a busy machine may need that for the first
-   * connection of a new process alone, each time that the command is repeated. A second timeout
-   * would be refused.
+   * The subcommands that query members, with a default timeout of a second: a busy machine may need
+   * that for the first connection of a new process alone, each time that the command is repeated. A
+   * second timeout would be refused.
    */
-  private static final Pattern QUESTION =
+  private static final Pattern QUERY =
       Pattern.compile("\\belection (status|health|resign)\\b(?![^\\n;|]*--timeout)");
 
   private final Path folder;
@@ -37,7 +37,7 @@ public final class Shell {
 
   /** Runs a block of commands, all of which succeed, and gives what they write to their output. */
   public String run(String commands) throws Exception {
-    ProcessBuilder builder = new ProcessBuilder("sh", "-eu", "-c", patient(commands));
+    ProcessBuilder builder = new ProcessBuilder("sh", "-eu", "-c", withLongTimeouts(commands));
     builder.directory(folder.toFile());
     String tools = Path.of(System.getProperty("java.home"), "bin").toString();
     String image = ElectionImage.image().resolve("bin").toString();
@@ -49,7 +49,7 @@ public final class Shell {
     Process process = builder.start();
     try {
       // A block may start a JVM in each line.
-      long seconds = ElectionImage.PATIENCE_SECONDS * commands.lines().count();
+      long seconds = ElectionImage.TIMEOUT_SECONDS * commands.lines().count();
       assertTrue(process.waitFor(seconds, TimeUnit.SECONDS), commands);
       assertEquals(0, process.exitValue(), () -> commands + read("output") + read("messages"));
       return read("output");
@@ -59,8 +59,8 @@ public final class Shell {
     }
   }
 
-  private static String patient(String commands) {
-    return QUESTION.matcher(commands).replaceAll("$0 --timeout 30s");
+  private static String withLongTimeouts(String commands) {
+    return QUERY.matcher(commands).replaceAll("$0 --timeout 30s");
   }
 
   private String read(String name) {

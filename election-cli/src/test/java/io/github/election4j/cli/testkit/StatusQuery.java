@@ -12,19 +12,19 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Asks a member like the command, but within the test: a test that waits asks often, and a process
- * for each question would cost more than the tested member.
+ * Queries a member like the command, but within the test: a test polls often, and a process for
+ * each query would cost more than the tested member.
  */
-public final class Question {
+public final class StatusQuery {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  private Question() {}
+  private StatusQuery() {}
 
   /** Whether the member at an address, of the group that has no other name, is an active leader. */
   public static boolean leads(String address) {
     try {
-      Reply reply = SocketTransport.ask(address, "default", new StatusRequest(), PATIENCE);
+      Reply reply = SocketTransport.ask(address, "default", new StatusRequest(), TIMEOUT);
       return reply instanceof StatusReply status && status.active();
     } catch (IOException noAnswer) {
       return false;
