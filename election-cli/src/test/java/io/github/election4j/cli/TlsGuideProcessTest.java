@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.cli.testkit.Shell;
 import io.github.election4j.transport.socket.SocketTls;
@@ -21,12 +22,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("The guide to TLS")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class TlsGuideProcessTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final Pattern BLOCK = Pattern.compile("(?sm)^```(sh|text)\\n(.*?)^```$");
 

@@ -8,6 +8,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.nio.file.Path;
@@ -20,11 +21,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A leader whose heartbeats the transport repeats to a quorum")
 @Tag("thorough")
 class AbsentPeerTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   @TempDir private Path folder;
 

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.ControlReply.StatusReply;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class AttackedClusterTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String GROUP = "default";
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -76,7 +76,7 @@ class AttackedClusterTest {
       }
     }
     assertThrows(SocketTimeoutException.class, trap::accept, "a member has called");
-    ForgedText.expectNoneIn(WARNINGS.text());
+    ForgedText.expectNoneIn(LOG.text());
     long term = cluster.get("a").status().term();
     cluster.startAgain();
     assertTrue(cluster.get("a").status().term() > term);

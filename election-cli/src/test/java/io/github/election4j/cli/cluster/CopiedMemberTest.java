@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class CopiedMemberTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   @TempDir private Path folder;
 
@@ -50,7 +50,7 @@ class CopiedMemberTest {
       }
       assertEquals(before, cluster.view());
       String warning = "A second process uses the member id '" + copied;
-      Await.until("a line says so", () -> WARNINGS.text().contains(warning));
+      Await.until("a line says so", () -> LOG.text().contains(warning));
     }
   }
 

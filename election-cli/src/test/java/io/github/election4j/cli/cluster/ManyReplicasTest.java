@@ -11,8 +11,8 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Role;
 import io.github.election4j.cli.cluster.CountingRelays.Traffic;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Replicas;
-import io.github.election4j.cli.testkit.Unshown;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("thorough")
 class ManyReplicasTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final int LIMIT = 100;
   private static final int SURPLUS = 5;

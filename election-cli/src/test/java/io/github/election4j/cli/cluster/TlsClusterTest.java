@@ -12,7 +12,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.TestAuthority;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class TlsClusterTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String GROUP = "default";
   private static final String OPERATOR = "election://default?role=operator";

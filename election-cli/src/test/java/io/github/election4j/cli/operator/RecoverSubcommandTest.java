@@ -12,6 +12,7 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +25,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("election recover")
 class RecoverSubcommandTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String CONSENT = "--yes-i-understand-this-can-split-the-cluster";
 

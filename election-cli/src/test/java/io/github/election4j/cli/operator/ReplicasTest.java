@@ -18,7 +18,7 @@ import io.github.election4j.Role;
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.Configuration;
@@ -44,7 +44,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @DisplayName("The clients of real replicas")
 class ReplicasTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
