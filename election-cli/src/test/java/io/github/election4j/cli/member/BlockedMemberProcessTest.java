@@ -16,11 +16,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -33,18 +33,15 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three processes on one processor. All times are {@code blocked.scale} times as long as the
  * defaults, so that a busy machine does not cost a leader its lease; {@code -Dblocked.scale=1
- * -Dblocked.seconds=60 -Dblocked.attempts=1} measures the defaults.
+ * -Dblocked.seconds=60 } measures the defaults.
  */
 @DisplayName("With a task, a listener, all virtual threads, the log and the output blocked,")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class BlockedMemberProcessTest {
 
-  private static final int SCALE = Integer.getInteger("blocked.scale", 5);
-  private static final int SECONDS = Integer.getInteger("blocked.seconds", 2);
-
-  /** A very busy machine costs a leader its lease all the same, but not each time. */
-  private static final int ATTEMPTS = Integer.getInteger("blocked.attempts", 3);
+  private static final int SCALE = Integer.getInteger("blocked.scale", 10);
+  private static final int SECONDS = Integer.getInteger("blocked.seconds", 3);
 
   @TempDir private Path folder;
   private final Map<String, Process> members = new LinkedHashMap<>();
@@ -75,21 +72,22 @@ class BlockedMemberProcessTest {
         SECONDS, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start));
   }
 
-  private String awaitLeaderThatLeadsOn() throws Exception {
-    String before = "";
-    String after = "";
-    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      Await.until("one is active", () -> active().size() == 1);
-      String leader = active().get(0);
-      before = states();
-      new CountDownLatch(1).await(SECONDS, TimeUnit.SECONDS);
-      after = states();
-      if (before.equals(after)) {
-        return leader;
-      }
-    }
-    throw new AssertionError(
-        "nothing was to change while all were blocked: %s, then %s".formatted(before, after));
+  private String awaitLeaderThatLeadsOn() {
+    Await.until(
+        "one is active, and all have its term",
+        () -> active().size() == 1 && ids().stream().map(this::term).distinct().count() == 1,
+        this::states);
+    String before = states();
+    Await.holdsFor(
+        Duration.ofSeconds(SECONDS),
+        "nothing changes",
+        () -> states().equals(before),
+        this::states);
+    return active().getFirst();
+  }
+
+  private String term(String id) {
+    return notes(id).getLast().replaceFirst(".* ", "");
   }
 
   private List<String> ids() {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.member;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
@@ -163,18 +164,14 @@ class LeaderProgramClusterProcessTest {
     return note.id().equals(tenure.leader()) && note.term() == tenure.term();
   }
 
-  /** A busy machine has no leader for a moment, now and then: the operator is to try again. */
   private ElectionImage.Result operator(String... words) throws Exception {
     List<String> all = new ArrayList<>(List.of(words));
-    all.addAll(List.of("--group", LocalCluster.GROUP));
+    all.addAll(List.of("--group", LocalCluster.GROUP, "--timeout", "30s"));
     for (Member member : cluster.members()) {
       all.addAll(List.of("--member", member.id() + "=" + member.address()));
     }
     ElectionImage.Result result = ElectionImage.run(all.toArray(String[]::new));
-    for (int tries = 1; result.status() != 0; tries++) {
-      assertTrue(tries < 10, result.messages()::toString);
-      result = ElectionImage.run(all.toArray(String[]::new));
-    }
+    assertEquals(0, result.status(), result::toString);
     return result;
   }
 

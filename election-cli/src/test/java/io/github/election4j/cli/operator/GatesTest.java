@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionHealth;
+import io.github.election4j.Member;
+import io.github.election4j.Role;
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
@@ -40,6 +42,7 @@ class GatesTest {
 
   private static final List<String> GROUPS = List.of("g", "h", "i");
   private static final String ALL = " --group g --group h --group i";
+  private static final int PRIORITY = Member.DEFAULT_PRIORITY + 1;
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final CommandLine commandLine =
@@ -76,6 +79,7 @@ class GatesTest {
             .group(group)
             .transport("socket")
             .stateDirectory(folder.resolve(disk))
+            .priority(PRIORITY)
             .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
             .lease(Duration.ofMillis(800));
     addresses.forEach(builder::member);
@@ -108,17 +112,17 @@ class GatesTest {
   @DisplayName("a voter with a new disk is not ready, and fails --all until it is added again")
   void voterHasLostItsDisk() throws Exception {
     startAll();
-    // The leader records the identity of a disk some time after its first reply.
-    for (int disk = 0; !members.get("ch").health().detail().contains("has no vote"); disk++) {
-      members.get("ch").close();
-      members.put("ch", builder("c", "h", "new-" + disk).start());
-      Await.until(
-          "it has the leader's configuration",
-          () -> {
-            ElectionHealth now = members.get("ch").health();
-            return now.ready() || now.detail().contains("has no vote");
-          });
-    }
+    // The leader records the disk of a member together with its priority.
+    Member recorded = Member.of("c", addresses.get("c")).withPriority(PRIORITY);
+    Await.until(
+        "all have the disk of c on record",
+        () -> members.values().stream().allMatch(one -> one.status().members().contains(recorded)));
+    members.get("ch").close();
+    members.put("ch", builder("c", "h", "new").start());
+    Await.until(
+        "it has lost its vote",
+        () -> members.get("ch").status().role() == Role.OBSERVER,
+        members.get("ch")::health);
 
     ElectionHealth health = members.get("ch").health();
     assertTrue(health.live(), health::toString);

@@ -116,7 +116,7 @@ class OperatorTest {
   @Test
   @DisplayName("that nobody takes ends with the reason and status 1")
   void nobody() throws Exception {
-    assertEquals(1, run("resign"));
+    assertEquals(1, run("resign", "--timeout", "300ms"));
     assertTrue(
         messages().startsWith("election resign: no member is reachable: member 'a': "), messages());
     assertTrue(messages().contains("; check that the member is running"), messages());

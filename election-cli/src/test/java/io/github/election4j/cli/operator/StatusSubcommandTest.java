@@ -74,7 +74,9 @@ class StatusSubcommandTest {
             new Terminal(closed, new ByteArrayOutputStream()),
             Map.of());
     assertEquals(
-        0, unread.run(List.of("status", "--member", "a=" + addresses.get("a"), "--watch")));
+        0,
+        unread.run(
+            List.of("status", "--member", "a=" + addresses.get("a"), "--watch", "--every=100ms")));
   }
 
   private Election startMember(String id) {
