@@ -11,7 +11,9 @@ import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.member.RunSubcommand;
+import io.github.election4j.cli.operator.StatusSubcommand;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.settings.Settings;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -77,17 +79,14 @@ class CompletionTest {
   void fish() throws Exception {
     if (isInstalled("fish")) {
       assertEquals(
-          List.of("status\tasks every member for its role, term and lease"),
-          run(List.of("fish", "-c", FISH, script("fish"), "election", "st")).stream()
-              .map(
-                  line ->
-                      line.replaceFirst(
-                          "\t.*", "\t" + "asks every member for its role, term and lease"))
-              .toList());
+          List.of("status\t" + new StatusSubcommand().summary),
+          run(List.of("fish", "-c", FISH, script("fish"), "election", "st")));
       List<String> states =
           run(List.of("fish", "-c", FISH, script("fish"), "election", "run", "--stat"));
       assertEquals(1, states.size(), states::toString);
-      assertTrue(states.getFirst().startsWith("--state\twhere term"), states::toString);
+      assertTrue(
+          states.getFirst().startsWith("--state\t" + Settings.named("state").orElseThrow().help()),
+          states::toString);
     }
   }
 

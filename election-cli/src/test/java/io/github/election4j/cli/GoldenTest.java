@@ -4,7 +4,7 @@
  */
 package io.github.election4j.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
@@ -15,11 +15,10 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Golden;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,8 +36,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @DisplayName("The command's options and output")
 class GoldenTest {
-
-  private static final Path GOLDEN = Path.of("src/test/resources/command.txt");
 
   /** A variable may stand before the word election; nothing but these variables is set. */
   private static final String WORDS =
@@ -192,11 +189,7 @@ class GoldenTest {
     }
     events();
     adminCommands();
-    if (Boolean.getBoolean("golden.update")) {
-      Files.writeString(GOLDEN, transcript);
-    }
-    assertEquals(
-        Files.readString(GOLDEN), transcript.toString(), "to write it again: -Dgolden.update");
+    assertWording(Golden.TRANSCRIPT, transcript.toString());
   }
 
   private void run(String line, List<String> more, boolean varies) throws Exception {
@@ -259,8 +252,5 @@ class GoldenTest {
         run(line.replace("ADDRESS", address), member, true);
       }
     }
-    String text = transcript.toString().replace(address, "ADDRESS");
-    transcript.setLength(0);
-    transcript.append(text);
   }
 }

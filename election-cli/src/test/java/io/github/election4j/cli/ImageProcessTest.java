@@ -177,7 +177,7 @@ class ImageProcessTest {
       ElectionImage.Result result = command.awaitEnd();
       String messages = String.join("\n", result.messages());
       assertEquals(3, result.status(), messages);
-      assertTrue(messages.contains("set ELECTION_JAVA_OPTIONS=-Xmx"), messages);
+      assertTrue(messages.contains("ELECTION_JAVA_OPTIONS=-Xmx"), messages);
       assertFalse(result.output().toString().contains("OutOfMemory"), result.output()::toString);
     }
   }

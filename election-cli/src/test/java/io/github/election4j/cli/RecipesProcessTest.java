@@ -108,7 +108,8 @@ class RecipesProcessTest {
     stopOldest();
     Files.move(folder.resolve("a"), folder.resolve("lost"));
     follow(starts.getFirst());
-    shell.run("until { %s; } | grep -q \"'a' has no vote\"; do sleep 0.5; done".formatted(once));
+    String remedy = "tr -s '[:space:]' ' ' | grep -q \"'a' .* members replace\"";
+    shell.run("until { %s; } | %s; do sleep 0.5; done".formatted(once, remedy));
     assertTrue(shell.run(once).endsWith("closed\n"));
   }
 

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.cli.cluster;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
+
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings.Timing;
@@ -51,11 +53,19 @@ class AbsentPeerTest {
 
       cluster.get(absent).close();
 
-      Await.until(
-          "the leader warns",
-          () -> warnings.stream().anyMatch(line -> line.startsWith("No reply from")),
-          () -> warnings);
+      Member member = cluster.members().get(ThreeMembers.IDS.indexOf(absent));
+      awaitWording("cluster: absent member", () -> firstWarningOf(member));
     }
+  }
+
+  /** Up to the member's address, after which the text has times and the system's reason. */
+  private String firstWarningOf(Member member) {
+    return warnings.stream()
+        .filter(line -> line.contains(member.address()))
+        .map(line -> line.substring(0, line.indexOf(member.address())))
+        .map(start -> start.replaceAll("\\b" + member.id() + "\\b", "ID"))
+        .findFirst()
+        .orElse("");
   }
 
   private void note(Instant at, ElectionEvent event) {

@@ -4,8 +4,9 @@
  */
 package io.github.election4j.cli.cluster;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.Member;
@@ -46,12 +47,26 @@ class CopiedMemberTest {
       try (Election copy = cluster.start(copied, known, state)) {
         Await.until("the copy ends", () -> copy.status().role() == Role.FAILED);
         String reason = copy.status().failure().orElseThrow();
-        assertTrue(reason.contains("Stop both processes, delete the copy"), reason);
+        assertWording("cluster: the copy fails", withoutIds(reason));
       }
       assertEquals(before, cluster.view());
-      String warning = "A second process uses the member id '" + copied;
-      Await.until("a line says so", () -> LOG.text().contains(warning));
+
+      awaitWording("cluster: warning of the copy", () -> firstWarningOf(copied));
     }
+  }
+
+  /** A member that refuses the copy names the id and the address of the original. */
+  private static String firstWarningOf(String id) {
+    return LOG.text()
+        .lines()
+        .filter(line -> line.matches(".* WARNING .*'%s'.*(127.0.0.1.*){2}".formatted(id)))
+        .map(line -> withoutIds(line.replaceFirst(".* term=\\d+ ", "")))
+        .findFirst()
+        .orElse("");
+  }
+
+  private static String withoutIds(String text) {
+    return text.replaceAll("'[abc]'|\\b[abc](, [abc])*(?=\\))", "ID");
   }
 
   private Path copy(Path state) throws IOException {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.cluster;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,7 +61,7 @@ class FindLeaderTest {
       FutureTask<Leader> search =
           new FutureTask<>(() -> SocketTransport.findLeader("g", all, Await.TIMEOUT));
       Thread.ofPlatform().start(search);
-      Await.until("the member is asked", () -> failure("g", all).contains("knows no leader"));
+      awaitWording("find leader: none yet", () -> failure("g", all));
       election.eligible(true);
       assertEquals(new Leader("a", member.address(), 1), search.get());
       Await.until(
@@ -77,10 +78,8 @@ class FindLeaderTest {
     try (Election election = start()) {
       Await.until("the member leads", election::isLeader);
       List<Member> mistaken = List.of(Member.of("b", member.address()));
-      Await.until(
-          "the id is named", () -> failure("g", mistaken).contains("'a' is at that address"));
-      Await.until(
-          "the group is named", () -> failure("h", List.of(member)).contains("not in group 'h'"));
+      awaitWording("find leader: other member", () -> failure("g", mistaken));
+      awaitWording("find leader: other group", () -> failure("h", List.of(member)));
     }
     assertTrue(failure("g", List.of(member)).contains("'a' at " + member.address()));
     assertThrows(

@@ -173,8 +173,7 @@ class ManyReplicasTest {
   private List<Election> outside() {
     return replicas.all().stream()
         .filter(
-            each ->
-                each.health().detail().contains("the maximum of 100 members. Run fewer replicas."))
+            each -> !each.health().ready() && each.health().detail().contains(" " + LIMIT + " "))
         .toList();
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -41,10 +42,7 @@ class ClusterOptionsTest {
       strings = {"a", "a=", "=h:1", "a=h", "a=h:", "a=:1", "a=h:0", "a=h:65536", "a=h:x", "a:1=h"})
   @DisplayName("is refused in any other form")
   void refusesOtherForms(String text) {
-    assertEquals(
-        "--member is '%s'; expected ID=HOST:PORT with a port from 1 to 65535, such as a=10.0.0.1:7400"
-            .formatted(text),
-        fault(text));
+    assertWording("--member: other form", fault(text).replace("'" + text + "'", "'TEXT'"));
   }
 
   @Test
@@ -71,13 +69,13 @@ class ClusterOptionsTest {
     assertEquals(4, groups(Map.of(), named, "--group", "c").size());
     Files.writeString(file, "a\nb c\n");
     UsageException wrong = assertThrows(UsageException.class, () -> groups(Map.of(), named));
-    assertTrue(wrong.getMessage().startsWith(file + ":2: 'b c'; expected"), wrong::getMessage);
+    assertTrue(wrong.getMessage().startsWith(file + ":2: 'b c'"), wrong::getMessage);
     Files.writeString(file, "# none\n");
     wrong = assertThrows(UsageException.class, () -> groups(Map.of(), named));
-    assertTrue(wrong.getMessage().endsWith("expected a name on each line"), wrong::getMessage);
+    assertWording("groups file: no names", wrong.getMessage());
     Files.write(file, "a\n".getBytes(StandardCharsets.UTF_16));
     wrong = assertThrows(UsageException.class, () -> groups(Map.of(), named));
-    assertTrue(wrong.getMessage().endsWith("in UTF-8"), wrong::getMessage);
+    assertWording("groups file: UTF-16", wrong.getMessage());
   }
 
   private static List<String> groups(Map<String, String> environment, String... words)
@@ -107,8 +105,7 @@ class ClusterOptionsTest {
             .parse(List.of(), Map.of("ELECTION_MEMBERS", "a=http://h:1"));
     String fault =
         assertThrows(UsageException.class, () -> ClusterOptions.read(arguments)).getMessage();
-    assertTrue(
-        fault.startsWith("address of member 'a' in ELECTION_MEMBERS is 'http://h:1'"), fault);
+    assertWording("--member: URL in the variable", fault);
   }
 
   @Test

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -47,45 +48,44 @@ class GroupsFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {
-        "g2,billing | second column, 'billing'",
-        "g2;billing | second column, 'billing'",
-        "g2\tbilling | second column, 'billing'",
-        "2,10 | second column, '10'",
-        "g2 billing | no second column",
-        ",billing | the first column",
-        "g#2 | no # in a name",
-        ";g2 | only # begins",
-        "g2 ; g3 | only # begins",
-        "g2\t;g3 | only # begins",
-        "// g2 | only # begins",
-        "!g2 | only # begins",
-        "g2 -- old | only # begins",
-        "REM g2 | only # begins",
-        "- g2 | not YAML",
-        "groups: | not YAML",
-        "Europe: | a # before a title",
-        "g2:, g3: | a # before a title",
-        "[\"g2\", \"g3\"] | not YAML, JSON",
-        "\"g2 | A-Z a-z 0-9",
-        "g2\\ | A-Z a-z 0-9",
-        "g-%i | A-Z a-z 0-9",
-        "${G} | A-Z a-z 0-9"
+  @ValueSource(
+      strings = {
+        "g2,billing",
+        "g2;billing",
+        "g2\tbilling",
+        "2,10",
+        "g2 billing",
+        ",billing",
+        "g#2",
+        ";g2",
+        "g2 ; g3",
+        "g2\t;g3",
+        "// g2",
+        "!g2",
+        "g2 -- old",
+        "REM g2",
+        "- g2",
+        "groups:",
+        "Europe:",
+        "g2:, g3:",
+        "[\"g2\", \"g3\"]",
+        "\"g2",
+        "g2\\",
+        "g-%i",
+        "${G}"
       })
   @DisplayName("is refused with the line and the rule if a line has another reading")
-  void refuses(String line, String rule) {
+  void refuses(String line) {
     String fault = fault("g1\n" + line + "\n");
-    assertTrue(fault.startsWith(file() + ":2: '") && fault.contains(rule), fault);
+    assertTrue(fault.startsWith(file() + ":2: '"), fault);
+    assertWording("groups file: " + line, fault);
   }
 
   @Test
   @DisplayName("is refused with its first fault alone if it has many, and shows no secret")
   void manyFaults() {
     String fault = fault("TOKEN=hunter2\n".repeat(8));
-    assertTrue(fault.startsWith(file() + ":1: 'TOKEN=...'; expected 1 to 128"), fault);
+    assertWording("groups file: many faults", fault);
     assertFalse(fault.contains("hunter2") || fault.contains(":2:"), fault);
   }
 
@@ -98,13 +98,14 @@ class GroupsFileTest {
     "X-UTF-32LE-BOM, UTF-32",
     "UTF-32LE, UTF-32",
     "UTF-32BE, UTF-32",
-    "ISO-8859-1, 'line 2, probably Latin-1'"
+    "ISO-8859-1, Latin-1"
   })
   @DisplayName("is refused with the name of its encoding")
   void encodings(String encoding, String name) throws Exception {
     Files.writeString(file(), "orders\n# the office in Köln\n", Charset.forName(encoding));
     String fault = assertThrows(UsageException.class, this::groups).getMessage();
     assertTrue(fault.contains(name), fault);
+    assertWording("groups file: in " + name, fault);
   }
 
   @Test
@@ -112,8 +113,7 @@ class GroupsFileTest {
   void warns() throws Exception {
     assertEquals(List.of("Shard", "g1"), read("Shard\ng1\n"));
     assertEquals(List.of("pom.xml", "Shard", "g1"), groups("--group=pom.xml"));
-    assertTrue(warnings.get(0).contains(":1: 'Shard' counts as a group"), warnings::toString);
-    assertTrue(warnings.get(1).startsWith("--group is 'pom.xml', and a file"), warnings::toString);
+    assertWording("groups file: warnings", String.join("\n", warnings));
   }
 
   @Test
@@ -125,7 +125,7 @@ class GroupsFileTest {
     for (String more : List.of("one", names + ",one")) {
       String fault =
           assertThrows(UsageException.class, () -> groups("--group=" + more)).getMessage();
-      assertTrue(fault.contains("names 10001 groups; expected at most 10000"), fault);
+      assertTrue(fault.matches(".* 10001 .* 10000 .*"), fault);
     }
   }
 
@@ -177,6 +177,6 @@ class GroupsFileTest {
       })
   @DisplayName("is refused if it is a table, also with an empty last column")
   void refusesTables(String text) {
-    assertTrue(fault(text).contains(":1: ") && fault(text).contains("second column"), text);
+    assertWording("groups file: table", fault(text).replaceAll("'[^']*'", "'TEXT'"));
   }
 }

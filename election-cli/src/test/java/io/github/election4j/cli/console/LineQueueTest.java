@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -104,8 +105,8 @@ class LineQueueTest {
     assertTrue(terminal.flushMessages());
     String text = stream.text();
     assertTrue(text.startsWith("é 😀\ntwo\nthree\nlines and more\nsome\n"), text);
-    assertTrue(
-        text.endsWith(" messages were dropped because standard error was not read)\n"), text);
+    assertWording(
+        "standard error: dropped lines", text.lines().toList().getLast().replaceAll("\\d+", "N"));
     assertTrue(text.getBytes(StandardCharsets.UTF_8).length < 10_000, text);
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -99,24 +100,15 @@ class OptionsFileTest {
             restart\
             """);
     UsageException refusal = assertThrows(UsageException.class, arguments::refuseFaults);
-    assertEquals(
-        List.of(
-            ":1: gruop is not an option; did you mean group?",
-            ":2: colour is not an option; expected an option name without --",
-            ":3: help is not an option; expected an option name without --",
-            ":4: json is 'yes'; expected true or false",
-            ":6: member is given on line 5 already; expected it once, with commas",
-            ":7: state is '\\u12'; write the path with / instead of \\",
-            ":8: restart is ''; expected true or false"),
-        refusal.reasons().stream().map(reason -> reason.replace(file.toString(), "")).toList());
+    assertWording("options file: all faults", String.join("\n", refusal.reasons()));
   }
 
   @Test
   @DisplayName("has to be there, in UTF-8")
   void mustBeReadable() throws IOException {
-    assertEquals("--config: " + file + " does not exist; expected a properties file", refusal());
+    assertWording("options file: missing", refusal());
     Files.write(file, "group = über".getBytes(StandardCharsets.ISO_8859_1));
-    assertTrue(refusal().contains(file + " is not UTF-8 in line 1, probably Latin-1"), refusal());
+    assertWording("options file: Latin-1", refusal());
   }
 
   @Test

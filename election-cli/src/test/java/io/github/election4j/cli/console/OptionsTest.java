@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -89,6 +90,6 @@ class OptionsTest {
             UsageException.class,
             () ->
                 Options.COMMON.add("state DIR | x").parse(List.of("--state", "votes\r"), Map.of()));
-    assertTrue(refusal.getMessage().startsWith("'votes' ends with a carriage return"));
+    assertWording("options: carriage return", refusal.getMessage());
   }
 }

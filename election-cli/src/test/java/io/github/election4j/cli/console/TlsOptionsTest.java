@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -36,9 +37,9 @@ class TlsOptionsTest {
     return TlsOptions.read(arguments);
   }
 
-  private static void assertRefused(String reason, String... words) {
+  private static void assertRefused(String entry, String... words) {
     UsageException refused = assertThrows(UsageException.class, () -> read(Map.of(), words));
-    assertTrue(refused.getMessage().startsWith(reason), refused::getMessage);
+    assertWording("TLS: " + entry, refused.getMessage());
   }
 
   @Test
@@ -58,7 +59,7 @@ class TlsOptionsTest {
     assertTrue(
         read(Map.of("ELECTION_TLS_CERT", pair, "ELECTION_TLS_PIN", "00".repeat(32))).isPresent());
     assertRefused(
-        "--tls-cert: both a certificate authority and pins are given",
+        "authority and pins",
         "--tls-cert",
         pair,
         "--tls-ca",
@@ -73,22 +74,11 @@ class TlsOptionsTest {
     TestAuthority authority = TestAuthority.named("ours");
     String pair = authority.issue("election://g/a").write(folder.resolve("a.pem")).toString();
     String other = Files.writeString(folder.resolve("other"), "nothing").toString();
-    assertRefused("--tls-ca: no certificate", "--tls-cert", pair, "--tls-ca", other);
+    assertRefused("empty authority", "--tls-cert", pair, "--tls-ca", other);
     assertRefused(
-        "--tls-key: no certificate or key",
-        "--tls-cert",
-        pair,
-        "--tls-key",
-        other,
-        "--tls-pin",
-        "00".repeat(32));
+        "empty key", "--tls-cert", pair, "--tls-key", other, "--tls-pin", "00".repeat(32));
     String large = Files.writeString(folder.resolve("large"), "x".repeat(1_025)).toString();
-    assertRefused(
-        "--tls-password: %s has more than 1024 bytes".formatted(large),
-        "--tls-cert",
-        pair,
-        "--tls-password",
-        large);
+    assertRefused("long password", "--tls-cert", pair, "--tls-password", large);
     UsageException itself =
         assertThrows(
             UsageException.class,
@@ -105,16 +95,14 @@ class TlsOptionsTest {
     authority.issue("election://g/a").write(pair);
     assertTrue(ofMember("a", pair, trusted).isPresent());
     UsageException wrong = assertThrows(UsageException.class, () -> ofMember("b", pair, trusted));
-    assertTrue(
-        wrong.getMessage().startsWith("--tls-cert: the certificate names"), wrong::getMessage);
+    assertWording("TLS: other member", wrong.getMessage());
     authority.issue(new TestAuthority.Validity(-9, -1), "election://g/a").write(pair);
     UsageException expired = assertThrows(UsageException.class, () -> ofMember("a", pair, trusted));
-    assertTrue(expired.getMessage().contains("expired at"), expired::getMessage);
+    assertWording(
+        "TLS: expired", expired.getMessage().replaceAll("\\d{4}-[-\\d]+T[\\d:.]+Z", "TIME"));
     authority.issueForServers("election://g/a").write(pair);
     UsageException half = assertThrows(UsageException.class, () -> ofMember("a", pair, trusted));
-    assertTrue(
-        half.getMessage().contains("serverAuth alone; expected both serverAuth and clientAuth"),
-        half::getMessage);
+    assertWording("TLS: for servers only", half.getMessage());
   }
 
   private static Optional<SocketTls> ofMember(String id, Path pair, String trusted)
@@ -129,27 +117,16 @@ class TlsOptionsTest {
   @DisplayName("are refused if one is missing, or a file cannot be used, with what to do")
   void refused() {
     String missing = folder.resolve("missing").toString();
-    assertRefused("--tls-cert is missing", "--tls-ca", missing);
-    assertRefused("--tls-cert: no certificate is trusted", "--tls-cert", missing);
+    assertRefused("authority alone", "--tls-ca", missing);
+    assertRefused("certificate alone", "--tls-cert", missing);
+    assertRefused("missing file", "--tls-cert", missing, "--tls-ca", missing);
     assertRefused(
-        "--tls-cert: %s is not a regular file".formatted(missing),
-        "--tls-cert",
-        missing,
-        "--tls-ca",
-        missing);
-    assertRefused(
-        "--tls-password: this cannot be read (NoSuchFileException)",
-        "--tls-cert",
-        missing,
-        "--tls-password",
-        missing,
-        "--tls-ca",
-        missing);
+        "missing password", "--tls-cert", missing, "--tls-password", missing, "--tls-ca", missing);
     UsageException first =
         assertThrows(
             UsageException.class, () -> read(Map.of(), "--tls-cert", missing, "--tls-ca", "~/ca"));
     assertEquals(1, first.reasons().size(), first::getMessage);
-    assertRefused("--tls-pin: pin is 'x'", "--tls-cert", missing, "--tls-pin", "x");
+    assertRefused("invalid pin", "--tls-cert", missing, "--tls-pin", "x");
   }
 
   @ParameterizedTest
@@ -159,13 +136,13 @@ class TlsOptionsTest {
     Path pair = TestAuthority.named("ours").issue("election://g/a").write(folder.resolve("a.pem"));
     String text = Files.readString(pair);
     Path wide = Files.writeString(folder.resolve("wide"), text, Charset.forName(encoding));
-    String fault = "%s is in %s;".formatted(wide, encoding.substring(0, 6));
-    assertRefused("--tls-ca: " + fault, "--tls-cert=" + pair, "--tls-ca=" + wide);
+    String name = encoding.substring(0, 6);
+    assertRefused("authority in " + name, "--tls-cert=" + pair, "--tls-ca=" + wide);
     Files.writeString(wide, text);
     Files.writeString(wide, text, Charset.forName(encoding), StandardOpenOption.APPEND);
-    assertRefused("--tls-ca: " + fault, "--tls-cert=" + pair, "--tls-ca=" + wide);
+    assertRefused("authority in " + name, "--tls-cert=" + pair, "--tls-ca=" + wide);
     Files.writeString(wide, "hunter2", Charset.forName(encoding));
-    assertRefused("--tls-password: " + fault, "--tls-cert=" + pair, "--tls-password=" + wide);
+    assertRefused("password in " + name, "--tls-cert=" + pair, "--tls-password=" + wide);
   }
 
   @Test
@@ -176,6 +153,6 @@ class TlsOptionsTest {
     UsageException refused =
         assertThrows(
             UsageException.class, () -> read(Map.of(), "--tls-cert=" + pair, "--tls-ca=" + pair));
-    assertTrue(refused.getMessage().contains("the two characters \\n"), refused::getMessage);
+    assertWording("TLS: escaped line breaks", refused.getMessage());
   }
 }

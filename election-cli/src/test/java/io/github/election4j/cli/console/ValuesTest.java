@@ -4,9 +4,9 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.spi.PropertyValues;
 import java.nio.file.Path;
@@ -64,10 +64,7 @@ class ValuesTest {
       })
   @DisplayName("is refused as a duration if it is anything else")
   void refusesDurations(String text) {
-    assertEquals(
-        "--heartbeat is '%s'; expected a duration from 1us to 60m, such as 50ms, 0.5s or 2s"
-            .formatted(text),
-        fault(text, PropertyValues::duration));
+    assertRefused("duration", text, PropertyValues::duration);
   }
 
   @Test
@@ -77,7 +74,7 @@ class ValuesTest {
         new PropertyValues.DurationRange(Duration.ofMillis(150), Duration.ofSeconds(1)),
         PropertyValues.durationRange("150ms..1s"));
     for (String text : List.of("150ms", "150ms..", "..1s", "2s..1s", "150..300", "1s..2s..3s")) {
-      assertTrue(fault(text, PropertyValues::durationRange).endsWith("the shorter first"), text);
+      assertRefused("range", text, PropertyValues::durationRange);
     }
   }
 
@@ -86,9 +83,7 @@ class ValuesTest {
   void readsWholeNumbers() throws UsageException {
     assertEquals(7, arguments("7").get("heartbeat", PropertyValues.wholeNumber(1, 7), 1));
     for (String text : List.of("0", "8", "x", "", "1.0", "\u0663", "99999999999")) {
-      assertEquals(
-          "--heartbeat is '%s'; expected a whole number from 1 to 7".formatted(text),
-          fault(text, PropertyValues.wholeNumber(1, 7)));
+      assertRefused("whole number", text, PropertyValues.wholeNumber(1, 7));
     }
   }
 
@@ -98,7 +93,7 @@ class ValuesTest {
     assertEquals(0.25, PropertyValues.fraction("0.25"));
     assertEquals(0.0, PropertyValues.fraction("0"));
     for (String text : List.of("1", "-0.1", "NaN", "\u0660.\u0661", "x", "")) {
-      assertTrue(fault(text, PropertyValues::fraction).endsWith("such as 0.1"), text);
+      assertRefused("fraction", text, PropertyValues::fraction);
     }
   }
 
@@ -107,7 +102,7 @@ class ValuesTest {
   void readsNames() {
     assertEquals("eu-west.1:a_b", PropertyValues.name("eu-west.1:a_b"));
     for (String text : List.of("", " ", "-a", "a b", "ä", "a\n", "x".repeat(129))) {
-      assertTrue(fault(text, PropertyValues::name).contains("expected 1 to 128"), text);
+      assertRefused("name", text, PropertyValues::name);
     }
   }
 
@@ -116,9 +111,7 @@ class ValuesTest {
   void readsDirectories() {
     assertEquals(Path.of("some", "where"), PropertyValues.directory("some/where"));
     for (String text : List.of("", " ", "a\0b")) {
-      assertTrue(
-          fault(text, PropertyValues::directory).endsWith("expected the path of a directory"),
-          text);
+      assertRefused("directory", text, PropertyValues::directory);
     }
   }
 
@@ -128,8 +121,8 @@ class ValuesTest {
     Arguments none = Options.COMMON.add("id ID | an id").parse(List.of(), Map.of());
     assertEquals("x", none.get("id", PropertyValues::name, "x"));
     assertEquals(Optional.empty(), none.optional("id", PropertyValues::name));
-    assertEquals(
-        "--id is missing",
+    assertWording(
+        "value: missing",
         assertThrows(UsageException.class, () -> none.required("id", PropertyValues::name))
             .getMessage());
   }
@@ -138,8 +131,9 @@ class ValuesTest {
     return Options.COMMON.add("heartbeat TIME | ").parse(List.of("--heartbeat", value), Map.of());
   }
 
-  private static String fault(String value, Function<String, ?> reader) {
-    return assertThrows(UsageException.class, () -> arguments(value).required("heartbeat", reader))
-        .getMessage();
+  private static void assertRefused(String kind, String value, Function<String, ?> reader) {
+    UsageException refused =
+        assertThrows(UsageException.class, () -> arguments(value).required("heartbeat", reader));
+    assertWording("value: " + kind, refused.getMessage().replace(TextFile.quote(value), "'TEXT'"));
   }
 }

@@ -43,9 +43,7 @@ class DemoProcessTest {
       ElectionImage.Result result = demo.awaitEnd();
       assertEquals(0, result.status(), () -> result.output() + " " + result.messages());
       assertTrue(
-          result.output().stream()
-              .anyMatch(
-                  line -> line.startsWith("2 of 2 kills were followed by exactly one new leader")),
+          result.output().stream().anyMatch(line -> line.startsWith("2 of 2 ")),
           () -> String.join("\n", result.output()));
       assertTrue(
           result.output().stream().allMatch(line -> line.length() <= 80),
@@ -54,10 +52,10 @@ class DemoProcessTest {
       String drawn = Files.readString(page);
       assertDrawn(drawn);
       Matcher gap =
-          Pattern.compile("after ([0-9]{1,3})\\.[0-9] ms without")
+          Pattern.compile("(?m)^  \\d +(?:default|fast) .* (\\d{1,3})\\.\\d ms$")
               .matcher(String.join("\n", result.output()));
       while (gap.find()) {
-        assertTrue(drawn.contains("without a leader for " + gap.group(1)), gap.group());
+        assertFinds("class=\"gap\"[^>]*><title>\\D*" + gap.group(1), drawn);
       }
     }
   }
@@ -69,8 +67,8 @@ class DemoProcessTest {
       ElectionImage.Result result = demo.awaitEnd();
       assertEquals(0, result.status(), () -> result.output() + " " + result.messages());
       String all = String.join("\n", result.output());
-      assertTrue(Pattern.compile("Kill 1 of 1: ., the leader of [2-5] groups").matcher(all).find());
-      assertTrue(all.contains(" lost leaderships were followed by exactly one new leader"), all);
+      assertFinds("1 of 1: .,\\D* [2-5] groups", all);
+      assertFinds("(?m)^([2-5]) of \\1 ", all);
     }
   }
 
@@ -81,8 +79,9 @@ class DemoProcessTest {
       ElectionImage.Result result = demo.awaitEnd();
       assertEquals(0, result.status(), () -> result.output() + " " + result.messages());
       List<String> lines = result.output();
-      assertEquals(3, lines.stream().filter(line -> line.contains("has admitted it")).count());
-      assertTrue(lines.stream().anyMatch(line -> line.startsWith("3 of 3 kills were followed")));
+      Pattern allVote = Pattern.compile("=>[^=]*?;\\s+3\\s+of\\s+3\\s");
+      assertEquals(3, allVote.matcher(String.join("\n", lines)).results().count(), lines::toString);
+      assertTrue(lines.stream().anyMatch(line -> line.startsWith("3 of 3 ")));
       assertTrue(lines.stream().allMatch(line -> line.length() <= 80), lines::toString);
       assertEquals(List.of(), leftBehind());
     }
@@ -91,11 +90,10 @@ class DemoProcessTest {
   /** Votes and leases are reported by the members, as details of their lines. */
   private static void assertDrawn(String page) {
     assertTrue(page.contains("3 members, "), page);
-    assertTrue(page.contains("Kill 1 of 2: "), page);
-    assertTrue(page.contains("Kill 2 of 2: "), page);
-    assertTrue(
-        Pattern.compile("<title>[0-9:.]+  . votes for . in term").matcher(page).find(), page);
-    assertTrue(page.contains("<title>the lease of "), page);
+    assertTrue(page.contains(" 1 of 2: "), page);
+    assertTrue(page.contains(" 2 of 2: "), page);
+    assertFinds("class=\"vote\"[^>]*><title>", page);
+    assertFinds("class=\"lease\"[^>]*><title>", page);
   }
 
   @Test
@@ -119,6 +117,10 @@ class DemoProcessTest {
       awaitEnd(members);
       demo.awaitEnd();
     }
+  }
+
+  private static void assertFinds(String pattern, String text) {
+    assertTrue(Pattern.compile(pattern).matcher(text).find(), () -> pattern + " in " + text);
   }
 
   /** The demonstration with a folder for temporary files of its own. */

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.demonstration;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,27 +40,18 @@ class DemoReportTest {
   @Test
   @DisplayName("shows a few lines for each kill, in the order of what happened")
   void isATimeline() {
-    assertEquals(
-        """
-
-        Kill 1 of 1: a, the leader of term 1
-             0.0 ms  a  is killed
-           180.0 ms  b  is elected in term 2
-           190.0 ms  b  LEADS term 2
-          => b leads term 2, after 190.0 ms without a leader
-        """,
-        show(false, false, DemoReportTest::oneKill));
+    assertWording("demo: one kill", show(false, false, DemoReportTest::oneKill));
   }
 
   @Test
   @DisplayName("shows every event on request")
   void showsAllEvents() {
-    String shown = show(true, false, DemoReportTest::oneKill);
-    assertTrue(shown.contains("185.0 ms  b  started as leader in term 2\n"), shown);
+
+    assertWording("demo: all events", show(true, false, DemoReportTest::oneKill));
   }
 
   private static void oneKill(DemoReport report) {
-    report.begin(START, "Kill 1 of 1: a, the leader of term 1");
+    report.begin(START, "Kill 1");
     report.event(event(190, EventKind.LEADERSHIP_GAINED));
     report.event(event(180, EventKind.LEADER_ELECTED));
     report.event(event(185, EventKind.STARTED));
@@ -71,21 +63,8 @@ class DemoReportTest {
   @DisplayName("shows the default failover beside the fast one")
   void comparesModes() {
     List<Kill> kills = List.of(new Kill(Mode.DEFAULT, GOOD), fastKill(10), fastKill(20));
-    assertEquals(
-        """
-          KILL  FAILOVER  OLD LEADER  NEW LEADER  WITHOUT A LEADER
-          1     default   a, term 1   b, term 2   190.0 ms
-          2     fast      a, term 1   b, term 2   10.0 ms
-          3     fast      a, term 1   b, term 2   20.0 ms
-
-          FAILOVER                              WITHOUT A LEADER
-          Default failover                      190.0 ms
-          Fast failover (--refused-means-dead)  median 15.0 ms, maximum 20.0 ms
-
-        3 of 3 kills were followed by exactly one new leader of a higher term.
-        Leaderships lost: 3 by a kill, 0 without one.\
-        """,
-        new DemoSummary(kills, 3).toText(false));
+    assertWording("demo: both modes", new DemoSummary(kills, 3).toText(false));
+    assertWording("demo: both modes, several groups", new DemoSummary(kills, 3).toText(true));
   }
 
   private static Kill fastKill(long millis) {
@@ -97,9 +76,9 @@ class DemoReportTest {
   @DisplayName("counts and explains the leaderships that no kill has ended, and still succeeds")
   void countsOtherLosses() {
     DemoSummary summary = new DemoSummary(List.of(fastKill(10)), 5);
-    String shown = summary.toText(false).replace('\n', ' ');
-    assertTrue(shown.contains("1 by a kill, 4 without one. A live leader steps down"), shown);
-    assertTrue(shown.contains("--timing shared"), shown);
+
+    assertWording("demo: losses without a kill", summary.toText(false));
+
     assertTrue(summary.isGood());
   }
 
@@ -109,18 +88,13 @@ class DemoReportTest {
     Failover early = new Failover(OLD, START.minusMillis(95), START, List.of(NEW));
     String shown =
         show(
-                false,
-                false,
-                report -> {
-                  report.replaced(Set.of("b"), List.of(NEW), List.of(early));
-                  report.finish(new DemoSummary(List.of(new Kill(Mode.FAST, early)), 1));
-                })
-            .replaceAll("\\s+", " ");
-    assertTrue(
-        shown.contains("after 285.0 ms without a leader; this includes 95.0 ms before the kill"),
-        shown);
-    assertTrue(shown.contains("b, term 2 285.0 ms"), shown);
-    assertTrue(shown.contains("0 by a kill, 1 without one"), shown);
+            false,
+            false,
+            report -> {
+              report.replaced(Set.of("b"), List.of(NEW), List.of(early));
+              report.finish(new DemoSummary(List.of(new Kill(Mode.FAST, early)), 1));
+            });
+    assertWording("demo: loss before the kill", shown);
   }
 
   @Test
@@ -131,9 +105,8 @@ class DemoReportTest {
         List.of(
             new Kill(Mode.FAST, new Failover(OLD, START, START, List.of(NEW, third))),
             new Kill(Mode.FAST, new Failover(third, START, START, List.of())));
-    String shown = new DemoSummary(kills, 3).toText(false).replaceAll("\\s+", " ");
-    assertTrue(shown.contains("b, term 2 then c, term 3 190.0 ms 2 fast c, term 3 none -"), shown);
-    assertTrue(shown.contains("FAILED: only 0 of 2 kills were followed by exactly one"), shown);
+
+    assertWording("demo: bad failovers", new DemoSummary(kills, 3).toText(false));
   }
 
   @Test
@@ -193,8 +166,8 @@ class DemoReportTest {
     report.begin(START, "many words ".repeat(9));
     report.replaced(new TreeSet<>(Set.of("b", "c")), List.of(OLD, NEW, NEW), List.of(GOOD, GOOD));
     String shown = output.toString(StandardCharsets.UTF_8);
-    assertTrue(shown.contains("  b  leads 2  " + "#".repeat(40) + "\n  c  leads 0\n"), shown);
-    assertTrue(shown.contains("=> 2 failovers; time without a leader: median 190.0 ms"), shown);
+
+    assertWording("demo: several groups", shown);
     assertTrue(shown.lines().allMatch(line -> line.length() <= 80), shown);
   }
 

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.drawing;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,21 +50,20 @@ class DrawSubcommandTest {
     assertEquals(0, run("--svg", "--to", drawing.toString(), log.toString()));
     assertTrue(Files.readString(drawing).startsWith("<svg xmlns="));
     assertEquals("", text(results));
-    assertEquals("election draw: left out 2 lines that are not events\n", text(messages));
+    assertWording("draw: two foreign lines", text(messages));
     messages.reset();
     assertEquals(0, run("--to", drawing.toString(), write("b.log", line + "\nnoise\n").toString()));
-    assertEquals("election draw: left out 1 line that is not an event\n", text(messages));
+    assertWording("draw: one foreign line", text(messages));
   }
 
   @Test
   @DisplayName("reports that when there is nothing to draw, or a file is missing")
   void nothingToDraw() throws Exception {
     assertEquals(1, run(write("text.log", "09:05:00  a  started\n").toString()));
-    assertEquals(
-        "election draw: no line is an event; expected lines of election run --json",
-        text(messages).lines().findFirst().orElseThrow());
+    assertWording("draw: no events", text(messages));
+    messages.reset();
     assertEquals(1, run(folder.resolve("missing").toString()));
-    assertTrue(text(messages).endsWith("missing does not exist\n"), text(messages));
+    assertWording("draw: missing file", text(messages));
     assertEquals("", text(results));
   }
 
@@ -74,23 +74,22 @@ class DrawSubcommandTest {
     Map<String, String> reasons =
         Map.of(
             line.replace(",", ",\n"),
-            "one JSON object on a line",
+            "several lines",
             "[" + line + "," + line + "]",
-            "one JSON object on a line",
+            "array",
             line.replace("}", ",\"pod\":{\"name\":\"a\"}}"),
-            "without nested values",
+            "nested value",
             line.replace("Z\"", "+00:00\""),
-            "is not a timestamp",
+            "time zone",
             line.replace("\"term\":1", "\"term\":1.5"),
-            "a whole number as \"term\"",
+            "fractional term",
             "\u001b[1m" + "x".repeat(1_000),
-            "instead of: ?[1mx");
+            "long line with an escape");
     for (Map.Entry<String, String> reason : reasons.entrySet()) {
       messages.reset();
       assertEquals(1, run(write("a.log", "\n" + reason.getKey()).toString()));
       String printed = text(messages);
-      assertTrue(
-          printed.contains("a.log, line 2: ") && printed.contains(reason.getValue()), printed);
+      assertWording("draw: " + reason.getValue(), printed);
       assertTrue(printed.length() < 1_000, printed);
     }
   }
@@ -103,7 +102,7 @@ class DrawSubcommandTest {
     results.reset();
     assertEquals(0, run("--svg", Logs.DEMO.toString(), Logs.DEMO.toString()));
     assertEquals(once, text(results));
-    assertTrue(text(messages).matches("election draw: left out \\d+ repeated events\n"));
+    assertWording("draw: repeated events", text(messages).replaceAll("\\d+", "N"));
   }
 
   @Test
@@ -113,10 +112,11 @@ class DrawSubcommandTest {
     Path good = write("a.log", line);
     Path other = write("b.log", "");
     assertEquals(0, run(good.toString(), other.toString()));
-    assertEquals("election draw: " + other + " contains no events\n", text(messages));
+    assertWording("draw: empty file", text(messages));
+    messages.reset();
     Files.writeString(other, line, StandardCharsets.UTF_16LE);
     assertEquals(1, run(good.toString(), other.toString()));
-    assertTrue(text(messages).contains(other + " is in UTF-16;"), text(messages));
+    assertWording("draw: UTF-16", text(messages));
   }
 
   private Path write(String name, String text) throws Exception {

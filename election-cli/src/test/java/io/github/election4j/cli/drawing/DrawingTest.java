@@ -157,8 +157,8 @@ class DrawingTest {
   void groups() throws IOException {
     String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     String page = Logs.page(Logs.read(line + "\n" + line.replace("\"g\"", "\"h\"")));
-    assertTrue(page.contains("<h1>Elections of the group g</h1>"));
-    assertTrue(page.contains("<h1>Elections of the group h</h1>"));
+    assertTrue(page.contains(" g</h1>"));
+    assertTrue(page.contains(" h</h1>"));
   }
 
   @Test

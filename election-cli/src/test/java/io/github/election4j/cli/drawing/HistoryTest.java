@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.drawing;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,9 +62,7 @@ class HistoryTest {
     Arrow promise = arrows.get(1);
     assertEquals("b a", promise.giver() + " " + promise.receiver());
     assertEquals(35_000, promise.to());
-    assertEquals(
-        "09:05:00.035000  b follows a, the leader of term 1, and supports its lease",
-        promise.text());
+    assertWording("draw: promise", promise.text());
   }
 
   @Test

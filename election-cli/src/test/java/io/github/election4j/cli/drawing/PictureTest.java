@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.drawing;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,7 +57,7 @@ class PictureTest {
     Picture picture = Logs.read(GOOD + "\n" + line + "\n\n" + GOOD.replace("started", "stopped"));
     assertEquals(1, picture.foreignLines());
     assertEquals(2, picture.histories().getFirst().lanes().getFirst().marks().size());
-    assertTrue(Logs.page(picture).contains("left out 1 line that is not an event"));
+    assertOmission("a line", picture);
   }
 
   @Test
@@ -93,7 +94,7 @@ class PictureTest {
   @DisplayName("keeps the newest events, and reports how many it has left out")
   void boundsEvents() throws IOException {
     Picture picture = Logs.read(Logs.longLog(Picture.MAX_ENTRIES + 10, 3));
-    assertTrue(Logs.page(picture).contains("left out the first 10 events"));
+    assertOmission("old events", picture);
   }
 
   @Test
@@ -101,7 +102,7 @@ class PictureTest {
   void boundsMembers() throws IOException {
     Picture picture = Logs.read(Logs.longLog(5 * (Lanes.MAX_LANES + 2), 1_000));
     assertEquals(Lanes.MAX_LANES, picture.histories().getFirst().lanes().size());
-    assertTrue(Logs.page(picture).contains("left out 10 events of members after the first 64"));
+    assertOmission("members", picture);
   }
 
   @ParameterizedTest
@@ -178,6 +179,12 @@ class PictureTest {
       assertEquals(3, marks.getCount());
       assertTrue(marks.getMax() - marks.getMin() <= 1, marks::toString);
     }
-    assertTrue(picture.omissions().getFirst().startsWith("left out 79 of 100 groups"));
+    assertOmission("groups", picture);
+  }
+
+  private static void assertOmission(String subject, Picture picture) {
+    String omission = picture.omissions().getFirst();
+    assertWording("draw: omits " + subject, omission);
+    assertTrue(Logs.page(picture).contains(omission));
   }
 }

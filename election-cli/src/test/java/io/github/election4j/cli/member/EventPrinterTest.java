@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.member;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -91,19 +92,8 @@ class EventPrinterTest {
   @Test
   @DisplayName("writes sentences for people, and leaves warnings to the log")
   void writesSentences() {
-    String start = "09:05:00.000125  a  ";
-    assertEquals(
-        List.of(
-            start + "started as follower in term 6",
-            start + "candidate -> leader in term 7 (votes of a, b)",
-            start + "is elected in term 7",
-            start + "LEADS term 7",
-            start + "configuration 7.2: a b",
-            start + "no longer leads term 7 (the lease ran out)",
-            start + "knows no leader in term 7",
-            start + "follower -> pre-candidate in term 7 (silence)",
-            start + "stopped"),
-        print(false, EVENTS));
+
+    assertWording("events: a leadership", String.join("\n", print(false, EVENTS)));
   }
 
   @Test
@@ -111,8 +101,7 @@ class EventPrinterTest {
   void namesTheLeaderOfAFollower() {
     ElectionEvent elected =
         new ElectionEvent.LeaderElected(3, Optional.of(new Leader("b", "h:2", 3)));
-    assertEquals(
-        List.of("09:05:00.000125  a  follows b in term 3"), print(false, List.of(elected)));
+    assertWording("events: a follower", String.join("\n", print(false, List.of(elected))));
   }
 
   @Test
@@ -157,10 +146,10 @@ class EventPrinterTest {
     unread.read();
     awaitWritten(printer);
     List<String> lines = unread.text().lines().toList();
-    assertEquals(terms, count(lines, json ? "\"leadership-gained\"" : "LEADS term "));
-    assertEquals(terms, count(lines, json ? "\"leadership-lost\"" : "no longer leads term "));
+    assertEquals(terms, count(lines, json ? "\"leadership-gained\"" : "LEADS"));
+    assertEquals(terms, count(lines, json ? "\"leadership-lost\"" : "(y)"));
     assertTrue(lines.getLast().contains("stopped"), lines::getLast);
-    long printed = count(lines, json ? "\"role-changed\"" : "candidate -> leader");
+    long printed = count(lines, json ? "\"role-changed\"" : "(x)");
     long leftOut =
         lines.stream()
             .map(json ? EventPrinterTest::leftOutOf : EventPrinterTest::leftOutIn)
@@ -179,9 +168,7 @@ class EventPrinterTest {
   }
 
   private static long leftOutIn(String sentence) {
-    Matcher matcher =
-        Pattern.compile("  a  (\\d+) events were dropped because the output was not read in time")
-            .matcher(sentence);
+    Matcher matcher = Pattern.compile("  a  (\\d+) ").matcher(sentence);
     return matcher.find() ? Long.parseLong(matcher.group(1)) : 0;
   }
 
@@ -213,10 +200,11 @@ class EventPrinterTest {
       printer.onReport(new Message(Message.Kind.ENDED, "g", 7, 143, "leadership was lost"));
       awaitWritten(printer);
     }
-    List<String> sentences = text.toString(StandardCharsets.UTF_8).lines().toList();
-    assertTrue(sentences.get(0).endsWith("  a  started the program, process 4711"));
-    assertTrue(
-        sentences.get(1).endsWith("  a  the program ended with status 143 (leadership was lost)"));
+
+    assertWording(
+        "events: a program",
+        text.toString(StandardCharsets.UTF_8).replaceAll("(?m)^[\\d:.]{15}", "TIME"));
+
     List<String> lines = json.toString(StandardCharsets.UTF_8).lines().toList();
     assertTrue(lines.get(0).endsWith(",\"pid\":4711}"), lines.get(0));
     assertTrue(lines.get(1).contains("\"event\":\"command-started\""), lines.get(1));

@@ -94,7 +94,7 @@ class FullHeapProcessTest {
       ElectionImage.Result result = program.awaitEnd();
       String output = String.join("\n", result.output());
       assertTrue(
-          output.matches("true (true well|false .*(heap is full|[Mm]emory).*)"),
+          output.matches("true (true well|false .*(heap|[Mm]emory).*)"),
           () -> output + result.messages());
       assertTrue(
           result.messages().stream().anyMatch(line -> line.contains(FullHeap.LOSS)),

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.member;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -58,9 +59,7 @@ class LeaderProgramProcessTest {
             && result.output().stream().allMatch(line -> line.matches("only default \\d+")),
         result.output()::toString);
     assertTrue(
-        result.messages().stream()
-            .anyMatch(
-                line -> line.endsWith("the program ended with status 7 (it ended by itself)")),
+        result.messages().stream().anyMatch(line -> line.matches(".*  only  .* 7 \\(.*\\)")),
         result.messages()::toString);
   }
 
@@ -70,10 +69,7 @@ class LeaderProgramProcessTest {
     ElectionImage.Result result = run("true", "--json");
     assertEquals(0, result.status());
     List<EventLine> events = events(result);
-    assertTrue(
-        result.messages().stream()
-            .anyMatch(line -> line.contains("each next leader will run it again")),
-        result.messages()::toString);
+    assertWording("program: exits at once", String.join("\n", result.notices()));
     EventLine started = last(events, EventKind.PROGRAM_STARTED);
     assertTrue(Long.parseLong(started.details().get("pid")) > 0);
     assertTrue(started.toJson().contains("\"pid\":" + started.details().get("pid")));
@@ -90,7 +86,8 @@ class LeaderProgramProcessTest {
     ElectionImage.Result result = ElectionImage.run(member.toArray(String[]::new));
     assertEquals(127, result.status());
     assertTrue(
-        result.messages().stream().anyMatch(line -> line.contains("No such file")),
+        result.messages().stream()
+            .anyMatch(line -> line.contains(folder.resolve("absent").toString())),
         result.messages()::toString);
   }
 
@@ -115,9 +112,8 @@ class LeaderProgramProcessTest {
         election.awaitLine(line -> line.startsWith("run "));
       }
       ElectionImage.signal("TERM", election.process().pid());
-      String messages = String.join(" ", election.awaitEnd().messages()).replaceAll("\\s+", " ");
-      assertTrue(messages.contains("status 3. This member will not lead for 1 s"), messages);
-      assertTrue(messages.contains("status 3. This member will not lead for 2 s"), messages);
+      List<String> notices = election.awaitEnd().notices();
+      assertWording("program: back-off", String.join("\n", notices.subList(0, 2)));
     }
   }
 

@@ -62,13 +62,13 @@ class NoDescriptorsProcessTest {
       assertEquals(
           1,
           result.messages().stream()
-              .filter(line -> line.contains("Cannot accept connections"))
+              .filter(line -> line.matches(".* WARNING \\S*socket.*IOException.*"))
               .count(),
           result.messages()::toString);
       assertFalse(
           result.output().stream()
               .filter(line -> line.contains("leadership-lost"))
-              .anyMatch(line -> !line.contains("it resigned")),
+              .anyMatch(line -> !line.contains("resigned")),
           result.output()::toString);
     }
   }

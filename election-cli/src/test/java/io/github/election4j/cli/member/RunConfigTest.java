@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.member;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,29 +74,7 @@ class RunConfigTest {
             .formatted(state));
     assertEquals(0, check(Map.of("ELECTION_GROUP", "g"), "--lease", "250ms", "--", "job", "x"));
     assertEquals("", messages.toString(StandardCharsets.UTF_8));
-    assertEquals(
-        """
-        Member 'a' of group 'g' can be started with:
-          id                line 1          a
-          member            line 2          a=10.0.0.1:7400, b=10.0.0.2:7400,
-                                            c=10.0.0.3:7400
-          group             ELECTION_GROUP  g
-          state             line 3          %s
-          stretch-up-to     not given       300ms
-          heartbeat         line 4          100ms
-          election-timeout  not given       300ms..600ms
-          lease             --lease         250ms
-          drift             not given       0.1
-          rpc-timeout       not given       300ms
-          priority          not given       1
-          minimum-quorum    not given       1
-          activation        not given       exclusive
-          allow-admin       not given       loopback
-          restart           line 5          true
-          program           --              job x
-        """
-            .formatted(state),
-        output.toString(StandardCharsets.UTF_8));
+    assertWording("config: settings", output.toString(StandardCharsets.UTF_8));
     assertFalse(Files.exists(state));
   }
 
@@ -116,21 +95,7 @@ class RunConfigTest {
         """);
     assertEquals(2, check(Map.of(), "--activation", "now"));
     assertEquals("", output.toString(StandardCharsets.UTF_8));
-    assertEquals(
-        """
-        election run: FILE:2: member is 'b'; expected ID=HOST:PORT with a port from 1 to 65535, such \
-        as a=10.0.0.1:7400
-        election run: FILE:3: hartbeat is not an option; did you mean heartbeat?
-        election run: FILE:4: election-timeout is '300ms..150ms'; expected a range of durations such \
-        as 150ms..300ms, the shorter first
-        election run: FILE:5: drift is 0.7; expected at least 0 and less than 0.5, a fraction: 0.1 is \
-        10%
-        election run: FILE:6: priority is 'first'; expected a whole number from 0 to 1000000
-        election run: FILE:8: grace applies only to a program; add -- PROGRAM, or remove the option
-        election run: --state is missing
-        election run: --activation is 'now'; expected exclusive or elected (see election run --help)
-        """,
-        messages.toString(StandardCharsets.UTF_8).replace(file.toString(), "FILE"));
+    assertWording("config: all faults", messages.toString(StandardCharsets.UTF_8));
   }
 
   @Test
@@ -176,36 +141,24 @@ class RunConfigTest {
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      value = {
-        "state = \"/srv/votes\" | 1: state is '\"/srv/votes\"'; expected the path of a directory"
-            + " without quotes: they are not removed here",
-        "state = ~/votes | 1: state is '~/votes'; expected the path of a directory in full: ~ is"
-            + " not expanded here",
-        "state = ${HOME}/votes | 1: state is '${HOME}/votes'; expected the path of a directory in"
-            + " full: variables are not expanded here",
-        "state = C:\\election\\votes | 1: state is 'C:\\election\\votes'; write the path with /"
-            + " instead of \\",
-        "state = votes  # fast | 1: state is 'votes  # fast'; put a comment on its own line, or"
-            + " escape that character of the value with \\",
-        "bind = 0.0.0.0:0 | 1: bind is '0.0.0.0:0'; expected HOST:PORT with an address of this"
-            + " machine and a port from 1 to 65535, such as 0.0.0.0:7400",
-        "member = a=h:1; b=i:1 | 1: member is 'a=h:1; b=i:1'; expected commas between members, as"
-            + " in a=10.0.0.1:7400,b=10.0.0.2:7400",
-        "member = a=h:1, b=[::]:1 | 1: member is 'b=[::]:1', a wildcard address, which belongs in"
-            + " --bind; expected an address that other members can connect to",
-        "expect = 3 discover = web:1 | 1: expect is '3 discover = web:1'; expected a whole number"
-            + " from 2 to 255",
+  @ValueSource(
+      strings = {
+        "state = \"/srv/votes\"",
+        "state = ~/votes",
+        "state = ${HOME}/votes",
+        "state = C:\\election\\votes",
+        "state = votes  # fast",
+        "bind = 0.0.0.0:0",
+        "member = a=h:1; b=i:1",
+        "member = a=h:1, b=[::]:1",
+        "expect = 3 discover = web:1"
       })
   @DisplayName("names what a file has that others than this command would replace or skip")
-  void namesOtherForms(String line, String message) throws Exception {
+  void namesOtherForms(String line) throws Exception {
     Files.writeString(file, line + "\n");
     assertEquals(2, check(Map.of(), "--id", "a"));
     String first = messages.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("");
-    assertEquals(
-        "election run: " + file + ":" + message, first.replace(" (see election run --help)", ""));
+    assertWording("config: " + line, first);
   }
 
   @Test
@@ -230,8 +183,7 @@ class RunConfigTest {
     assertEquals(2, check(Map.of(), "--id", "a"));
     String text = messages.toString(StandardCharsets.UTF_8);
     assertFalse(text.contains("SECRET") || text.contains("xxx"), text);
-    assertTrue(
-        text.contains("lines that are not options") && text.contains("more than 1 MiB"), text);
+    assertWording("config: file of another kind", text);
   }
 
   @Test
@@ -247,11 +199,7 @@ class RunConfigTest {
   void adminWithoutTls() throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = votes\nallow-admin = tls\n");
     assertEquals(0, check(Map.of(), "--id", "a"));
-    assertTrue(
-        messages
-            .toString(StandardCharsets.UTF_8)
-            .contains(":3: allow-admin is tls, but TLS is off"),
-        messages::toString);
+    assertWording("config: admin commands without TLS", messages.toString(StandardCharsets.UTF_8));
   }
 
   @ParameterizedTest
@@ -259,45 +207,46 @@ class RunConfigTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "state = /v ; votes | 1 | put a comment on its own line",
-        "state = /v;votes | 1 | put a comment on its own line",
-        "state = /v // votes | 1 | put a comment on its own line",
-        "state = /v\t! votes | 1 | put a comment on its own line",
-        "state = /v -- votes | 1 | put a comment on its own line",
-        "state = /v REM votes | 1 | put a comment on its own line",
-        "group = a, \\¶# b, \\¶c | 1 | put a comment on its own line",
-        "; state = /v | 1 | only # and ! begin a comment",
-        "REM state = /v | 1 | only # and ! begin a comment",
-        "state = /v/%i | 1 | variables are not expanded",
-        "state = /v/e-%i | 1 | variables are not expanded",
-        "tls-ca = | 1 | expected a path",
-        "tls-key = -----BEGIN PRIVATE KEY----- | 1 | is not a path; expected the path of a file",
-        "state = /v/%H-votes | 1 | variables are not expanded",
-        "state = %DATA%/v | 1 | variables are not expanded",
-        "state = /v/$id | 1 | variables are not expanded",
-        "state = file:///v | 1 | not a URL",
-        "state = .\\temp\\new | 1 | / instead of \\",
-        "state = /v\\¶json = true | 1 | makes the line of json a part of it",
-        "group = a,\\¶ b\\¶ c | 2 | expected commas between names",
-        "group = a,\\¶ b,\\ ¶ c | 2 | a space after the backslash",
-        "group = [a, b] | 1 | not YAML or JSON",
-        "state = /v¶[election] | 2 | not YAML, JSON, XML or sections",
-        "#¶e.a=1¶e.b=1¶e.c=1¶e.d=1¶e.e=1¶e.f=1 | 2 | e.a is not an option; expected an option name",
-        "state = /v¶member = a=http://h:1 | 2 | address of member 'a' in member is 'http://h:1'"
+        "state = /v ; votes | 1",
+        "state = /v;votes | 1",
+        "state = /v // votes | 1",
+        "state = /v\t! votes | 1",
+        "state = /v -- votes | 1",
+        "state = /v REM votes | 1",
+        "group = a, \\¶# b, \\¶c | 1",
+        "; state = /v | 1",
+        "REM state = /v | 1",
+        "state = /v/%i | 1",
+        "state = /v/e-%i | 1",
+        "tls-ca = | 1",
+        "tls-key = -----BEGIN PRIVATE KEY----- | 1",
+        "state = /v/%H-votes | 1",
+        "state = %DATA%/v | 1",
+        "state = /v/$id | 1",
+        "state = file:///v | 1",
+        "state = .\\temp\\new | 1",
+        "state = /v\\¶json = true | 1",
+        "group = a,\\¶ b\\¶ c | 2",
+        "group = a,\\¶ b,\\ ¶ c | 2",
+        "group = [a, b] | 1",
+        "state = /v¶[election] | 2",
+        "#¶e.a=1¶e.b=1¶e.c=1¶e.d=1¶e.e=1¶e.f=1 | 2",
+        "state = /v¶member = a=http://h:1 | 2"
       })
   @DisplayName("refuses an entry that would be misread, with its line and the rule")
-  void refusesMisreadings(String text, int line, String rule) throws Exception {
+  void refusesMisreadings(String text, int line) throws Exception {
     Files.writeString(file, text.replace('¶', '\n'));
     assertEquals(2, check(Map.of(), "--id", "a"));
     String first = messages.toString(StandardCharsets.UTF_8).lines().findFirst().orElse("");
-    assertTrue(first.contains(file + ":" + line + ": ") && first.contains(rule), first);
+    assertTrue(first.contains(file + ":" + line + ": "), first);
+    assertWording("config: " + text, first);
   }
 
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the backslash is the separator there")
   @DisplayName("refuses a path with an escaped backslash")
   void refusesBackslash() throws Exception {
-    refusesMisreadings("state = .\\\\temp", 1, "/ ");
+    refusesMisreadings("state = .\\\\temp", 1);
   }
 
   @ParameterizedTest
@@ -332,9 +281,7 @@ class RunConfigTest {
 
     assertEquals(0, check(Map.of("ELECTION_ALLOW_ADMIN", "none"), "--id", "a"));
 
-    assertTrue(
-        messages.toString(StandardCharsets.UTF_8).contains("use --allow-admin"),
-        messages::toString);
+    assertWording("config: unread variable", messages.toString(StandardCharsets.UTF_8));
   }
 
   @Test
@@ -345,7 +292,7 @@ class RunConfigTest {
     assertEquals(2, check(Map.of(), "--id", "a"));
 
     for (String key : List.of("heartbeat", "tls-cert", "allow-admin")) {
-      assertTrue(messages.toString(StandardCharsets.UTF_8).contains("mean " + key + "?"), key);
+      assertTrue(messages.toString(StandardCharsets.UTF_8).contains(" " + key + "?"), key);
     }
   }
 
@@ -364,9 +311,9 @@ class RunConfigTest {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = v\ngroup = web\ngroups = " + groups);
     assertEquals(0, check(Map.of("ELECTION_GROUP", "x"), "--id", "a"), messages::toString);
     String table = output.toString(StandardCharsets.UTF_8);
-    assertTrue(table.contains("of 3 groups") && !table.contains("ELECTION_GROUP"), table);
+    assertTrue(table.contains("3 groups") && !table.contains("ELECTION_GROUP"), table);
     assertTrue(table.contains("3 groups ('web', 'g1', 'g2')"), table);
-    assertTrue(messages.toString(StandardCharsets.UTF_8).contains("ELECTION_GROUP ('x') is not"));
+    assertWording("config: unused ELECTION_GROUP", messages.toString(StandardCharsets.UTF_8));
   }
 
   @Test
@@ -376,7 +323,7 @@ class RunConfigTest {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = " + literal);
     assertEquals(2, check(Map.of(), "--id", "a"));
     String text = messages.toString(StandardCharsets.UTF_8);
-    assertTrue(text.contains("the existing directory " + literal), text);
+    assertWording("config: existing directory", text);
   }
 
   /** With quadratic time, a line of this length would exceed the timeout of every test run. */

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.member;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,9 +57,8 @@ class RunProcessTest {
       ElectionImage.Result result = command.awaitEnd();
       assertEquals(0, result.status());
       assertEquals(1, result.messages().size(), result.messages()::toString);
-      for (String effective : List.of("only=127.0.0.1:", "without TLS", "from this machine")) {
-        assertTrue(result.messages().getFirst().contains(effective), effective);
-      }
+      assertWording(
+          "run: first line of the log", result.messages().getFirst().replaceFirst(".*?: ", ""));
       List<EventLine> events = events(result);
       EventLine last = events.get(events.size() - 1);
       assertEquals(EventKind.STOPPED, last.kind());
@@ -74,18 +74,14 @@ class RunProcessTest {
     assertEquals(List.of(), warningsOfGroups("--group", "added", "--group", "nightly"));
     List<String> warnings = warningsOfGroups("--group", "nigthly");
     assertEquals(1, warnings.size(), warnings::toString);
-    assertTrue(
-        warnings.getFirst().contains("group 'nigthly', only of 2 groups ('added', 'nightly')"),
-        warnings::toString);
+    assertWording("run: mistyped group", warnings.getFirst());
   }
 
   private List<String> warningsOfGroups(String... groups) throws Exception {
     try (ElectionImage command = start(groups)) {
       command.awaitLine(line -> line.contains("LEADS"));
       command.process().toHandle().destroy();
-      return command.awaitEnd().messages().stream()
-          .filter(line -> line.contains("has no record of"))
-          .toList();
+      return command.awaitEnd().notices();
     }
   }
 
@@ -159,7 +155,7 @@ class RunProcessTest {
         ElectionImage.Result result = status.awaitEnd();
         assertEquals(2, result.status());
         assertTrue(
-            result.messages().getLast().startsWith("election status: ELECTION_MEMBERS is 'only'"),
+            result.messages().getLast().matches(".*ELECTION_MEMBERS.*'only'.*"),
             result.messages()::toString);
       }
     }
@@ -178,8 +174,7 @@ class RunProcessTest {
       try (ElectionImage check = start("--check")) {
         ElectionImage.Result result = check.awaitEnd();
         assertEquals(0, result.status());
-        assertEquals(
-            "Member 'only' of group 'default' can be started with:", result.output().getFirst());
+        assertTrue(result.output().getFirst().matches(".*'only'.*'default'.*"), result::toString);
       }
       try (ElectionImage command = start()) {
         command.awaitLine(line -> line.contains("\"leadership-gained\""));

@@ -52,7 +52,7 @@ class StateDirectoryProcessTest {
     ElectionImage.Result result = run(script, folder, member(state));
     assertEquals(2, result.status(), result.messages()::toString);
     String message = String.join(" ", result.messages());
-    assertTrue(message.contains("state directory '" + state + "' cannot be "), message);
+    assertTrue(message.contains("'" + state + "'"), message);
     assertTrue(message.contains(reason), message);
     assertTrue(message.contains("choose "), message);
   }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -29,16 +31,7 @@ class ClusterReportTest {
             List.of(
                 Answers.leader("a", 4), Answers.follower("b", 4, "a"), Answers.unreachable("c")));
     assertEquals(Optional.of("a"), leaderOf(report));
-    assertEquals(
-        """
-        ID  ADDRESS  ROLE             TERM  LEADER  CONFIG  LEASE    TRIP
-        a   h:a      leader (active)  4     a       4.1     98.7 ms  1.2 ms
-        b   h:b      pre-candidate    4     a       4.1     -        1.2 ms
-        c   h:c      unreachable: connection refused
-        a leads term 4, confirmed by 2 of 3 voters
-        c: start it\
-        """,
-        report.toText());
+    assertWording("status: a leader", report.toText());
   }
 
   @Test
@@ -67,9 +60,7 @@ class ClusterReportTest {
                 Answers.follower("b", 3, "a"),
                 Answers.follower("c", 4, "b")));
     assertEquals(Optional.empty(), leaderOf(report));
-    assertEquals(
-        "No leader confirmed by a majority: a leads term 4, confirmed by 1 of 3 voters",
-        conclusion(report));
+    assertWording("status: a minority", conclusion(report));
   }
 
   @Test
@@ -90,9 +81,7 @@ class ClusterReportTest {
                 Answers.follower("b", 4, "a"),
                 Answers.unreachable("c")));
     assertEquals(Optional.empty(), leaderOf(report));
-    assertEquals(
-        List.of("No leader: no reachable member is an active leader", "c: start it"),
-        report.toText().lines().skip(4).toList());
+    assertWording("status: no active leader", remarks(report));
   }
 
   @Test
@@ -100,9 +89,7 @@ class ClusterReportTest {
   void noneReachable() {
     ClusterReport report =
         new ClusterReport(List.of(Answers.unreachable("a"), Answers.unreachable("c")));
-    assertEquals(
-        List.of("Leader unknown: no member is reachable", "a, c: start it"),
-        report.toText().lines().skip(3).toList());
+    assertWording("status: none reachable", remarks(report));
   }
 
   @Test
@@ -125,7 +112,7 @@ class ClusterReportTest {
         Answers.answer("a", MemberRole.LEADER, 4, "a", WireLimits.MAX_PROMISE_NANOS);
     String row =
         new ClusterReport(List.of(sole)).toText().lines().skip(1).findFirst().orElseThrow();
-    assertEquals("a   h:a      leader (active)  4     a       4.1     unlimited  1.2 ms", row);
+    assertWording("status: a sole voter", row);
   }
 
   @Test
@@ -149,19 +136,22 @@ class ClusterReportTest {
         new ClusterReport(
             List.of(claim, Answers.follower("b", 4, "a"), Answers.follower("c", 4, "a")));
     assertEquals(Optional.of("a"), leaderOf(wiped));
-    assertEquals(
-        List.of(
-            "a leads term 4, confirmed by 2 of 3 voters",
-            "a: 'b' at h:b: no vote: its disk was wiped (last reached 1.5 ms ago)",
-            "a: messages refused since it started: 4 from a member with the wrong state",
-            "  directory (refused-other-disk)"),
-        wiped.toText().lines().skip(4).toList());
+    assertWording("status: a wiped disk", remarks(wiped));
     ClusterReport less = new ClusterReport(List.of(claim, Answers.follower("b", 4, "a")));
     assertEquals(Optional.empty(), leaderOf(less));
   }
 
   private static Optional<String> leaderOf(ClusterReport report) {
     return report.leader().map(claim -> claim.claim().sender().id());
+  }
+
+  /** The text below the table. */
+  private static String remarks(ClusterReport report) {
+    return report
+        .toText()
+        .lines()
+        .skip(1L + report.answers().size())
+        .collect(Collectors.joining("\n"));
   }
 
   private static String conclusion(ClusterReport report) {
@@ -177,12 +167,7 @@ class ClusterReportTest {
                 withTimes(Answers.leader("a", 4), 600_000),
                 withTimes(Answers.follower("b", 4, "a"), 150_000),
                 withTimes(Answers.follower("c", 4, "a"), 600_000)));
-    assertEquals(
-        List.of(
-            "Timing of a, c: lease promise 600 ms, election timeout 600 to 1200 ms",
-            "Timing of b: lease promise 150 ms, election timeout 150 to 300 ms",
-            "a leads term 4, confirmed by 3 of 3 voters"),
-        report.toText().lines().skip(4).toList());
+    assertWording("status: times", remarks(report));
   }
 
   private static MemberAnswer withTimes(MemberAnswer answer, long micros) {
@@ -201,11 +186,8 @@ class ClusterReportTest {
     Map<String, Long> counters = Map.of("not-eligible-task-hangs", 1L);
     PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), counters);
     ClusterReport report = new ClusterReport(List.of(Answers.leader("a", 4), b.with(peers)));
-    String text = report.toText();
-    assertTrue(text.contains("follower (not eligible)"), text);
-    assertTrue(
-        text.endsWith("b: not eligible to lead: a task of an earlier leadership has not ended"),
-        text);
+
+    assertWording("status: not eligible", report.toText());
     assertTrue(report.toJson().contains("\"notEligible\":[\"task-hangs\"]"), report::toJson);
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -90,21 +91,22 @@ class GatesTest {
     for (String group : GROUPS) {
       addresses.keySet().forEach(id -> members.put(id + group, builder(id, group, id).start()));
     }
-    await(0, "a", "status --all" + ALL, "Every voter is reachable");
+    await(0, "a", "status --all" + ALL);
   }
 
   @Test
   @DisplayName("status finds all members from one, and --all names a voter that is down")
   void voterIsDown() throws Exception {
     startAll();
-    await(0, "a", "status" + ALL, "a leader in each of 3 groups");
+    await(0, "a", "status" + ALL);
     assertTrue(text().contains(addresses.get("c")), this::text);
 
     GROUPS.forEach(group -> members.get("c" + group).close());
 
-    await(0, "a", "status" + ALL, "a leader in each of 3 groups");
-    await(1, "a", "status --all" + ALL, "in 3 of 3 groups (g, h, i): 'c' is unreachable");
-    await(1, "a", "status --all --group g --json", "\"missing\":[\"'c' is unreachable");
+    await(0, "a", "status" + ALL);
+    await(1, "a", "status --all" + ALL, "voter is down");
+    await(1, "a", "status --all --group g --json");
+    assertTrue(text().contains("\"missing\":[\"'c' "), this::text);
     assertEquals(1, run("c", "health" + ALL), this::text);
   }
 
@@ -127,17 +129,17 @@ class GatesTest {
     ElectionHealth health = members.get("ch").health();
     assertTrue(health.live(), health::toString);
     assertFalse(health.ready(), health::toString);
-    await(1, "c", "health --ready --group h", "not ready: 'c' has no vote");
-    await(1, "c", "health --ready" + ALL, "in 1 of 3 groups (h)");
-    await(1, "c", "health --voter --group h", "not ready: 'c' has no vote");
-    await(0, "c", "health" + ALL, "live: 'c' in each of 3 groups");
-    await(1, "a", "status --all" + ALL, "in 1 of 3 groups (h): 'c' has no vote");
+    await(1, "c", "health --ready --group h", "probe without a vote");
+    await(1, "c", "health --ready" + ALL, "one group not ready");
+    await(1, "c", "health --voter --group h", "probe without a vote");
+    await(0, "c", "health" + ALL, "live in all groups");
+    await(1, "a", "status --all" + ALL, "lost disk");
 
-    await(0, "a", "members remove c --group h", "");
-    await(0, "a", "members add c=" + addresses.get("c") + " --group h", "");
+    await(0, "a", "members remove c --group h");
+    await(0, "a", "members add c=" + addresses.get("c") + " --group h");
 
-    await(0, "a", "status --all" + ALL, "Every voter is reachable");
-    await(0, "c", "health --ready" + ALL, "ready: 'c' in each of 3 groups");
+    await(0, "a", "status --all" + ALL);
+    await(0, "c", "health --ready" + ALL, "c ready in all groups");
   }
 
   @Test
@@ -146,19 +148,21 @@ class GatesTest {
           + " member")
   void observer() throws Exception {
     startAll();
-    await(0, "a", "members add c=" + addresses.get("c") + " --observer --group g", "");
-    await(0, "c", "health --ready --group g", "ready: 'c' is observer");
+    await(0, "a", "members add c=" + addresses.get("c") + " --observer --group g");
+    Await.until(
+        "it is a ready observer",
+        () -> run("c", "health --ready --group g") == 0 && text().contains("observer"),
+        this::text);
     Await.until("it is ready", () -> members.get("cg").health().ready());
 
-    await(1, "c", "health --ready --voter --group g", "not ready: 'c' is not a voter");
-    await(1, "a", "status --all --group g", "only 2 of 3 members can vote");
+    await(1, "c", "health --ready --voter --group g", "probe of no voter");
+    await(1, "a", "status --all --group g", "two voters of three");
 
-    await(0, "a", "members remove c --group g", "");
+    await(0, "a", "members remove c --group g");
 
-    await(1, "c", "health --voter --group g", "not ready: 'c' is not a voter");
-    await(
-        1, "c", "status --all --member a=" + addresses.get("a") + ALL, "(g): 'c' is not a member");
-    await(0, "a", "status --all" + ALL, "(g): with fewer than 3 voters");
+    await(1, "c", "health --voter --group g", "probe of no voter");
+    await(1, "c", "status --all --member a=" + addresses.get("a") + ALL, "removed member");
+    await(0, "a", "status --all" + ALL, "two voters");
   }
 
   @Test
@@ -168,25 +172,26 @@ class GatesTest {
     members.get("bh").eligible(false);
     members.get("ch").eligible(false);
 
-    await(1, "a", "status --all" + ALL, "in 1 of 3 groups (h): 'c' is not eligible, and the stop");
+    await(1, "a", "status --all" + ALL, "not eligible");
 
     members.get("bh").eligible(true);
 
-    await(0, "a", "status --all" + ALL, "Every voter is reachable");
+    await(0, "a", "status --all" + ALL);
   }
 
   @Test
   @DisplayName("health --voter needs no leader, but a configuration that a leader has sent")
   void voterWithoutLeader() throws Exception {
     members.put("new", builder("a", "new", "a").start());
-    await(1, "a", "health --voter --group new", "has not received a leader's configuration");
+    await(1, "a", "health --voter --group new", "no configuration");
     startAll();
-    await(0, "a", "health --voter" + ALL, "ready: 'a' in each of 3 groups");
+    await(0, "a", "health --voter" + ALL, "a ready in all groups");
 
     members.get("bg").close();
     members.get("cg").close();
 
-    await(1, "a", "health --ready --group g", "No leader");
+    Await.until("a knows no leader", () -> members.get("ag").leader().isEmpty());
+    await(1, "a", "health --ready --group g");
     assertEquals(0, run("a", "health --voter --group g"), this::text);
   }
 
@@ -198,15 +203,24 @@ class GatesTest {
 
     assertEquals(0, run("a", "resign"), this::text);
 
-    assertTrue(text().startsWith("'a' leads term "), this::text);
+    assertTrue(members.get("a").isLeader(), this::text);
   }
 
-  private void await(int status, String id, String words, String expected) throws Exception {
-    try {
-      Await.until(words, () -> run(id, words) == status && text().contains(expected));
-    } catch (AssertionError never) {
-      throw new AssertionError(text(), never);
-    }
+  private void await(int status, String id, String words) {
+    Await.until(words + " exits with " + status, () -> run(id, words) == status, this::text);
+  }
+
+  private void await(int status, String id, String words, String entry) {
+    awaitWording(
+        "gates: " + entry, () -> run(id, words) == status ? verdict() : "other status: " + text());
+  }
+
+  /** The output without what differs between runs: the table, the leader, the system's reasons. */
+  private String verdict() {
+    List<String> lines = text().lines().toList();
+    List<String> findings = lines.stream().filter(line -> line.matches("(- |Caution).*")).toList();
+    return String.join("\n", findings.isEmpty() ? lines : findings)
+        .replaceAll("('c' [^:\n]*: )[^;\n]*", "$1...");
   }
 
   private int run(String id, String words) {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -78,9 +79,9 @@ class HealthSubcommandTest {
   void leader() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it is ready", () -> health("--member", "a=" + first, "--ready") == 0);
-      assertEquals("ready: 'a' is leader (active) in term 1, and knows leader 'a'", line());
+      assertWording("health: ready", line());
       assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
-      assertTrue(line().startsWith("live: 'a' is leader (active)"), line());
+      assertWording("health: live", line());
 
       String members = "a=%s,b=%s".formatted(first, second);
       Map<String, String> environment = Map.of("ELECTION_MEMBERS", members, "ELECTION_ID", "a");
@@ -97,7 +98,7 @@ class HealthSubcommandTest {
     try (Election member = start("a", Map.of("a", first, "b", second))) {
       assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
       assertEquals(1, health("--member", "a=" + first, "--ready", "--timeout", "5s"));
-      assertTrue(line().startsWith("not ready: No leader: "), line());
+      assertTrue(line().matches("not ready: .*1 of 2.*"), line());
       assertTrue(member.health().live());
     }
   }
@@ -112,9 +113,9 @@ class HealthSubcommandTest {
     assertTrue(line().startsWith("not ready: 'a': "), line());
     try (Election other = start("b", Map.of("b", second))) {
       assertEquals(0, health("--member", "a=" + second, "--timeout", "5s"));
-      assertTrue(line().contains("refused the request): 'a': member 'b'"), line());
+      assertWording("health: other member", line());
       assertEquals(0, health("--member", "b=" + second, "--group", "other", "--timeout", "5s"));
-      assertTrue(line().contains("give the cluster's group name"), line());
+      assertWording("health: other group", line());
       assertEquals(1, health("--member", "a=" + second, "--ready", "--timeout", "5s"));
       assertTrue(other.health().live());
     }

@@ -44,6 +44,9 @@ class ManyGroupsTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
+  /** The JSON of a refused change, up to its detail. */
+  private static final String INVALID = "\"outcome\":\"invalid\",\"detail\":\"";
+
   private static final List<String> GROUPS =
       IntStream.rangeClosed(1, 12).mapToObj(number -> "shard-" + number).toList();
 
@@ -135,21 +138,15 @@ class ManyGroupsTest {
     bootstrap((id, builder) -> builder);
     String[] replace = {"replace", "c", text("d")};
     assertPrints(
-        1,
-        "not tried, because 6 groups in a row timed out",
-        "replace",
-        "c",
-        text("d"),
-        "--timeout",
-        "1s");
+        1, "\"outcome\":\"not-tried\"", "replace", "c", text("d"), "--timeout=1s", "--json");
     join("d");
     succeeds("replace", "c", text("d"), "--group", "shard-1");
     succeeds(replace);
     awaitEven(members("a", "b", "d"));
 
-    assertPrints(0, "12 of 12 groups have the requested members", replace);
-    assertPrints(0, "'c' is not a member of any of the groups", "remove", "c");
-    assertPrints(1, "'x' is not a member", "replace", "x", "e=127.0.0.1:9");
+    assertPrints(0, "12 of 12 ", replace);
+    assertPrints(0, "election members: 'c' ", "remove", "c");
+    assertPrints(1, INVALID + "'x' ", "replace", "x", "e=127.0.0.1:9", "--json");
     assertPrints(0, members.get("d").address() + " voter 12 4 ", "list");
     assertPrints(0, "{\"group\":\"shard-12\",\"leader\":", "list", "--json");
     awaitEven(members("a", "b", "d"));
@@ -181,8 +178,8 @@ class ManyGroupsTest {
     bootstrap((id, builder) -> id.equals("c") ? builder.priority(0) : builder);
     Election.closeAll(running.get("c"));
     start("c", (group, builder) -> founder(group, builder).priority(0));
-    assertPrints(
-        1, "is the address of member 'b'", "replace", "c", "c=" + members.get("b").address());
+    String taken = members.get("b").address();
+    assertPrints(1, INVALID + taken, "replace", "c", "c=" + taken, "--json");
     succeeds("remove", "c", "--group", "shard-1");
     succeeds("replace", "c", text("c"));
     awaitEven(members("a", "b"), members.get("c").withPriority(0));
@@ -196,8 +193,8 @@ class ManyGroupsTest {
   @DisplayName("names the leaders that refuse it, unless their groups need no change")
   void notAllowed() throws Exception {
     bootstrap((id, builder) -> builder.allowAdmin(AllowAdmin.NONE));
-    assertPrints(1, "; run the same command on the machines of ", "remove", "c");
-    assertPrints(0, "12 of 12 groups", "move", text("c"));
+    assertPrints(1, "--allow-admin tls", "remove", "c");
+    assertPrints(0, "12 of 12 ", "move", text("c"));
     assertPrints(1, "\"outcome\":\"not-allowed\"", "spread", "--json");
   }
 
@@ -209,7 +206,7 @@ class ManyGroupsTest {
     succeeds("spread");
     awaitEven(members("a", "b", "c"));
     Await.until("it needs no removal", () -> run("replace", "c", text("c")) == 0, () -> output);
-    assertPrints(1, "the minimum quorum is 3", "remove", "c");
+    assertPrints(1, INVALID, "remove", "c", "--json");
   }
 
   private void succeeds(String... words) throws Exception {

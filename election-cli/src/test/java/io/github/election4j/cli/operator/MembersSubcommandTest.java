@@ -4,6 +4,8 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -130,11 +132,7 @@ class MembersSubcommandTest {
     assertEquals(List.of("ID", "ADDRESS", "KIND", "PRIORITY"), List.of(lines.get(0).split(" +")));
     assertTrue(lines.get(2).startsWith("b   " + addresses.get("b") + "  voter"), this::output);
     assertTrue(
-        lines
-            .get(4)
-            .endsWith(
-                "reported by %s, which leads term %d"
-                    .formatted(id(leader), leader.status().term())),
+        lines.get(4).matches(".* %s, .* %d".formatted(id(leader), leader.status().term())),
         this::output);
 
     output.reset();
@@ -156,12 +154,12 @@ class MembersSubcommandTest {
             .lines()
             .reduce((one, next) -> next)
             .orElseThrow()
-            .endsWith("is in force here: a, b, c, d (observer)"),
+            .endsWith(": a, b, c, d (observer)"),
         this::output);
     Await.until("it follows, too", () -> running.get("d").leader().equals(leader.leader()));
 
     output.reset();
-    refused("'d' is an observer, so nothing was changed", "replace", "d", text("d"));
+    refused("replace an observer", "replace", "d", text("d"));
     assertEquals(0, run("add", text("d"), "--priority", "7", "--timeout", "60s"), this::messages);
     assertEquals(List.of("a", "b", "c", "d"), members(leader));
     assertTrue(
@@ -258,13 +256,8 @@ class MembersSubcommandTest {
   void unfinished() throws Exception {
     bootstrap("a", "b", "c");
     Election leader = leader();
-    Await.until(
-        "the newcomer is expected",
-        () ->
-            isRefused("in force here: a, b, c, d (observer)", "add", text("d"), "--timeout", "2s"));
-    assertTrue(
-        messages().startsWith("election members: the change of the members is not finished"));
-    assertTrue(messages().contains("no reply from member 'd': "), this::messages);
+    awaitRefusal("not finished", "add", text("d"));
+
     assertEquals(0, run("remove", "d", "--timeout", "60s"), this::messages);
     assertEquals(List.of("a", "b", "c"), members(leader));
   }
@@ -275,7 +268,7 @@ class MembersSubcommandTest {
     bootstrapLedByA();
     running.get("b").close();
     Await.until("a misses b", () -> leader().status().peers().getFirst().trouble().isPresent());
-    String kept = "'c' keeps its vote, because only 1 of the 2 remaining voters";
+    String kept = "no majority without c";
     awaitRefusal(kept, "replace", "c", text("c"));
     awaitRefusal(kept, "remove", "c");
     awaitRefusal(kept, "set", text("a"), text("b"));
@@ -290,7 +283,7 @@ class MembersSubcommandTest {
   @DisplayName("requests the removal of a healthy voter only when its replacement votes")
   void addsFirst() throws Exception {
     bootstrapLedByA();
-    awaitRefusal("'c' keeps its vote", "replace", "c", text("d"));
+    awaitRefusal("replacement is down", "replace", "c", text("d"));
 
     join("d");
 
@@ -304,7 +297,7 @@ class MembersSubcommandTest {
   @DisplayName("withdraws a removal that the leader has not finished in time")
   void withdraws() throws Exception {
     bootstrapLedByA();
-    awaitRefusal("the removal of 'a' was withdrawn", "remove", "a");
+    awaitRefusal("withdrawn", "remove", "a");
 
     running.get("b").eligible(true);
 
@@ -321,10 +314,11 @@ class MembersSubcommandTest {
         "all follow", () -> running.values().stream().allMatch(one -> one.health().ready()));
   }
 
-  private void awaitRefusal(String reason, String... words) {
+  /** How far a change comes within its timeout depends on the load, so this polls. */
+  private void awaitRefusal(String entry, String... words) {
     String[] withTimeout =
         Stream.concat(Stream.of(words), Stream.of("--timeout", "1s")).toArray(String[]::new);
-    Await.until(reason, () -> isRefused(reason, withTimeout), this::messages);
+    awaitWording("members: " + entry, () -> refusal(withTimeout));
   }
 
   /** A leader takes a waiting step at the first reply that allows it, so two leases are enough. */
@@ -345,30 +339,31 @@ class MembersSubcommandTest {
     minimumQuorum = 3;
     bootstrap("a", "b", "c");
     Election leader = leader();
-    refused("is at " + addresses.get("b") + " already", "add", "b=127.0.0.1:9");
-    refused("is the address of member 'b'", "add", "e=" + addresses.get("b"));
-    refused("is the address of member 'b'", "move", "c=" + addresses.get("b"));
-    refused("'x' is not a member, so nothing was changed; the members are a, b, c", "remove", "x");
-    refused("'x' is not a member, so nothing was changed; the", "move", "x=127.0.0.1:9");
-    refused("the minimum quorum is 3; expected at most the number of voters (2)", "remove", "c");
+    refused("id in use", "add", "b=127.0.0.1:9");
+    refused("address in use", "add", "e=" + addresses.get("b"));
+    refused("address in use", "move", "c=" + addresses.get("b"));
+    refused("unknown id", "remove", "x");
+    refused("unknown id", "move", "x=127.0.0.1:9");
+    refused("minimum quorum", "remove", "c");
     assertEquals(List.of("a", "b", "c"), members(leader));
     assertTrue(leader.isLeader());
   }
 
-  /** How far somebody comes in a short time is a matter of how busy the machine is. */
-  private boolean isRefused(String reason, String... words) {
+  /** The exit status and the messages, without what differs between runs and systems. */
+  private String refusal(String... words) {
     messages.reset();
     try {
-      return run(words) == 1 && messages().contains(reason);
+      return "exit %d: %s"
+          .formatted(run(words), messages())
+          .replaceAll("(?<![\\d.])\\d+\\.\\d+(?!\\.?\\d)", "N.N")
+          .replaceAll("(member '.': )[^;\n]*", "$1...");
     } catch (InterruptedException interrupted) {
       throw new IllegalStateException(interrupted);
     }
   }
 
-  private void refused(String reason, String... words) throws Exception {
-    messages.reset();
-    assertEquals(1, run(words), this::output);
-    assertTrue(messages().contains(reason), this::messages);
+  private void refused(String entry, String... words) {
+    assertWording("members: " + entry, refusal(words));
     assertEquals("", output());
   }
 
@@ -378,9 +373,12 @@ class MembersSubcommandTest {
     allowAdmin = AllowAdmin.NONE;
     bootstrap("a", "b", "c");
     Election leader = leader();
-    refused("accepts admin commands from nobody", "remove", "c");
-    refused("accepts admin commands from nobody", "add", text("d"));
-    refused("accepts admin commands from nobody", "set", text("a"));
+    for (String change : List.of("remove c", "add " + text("d"), "set " + text("a"))) {
+      output.reset();
+      assertEquals(1, run((change + " --json").split(" ")));
+      assertTrue(output().contains("\"outcome\":\"not-allowed\""), this::output);
+    }
+
     assertEquals(3, members(leader).size());
     assertEquals(0, run("list"));
   }
@@ -390,13 +388,13 @@ class MembersSubcommandTest {
   void noLeader() throws Exception {
     bootstrap("a");
     assertEquals(1, run("list"));
-    assertTrue(output().contains("No reachable member knows a leader"), this::output);
+    assertWording("members: list without a leader", output());
     output.reset();
-    String noLeader = "no reachable member knows a leader";
-    Await.until("it says so", () -> isRefused(noLeader, "remove", "c", "--timeout", "300ms"));
+
+    awaitWording("members: no leader", () -> refusal("remove", "c", "--timeout", "300ms"));
     running.get("a").close();
-    refused("no member is reachable: member 'a': ", "list");
-    refused("no member is reachable: member 'a': ", "remove", "c");
+    refused("none reachable", "list");
+    refused("none reachable", "remove", "c");
   }
 
   private int run(String... words) throws InterruptedException {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -29,22 +30,20 @@ class NoAnswerTest {
 
   static Stream<Arguments> failures() {
     return Stream.of(
-        Arguments.of(new ConnectException("Connection refused"), "that the member is running"),
-        Arguments.of(new SocketTimeoutException("Connection timed out"), "or a firewall"),
-        Arguments.of(new SocketTimeoutException("not in time"), "--timeout"),
-        Arguments.of(new NoRouteToHostException("No route to host"), "the network"),
-        Arguments.of(new UnknownHostException("nowhere"), "check DNS"),
-        Arguments.of(new ForeignPeerException("group is 'x'", true), "--group"),
-        Arguments.of(
-            new ForeignPeerException("member 'b' is here", false),
-            "the id and the address in --member"));
+        Arguments.of(new ConnectException("Connection refused"), "refused"),
+        Arguments.of(new SocketTimeoutException("Connection timed out"), "timeout"),
+        Arguments.of(new NoRouteToHostException("No route to host"), "no route"),
+        Arguments.of(new UnknownHostException("nowhere"), "unknown host"),
+        Arguments.of(new ForeignPeerException("group is 'x'", true), "other group"),
+        Arguments.of(new ForeignPeerException("member 'b' is here", false), "other member"));
   }
 
   @ParameterizedTest
   @MethodSource("failures")
   @DisplayName("gets a remedy, by the type of what failed or of its cause")
-  void remedies(IOException failure, String remedy) {
-    assertTrue(Client.NoAnswer.of(failure, false).remedy().orElseThrow().contains(remedy));
+  void remedies(IOException failure, String entry) {
+    String remedy = Client.NoAnswer.of(failure, false).remedy().orElseThrow();
+    assertWording("no answer: " + entry, remedy);
     Client.NoAnswer wrapped = Client.NoAnswer.of(new IOException("no call", failure), false);
     assertTrue(wrapped.sentence().contains("no call; "), wrapped.sentence());
     assertTrue(wrapped.sentence().contains(remedy), wrapped.sentence());
@@ -67,10 +66,7 @@ class NoAnswerTest {
             true,
             new Connections(Optional.empty()),
             Duration.ofSeconds(1));
-    assertEquals(
-        "unreachable: its address is unknown, because members hide addresses from other machines;"
-            + " add it with --member",
-        MemberAnswer.ask(Member.of("b", ""), client).standing());
+    assertWording("no answer: no address", MemberAnswer.ask(Member.of("b", ""), client).standing());
   }
 
   @Test

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -76,15 +77,12 @@ class OperatorTest {
     try (Election election = start(AllowAdmin.LOOPBACK, Duration.ofMillis(200))) {
       long term = election.status().term();
       assertEquals(0, run("resign", "--timeout", "60s"), this::messages);
-      assertTrue(output().matches("'a' leads term \\d+\n"), output());
+      assertWording("admin: resigned", output().replaceAll("\\d+", "N"));
       assertTrue(election.status().term() > term);
 
       output.reset();
       assertEquals(0, run("reset", "--id", "a", "--json"));
-      assertEquals(
-          "{\"subcommand\":\"reset\",\"command\":\"reset\",\"member\":\"a\",\"outcome\":\"done\",\"detail\":\"member"
-              + " 'a' waits for an election\"}\n",
-          output());
+      assertWording("admin: reset", output());
       assertEquals("", messages());
     }
   }
@@ -102,10 +100,9 @@ class OperatorTest {
               List.of("resign"), List.of("transfer", "--to", "a"), List.of("reset", "--id", "a"))) {
         messages.reset();
         assertEquals(1, run(words.toArray(String[]::new)));
-        assertTrue(
-            messages()
-                .startsWith("election " + words.get(0) + ": member 'a' accepts admin commands"),
-            messages());
+        assertWording(
+            "admin: not allowed by " + allowAdmin,
+            messages().replace("election " + words.get(0), "COMMAND"));
       }
       assertEquals("", output());
       assertTrue(election.isLeader());
@@ -117,14 +114,13 @@ class OperatorTest {
   @DisplayName("that nobody takes ends with the reason and status 1")
   void nobody() throws Exception {
     assertEquals(1, run("resign", "--timeout", "300ms"));
-    assertTrue(
-        messages().startsWith("election resign: no member is reachable: member 'a': "), messages());
-    assertTrue(messages().contains("; check that the member is running"), messages());
+    assertWording("admin: none reachable", withoutReason(messages()));
+
     assertTrue(messages.toString(StandardCharsets.UTF_8).lines().allMatch(this::fits), messages());
     messages.reset();
     assertEquals(1, run("reset", "--id", "a", "--json"));
-    assertTrue(output().contains("\"outcome\":\"no-answer\""), output());
-    assertTrue(output().contains("; check that the member is running"), output());
+    assertWording("admin: no answer", withoutReason(output()));
+
     assertEquals("", messages());
   }
 
@@ -133,10 +129,15 @@ class OperatorTest {
   void otherGroup() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       assertEquals(1, run("resign", "--group", "other"));
-      assertTrue(messages().contains("give the cluster's group name with --group"), messages());
+      assertWording("admin: other group", messages());
       assertEquals(1, messages().lines().count(), messages());
       assertTrue(election.isLeader());
     }
+  }
+
+  /** The reason for a refused connection differs between systems. */
+  private static String withoutReason(String text) {
+    return text.replaceAll("(member 'a': )[^;]*", "$1...");
   }
 
   private boolean fits(String line) {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -75,9 +76,7 @@ class RecoverSubcommandTest {
   void recovers() throws Exception {
     survivor().close();
     assertEquals(0, recover("--members", "a=" + a + ",b=" + b, "--lease", "200ms"), this::messages);
-    assertTrue(
-        output().startsWith("Recovered member 'a' of group 'default': term 1099511627776,"),
-        this::output);
+    assertWording("recover: done", output());
     try (Election survivor = survivor();
         Election newcomer = start(Election.builder("b").joining(b), "b")) {
       Await.until("one leads", () -> survivor.isLeader() || newcomer.isLeader());
@@ -107,7 +106,7 @@ class RecoverSubcommandTest {
   void era() throws Exception {
     survivor().close();
     assertEquals(2, recover("--members", "a=" + a, "--era", "0"));
-    assertTrue(messages().contains("--era is '0'; expected"), this::messages);
+    assertTrue(messages().contains("--era"), this::messages);
     assertEquals(0, recover("--members", "a=" + a, "--era", "3"), this::messages);
     try (Election alone = survivor()) {
       Await.until("it leads alone", alone::isLeader);
@@ -131,9 +130,10 @@ class RecoverSubcommandTest {
             .toList();
     Election.closeAll(Election.startAll(groups));
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("3 groups, such as 'mails'"), this::messages);
+    assertWording("recover: several groups", messages());
+    messages.reset();
     assertEquals(1, recover("--members", "a=" + a, "--group", "mail"));
-    assertTrue(messages().contains("no election of group 'mail'"), this::messages);
+    assertWording("recover: unknown group", messages());
     assertEquals(2, recover("--members", "a=" + a, "--group", "mails", "--all-groups"));
     assertEquals("", output());
     assertEquals(0, recover("--members", "a=" + a, "--group", "mails", "--group", "sales"));
@@ -150,7 +150,7 @@ class RecoverSubcommandTest {
   void running() throws Exception {
     try (Election running = survivor()) {
       assertEquals(1, recover("--members", "a=" + a));
-      assertTrue(messages().contains("is in use by"), this::messages);
+      assertWording("recover: in use", messages());
       assertEquals(3, running.status().members().size());
     }
   }
@@ -159,11 +159,11 @@ class RecoverSubcommandTest {
   @DisplayName("refuses a directory that is missing or empty, and makes nothing there")
   void noState() throws Exception {
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
     Files.createDirectory(state);
     messages.reset();
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
     try (Stream<Path> files = Files.list(state)) {
       assertEquals(0, files.count());
     }
@@ -180,7 +180,7 @@ class RecoverSubcommandTest {
     messages.reset();
     state = Files.createFile(folder.resolve("file"));
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
   }
 
   @Test
@@ -188,7 +188,7 @@ class RecoverSubcommandTest {
   void withoutOwner() throws Exception {
     survivor().close();
     assertEquals(1, recover("--members", "b=" + b));
-    assertTrue(messages().contains("belongs to member 'a'"), this::messages);
+    assertWording("recover: without the owner", messages());
     try (Election survivor = survivor()) {
       assertEquals(3, survivor.status().members().size(), "nothing was changed");
     }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -98,6 +99,15 @@ class ReplicasTest {
     return output.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
   }
 
+  /** What the first replica reports about the last, up to the end of that sentence. */
+  private String diagnosis() {
+    return printed()
+        .replace(list, "LIST")
+        .replace(addresses.getLast(), "LAST")
+        .replaceFirst(".* %s: (.*?LAST[^.]*).*".formatted(addresses.getFirst()), "$1")
+        .replaceAll("\\d+", "N");
+  }
+
   private void assertPrinted(String part) {
     assertTrue(printed().contains(part), this::printed);
   }
@@ -110,8 +120,8 @@ class ReplicasTest {
     String leader = SocketTransport.findLeader("default", list, TIMEOUT).address();
     Await.until("all vote", () -> election("status --all") == 0);
     assertTrue(printed().startsWith("ADDRESS ROLE "), this::printed);
-    assertPrinted(leader + " leads term ");
-    assertPrinted("confirmed by 3 of 3 voters");
+    assertPrinted(leader + " leads ");
+    assertPrinted(" 3 of 3 ");
     assertEquals(0, election("status --json"));
     assertPrinted("\"address\":\"%s\",\"members\":".formatted(leader));
     assertPrinted("\"elections-won\":");
@@ -137,8 +147,8 @@ class ReplicasTest {
   void bootstrap() throws Exception {
     list(2);
     start(1);
-    String waits = "for a reply from %s".formatted(addresses.getLast());
-    Await.until("it says why", () -> election("status --all") == 1 && printed().contains(waits));
+    awaitWording(
+        "replicas: bootstrap waits", () -> election("status --all") == 1 ? diagnosis() : "");
     for (String advice : List.of("disk", "directory", "election members", "--member")) {
       assertFalse(printed().contains(advice), this::printed);
     }
@@ -149,7 +159,7 @@ class ReplicasTest {
         assertThrows(
             TimeoutException.class,
             () -> SocketTransport.findLeader("default", list, Duration.ofMillis(200)));
-    assertTrue(String.valueOf(late.getMessage()).contains("in time: "));
+    assertTrue(String.valueOf(late.getMessage()).contains(addresses.getLast()));
   }
 
   @Test
@@ -220,7 +230,7 @@ class ReplicasTest {
           assertThrows(
               IllegalArgumentException.class,
               () -> SocketTransport.findLeader("default", text, TIMEOUT));
-      assertTrue(String.valueOf(refused.getMessage()).startsWith("replicas is '" + text + "'; "));
+      assertTrue(String.valueOf(refused.getMessage()).contains("'" + text + "'"));
     }
   }
 }

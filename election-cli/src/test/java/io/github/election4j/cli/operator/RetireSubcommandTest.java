@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -71,11 +72,11 @@ class RetireSubcommandTest {
   void given() throws Exception {
     Path file = Files.writeString(folder.resolve("groups"), "g3\ng4\ng9\n");
     assertEquals(0, retire("--group", "g2", "--groups", file.toString()), this::messages);
-    assertTrue(output().startsWith("Retired 3 groups ('g2', 'g3', 'g4')."), this::output);
-    assertTrue(output().contains("fencing token"), this::output);
-    assertTrue(messages().contains("not found in '" + state + "': group 'g9'"), this::messages);
+    assertWording("retire: done", output());
+
+    assertWording("retire: unknown group", messages());
     assertEquals(0, retire("--group", "g2"));
-    assertEquals("No group was retired\n", output());
+    assertWording("retire: none", output());
     assertEquals(0, retire("--list"));
     assertEquals("g1\ng5\ng6\ng7\ng8\n", output());
   }
@@ -84,10 +85,9 @@ class RetireSubcommandTest {
   @DisplayName("removes all others, but nothing if a group to keep is not on record")
   void allExcept() throws Exception {
     assertEquals(1, retire("--all-except", "--group", "g1", "--group", "g22"));
-    assertTrue(messages().contains("names group 'g22'"), this::messages);
+    assertWording("retire: unknown group to keep", messages());
     assertEquals(0, retire("--all-except", "--group", "g1", "--group", "g2"), this::messages);
-    assertTrue(
-        output().startsWith("Retired 6 groups ('g3', 'g4', 'g5', 'g6', 'g7', ...)"), this::output);
+    assertTrue(output().contains(" 6 groups ('g3', 'g4', 'g5', 'g6', 'g7', ...)"), this::output);
     assertEquals(List.of("g1", "g2"), Election.groupsOnRecord(state));
   }
 
@@ -105,9 +105,9 @@ class RetireSubcommandTest {
   void noState() throws Exception {
     state = folder.resolve("mistyped");
     assertEquals(1, retire("--group", "g1"));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("retire: no state", messages());
     assertEquals(0, retire("--list"));
-    assertTrue(messages().contains("no group is stored"), this::messages);
+    assertWording("retire: empty list", messages());
     assertFalse(Files.exists(state));
   }
 

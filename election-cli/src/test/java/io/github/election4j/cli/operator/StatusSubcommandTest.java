@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -100,8 +102,7 @@ class StatusSubcommandTest {
       "finds all members from one, names the unreachable with the reason, and reports why none"
           + " leads")
   void judgesTheCluster() throws Exception {
-    Await.until(
-        "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
+    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
     assertEquals(6, text().lines().count(), text());
 
     // Who leads may change on a busy machine, so each step asks anew.
@@ -109,19 +110,20 @@ class StatusSubcommandTest {
     members.get(dead).close();
     String missed = ": '%s' at %s: ".formatted(dead, addresses.get(dead));
     Await.until("the leader misses it", () -> status("a") == 0 && text().contains(missed));
-    assertTrue(text().contains("confirmed by 2 of 3 voters"), text());
+    assertTrue(isConfirmedBy(2), text());
 
     members.get(dead.equals("b") ? "c" : "b").close();
     Await.until(
         "nobody leads, and it says why",
-        () -> status("a") == 1 && text().contains("1 of 3 voters reachable, 2 needed"));
+        () ->
+            status("a") == 1
+                && text().lines().anyMatch(line -> line.matches("a: .* 1 of 3 .* 2 .*")));
   }
 
   @Test
   @DisplayName("counts the groups that each member leads, and names those without a leader")
   void counts() throws Exception {
-    Await.until(
-        "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
+    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
     String all = String.join(",", addresses.entrySet().stream().map(Object::toString).toList());
     output.reset();
     int status =
@@ -133,15 +135,13 @@ class StatusSubcommandTest {
         text().lines().skip(1).limit(3).map(line -> List.of(line.split(" +"))).toList();
     assertEquals(1, rows.stream().filter(row -> row.get(2).equals("1")).count(), this::text);
     assertTrue(rows.stream().allMatch(row -> row.getLast().equals("1")), this::text);
-    assertTrue(text().contains("1 of 2 groups have no leader"), this::text);
-    assertTrue(text().contains(": absent"), this::text);
+    assertWording("status: a group without a leader", text().lines().toList().getLast());
   }
 
   @Test
   @DisplayName("reports with --watch each change in a line, while members die and return")
   void watches() throws Exception {
-    Await.until(
-        "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
+    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
     output.reset();
     String target = "a=" + addresses.get("a");
     FutureTask<Integer> watch =
@@ -151,10 +151,10 @@ class StatusSubcommandTest {
                     List.of("status", "--member", target, "--watch", "--every", "100ms")));
     Thread watching = Thread.ofVirtual().start(watch);
     try {
-      Await.until("all are told of", () -> text().contains("confirmed by 3 of 3 voters"));
+      Await.until("all are told of", () -> isConfirmedBy(3));
       members.get("a").close();
       Await.until("it dies", () -> text().contains("  a: unreachable: "));
-      Await.until("others lead on", () -> text().contains("confirmed by 2 of 3 voters"));
+      Await.until("others lead on", () -> isConfirmedBy(2));
       members.put("a", startMember("a"));
       Await.until(
           "it is back",
@@ -164,6 +164,13 @@ class StatusSubcommandTest {
       watching.join();
     }
     assertThrows(ExecutionException.class, watch::get);
+  }
+
+  /** Looks for the line about the leader. A member's diagnosis counts voters too, after a colon. */
+  private boolean isConfirmedBy(int voters) {
+    return Pattern.compile("(?m)(^|  )[abc] \\w.* %d of 3".formatted(voters))
+        .matcher(text())
+        .find();
   }
 
   private int status(String target) {

@@ -4,8 +4,8 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -120,23 +120,23 @@ class VoterCheckTest {
   @DisplayName("needs a member besides the leader that is known to be eligible, if one is not")
   void needsSuccessor(String members) {
     String missing = missing(cluster(members));
-    assertTrue(missing.startsWith("'b' is not eligible, and "), missing);
+    assertWording("--all: " + members, missing);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a b c:observer", "a b:observer c:observer"})
   @DisplayName("needs three voters among three members")
   void needsSpareVoter(String members) {
-    assertTrue(missing(cluster(members)).contains("no majority"), members);
-    assertTrue(missing(cluster(members)).contains("election members add"), members);
-    assertTrue(missing(replicas(members)).contains("wait until the leader"), members);
+    assertWording("--all: " + members, missing(cluster(members)));
+
+    assertWording("--all: replicas " + members, missing(replicas(members)));
   }
 
   @Test
   @DisplayName("counts an observer as a successor among replicas, whose leader gives it a vote")
   void replicaMayFollow() {
     assertEquals("", missing(replicas("a b:ineligible c:ineligible d:observer")));
-    assertTrue(missing(replicas("a b:observer:ineligible")).startsWith("'b' is not eligible"));
+    assertWording("--all: ineligible replica", missing(replicas("a b:observer:ineligible")));
   }
 
   @Test
@@ -145,10 +145,9 @@ class VoterCheckTest {
     MemberAnswer[] two = cluster("a b");
     for (MemberAnswer removed : List.of(c, Answers.unreachable("c"))) {
       ClusterReport report = new ClusterReport(List.of(two[0], two[1], removed));
-      assertEquals(
-          List.of(
-              "'c' is not a member; add it with election members add, or leave it out of --member"),
-          VoterCheck.missing(report, List.of(a.member(), removed.member())));
+      assertWording(
+          "--all: not a member",
+          String.join("|", VoterCheck.missing(report, List.of(a.member(), removed.member()))));
     }
   }
 
@@ -157,9 +156,9 @@ class VoterCheckTest {
   void cautions() {
     assertEquals("", cautions("a b c:witness"));
     assertEquals("", cautions("a b c:remote"));
-    assertTrue(cautions("a b").contains("fewer than 3 voters"));
-    assertTrue(cautions("a b:witness c:witness").contains("only 'a' may lead"));
-    assertTrue(cautions("a b:remote c:remote").contains("eligibility of 'b', 'c' was not checked"));
+    for (String members : List.of("a b", "a b:witness c:witness", "a b:remote c:remote")) {
+      assertWording("--all: caution for " + members, cautions(members));
+    }
   }
 
   private static String cautions(String members) {
@@ -175,18 +174,16 @@ class VoterCheckTest {
   @Test
   @DisplayName("needs a leader, and an answer of each voter of its configuration")
   void needsAllVoters() {
-    assertEquals(
-        "no leader confirmed by a majority|'a' is unreachable: connection refused",
-        missing(Answers.unreachable("a"), b, c));
-    assertEquals("'c' was not checked; add it with --member", missing(a, b));
+    assertWording("--all: no leader", missing(Answers.unreachable("a"), b, c));
+    assertWording("--all: not checked", missing(a, b));
   }
 
   @Test
   @DisplayName("fails for a voter that answers, but does not follow")
   void needsFollowers() {
     assertEquals("'c' " + MemberAnswer.LOST_VOTE, missing(a, b, as("c", MemberRole.OBSERVER, 4)));
-    assertEquals("'c' is failed; expected follower", missing(a, b, as("c", MemberRole.FAILED, 4)));
-    assertEquals("'c' does not follow the leader", missing(a, b, as("c", MemberRole.FOLLOWER, 3)));
+    assertWording("--all: failed", missing(a, b, as("c", MemberRole.FAILED, 4)));
+    assertWording("--all: earlier term", missing(a, b, as("c", MemberRole.FOLLOWER, 3)));
   }
 
   @Test
@@ -195,11 +192,9 @@ class VoterCheckTest {
     Configuration older =
         new Configuration(
             new ConfigurationId(4, 0), a.status().orElseThrow().configuration().members());
-    assertEquals(
-        "'c' has a different configuration from the leader: a change is in progress",
-        missing(a, b, with(c, older)));
-    assertEquals(
-        "'d' is still joining; add it with election members add",
+    assertWording("--all: older configuration", missing(a, b, with(c, older)));
+    assertWording(
+        "--all: joining",
         missing(a, b, c, with(as("d", MemberRole.OBSERVER, 4), Configuration.NONE)));
   }
 
@@ -208,11 +203,11 @@ class VoterCheckTest {
   void needsHeartbeats() {
     PeerReport.Contact never = new PeerReport.Contact(OptionalLong.empty(), OptionalLong.empty());
     PeerReport unreached = new PeerReport("c", "h:c", never, Optional.of("timed out"), false);
-    assertEquals(
-        "'c' is not counted by the leader: timed out",
+    assertWording(
+        "--all: not counted",
         missing(a.with(new PeersReply("a", Optional.empty(), List.of(unreached), Map.of())), b, c));
-    assertEquals(
-        "'c' receives no heartbeats from the leader",
+    assertWording(
+        "--all: no heartbeats",
         missing(a, b, c.with(new PeersReply("c", Optional.of("unheard"), List.of(), Map.of()))));
   }
 }

@@ -4,9 +4,9 @@
  */
 package io.github.election4j.cli.process;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.process.ProgramProcesses.Progress;
 import java.time.Duration;
@@ -61,7 +61,7 @@ class ProgramProcessesTest {
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
     assertFalse(program.alive);
     assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
-    assertTrue(processes.describeRest().contains("failed to list"), processes::describeRest);
+    assertWording("program: children unknown", processes.describeRest());
   }
 
   /** A process about which the system shows nothing. */

@@ -47,7 +47,7 @@ class OtherSystemProcessTest {
       assertEquals("[*][][\"a b\"]", result.output().getLast());
       assertEquals(
           warnings,
-          result.messages().stream().filter(line -> line.contains("has no /proc")).count(),
+          result.notices().stream().filter(line -> line.contains("/proc")).count(),
           result::toString);
     }
   }

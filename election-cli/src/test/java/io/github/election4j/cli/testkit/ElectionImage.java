@@ -46,7 +46,13 @@ public final class ElectionImage implements AutoCloseable {
    * @param output the lines of its standard output
    * @param messages the lines of its standard error
    */
-  public record Result(int status, List<String> output, List<String> messages) {}
+  public record Result(int status, List<String> output, List<String> messages) {
+
+    /** The command's own lines on standard error, without events and the library's log. */
+    public List<String> notices() {
+      return messages.stream().filter(line -> line.startsWith("election ")).toList();
+    }
+  }
 
   private ElectionImage(Process process) {
     this.process = process;

@@ -1,0 +1,117 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.testkit.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Compares output with the named entries of {@code command.txt}, the only place in the tests that
+ * has the wording of messages. Loopback ports and temporary folders are masked.
+ *
+ * <p>With {@code -Dgolden.update}, each test that runs writes its entries and leaves the others
+ * alone, so those of thorough tests need {@code -Pthorough}. An unused entry stays until it is
+ * deleted by hand.
+ */
+public final class Golden {
+
+  /** The name of the entry at the top of the file, which has no heading. */
+  public static final String TRANSCRIPT = "";
+
+  private static final Path FILE = Path.of("src/test/resources/command.txt");
+  private static final boolean UPDATE = Boolean.getBoolean("golden.update");
+  private static final String HEADING = "=== ";
+
+  /** An update cannot know which text to wait for, and takes the one so long after the first. */
+  private static final Duration SETTLING_TIME = Duration.ofSeconds(3);
+
+  private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:\\d{5}");
+  private static final Pattern FOLDER = Pattern.compile("(?<![^\\s'])[^\\s']*junit-?\\d+");
+
+  private Golden() {}
+
+  /** Fails unless the text is that of the entry. */
+  public static void assertWording(String name, String text) {
+    if (UPDATE) {
+      write(escape(name), mask(text));
+    } else {
+      assertEquals(read(name), mask(text), "entry '%s'; see -Dgolden.update".formatted(name));
+    }
+  }
+
+  /** Polls until the text is that of the entry, for output that depends on a changing cluster. */
+  public static void awaitWording(String name, Supplier<String> text) {
+    AtomicReference<String> latest = new AtomicReference<>("");
+    Supplier<String> poll = () -> latest.updateAndGet(before -> mask(text.get()));
+    if (UPDATE) {
+      Await.until("there is a text", () -> !poll.get().isEmpty());
+      Await.holdsFor(SETTLING_TIME, "it runs", () -> poll.get() != null, latest::get);
+      write(escape(name), latest.get());
+    } else {
+      String expected = read(name);
+      Await.until("it is '%s'".formatted(expected), () -> poll.get().equals(expected), latest::get);
+    }
+  }
+
+  private static String mask(String text) {
+    String masked = ADDRESS.matcher(text).replaceAll("ADDRESS");
+    return FOLDER.matcher(masked).replaceAll("DIR").replace("DIR\\", "DIR/").stripTrailing();
+  }
+
+  private static String escape(String name) {
+    return name.replace("\t", "\\t").replace("\n", "\\n");
+  }
+
+  private static String read(String name) {
+    try {
+      return parse(Files.readString(FILE)).getOrDefault(escape(name), "(no such entry)");
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static Map<String, String> parse(String file) {
+    Map<String, String> entries = new TreeMap<>();
+    String[] parts = file.split("\n" + HEADING, -1);
+    entries.put(TRANSCRIPT, parts[0].stripTrailing());
+    for (int index = 1; index < parts.length; index++) {
+      String[] entry = parts[index].split("\n", 2);
+      entries.put(entry[0], entry[1].stripTrailing());
+    }
+    return entries;
+  }
+
+  /** The file lock excludes the other forks of the build, but not the threads of this one. */
+  private static synchronized void write(String name, String text) {
+    try (FileChannel file =
+        FileChannel.open(FILE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      file.lock();
+      byte[] before = Channels.newInputStream(file).readAllBytes();
+      Map<String, String> entries = parse(new String(before, StandardCharsets.UTF_8));
+      entries.put(name, text);
+      StringBuilder after = new StringBuilder(entries.remove(TRANSCRIPT)).append('\n');
+      entries.forEach((key, value) -> after.append("\n" + HEADING + key + "\n" + value + "\n"));
+      Channels.newOutputStream(file.truncate(0))
+          .write(after.toString().getBytes(StandardCharsets.UTF_8));
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}
