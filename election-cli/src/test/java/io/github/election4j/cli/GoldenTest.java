@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Golden;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -237,7 +237,7 @@ class GoldenTest {
   }
 
   private void adminCommands() throws Exception {
-    String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+    String address = Loopback.freeAddress();
     List<String> member = List.of("--member", "a=" + address, "--timeout", "5s");
     try (Election election =
         Election.builder("a")

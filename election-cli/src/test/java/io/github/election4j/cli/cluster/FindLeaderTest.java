@@ -13,6 +13,7 @@ import io.github.election4j.Election;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.transport.socket.SocketTls;
@@ -42,7 +43,7 @@ class FindLeaderTest {
 
   @BeforeEach
   void describe() throws Exception {
-    member = Member.of("a", "127.0.0.1:" + LoopbackPorts.find(1).getFirst());
+    member = Member.of("a", Loopback.freeAddress());
     properties.putAll(Map.of("id", "a", "group", "g", "member", "a=" + member.address()));
     properties.putAll(Map.of("transport", "socket", "no-rehearsal", "true"));
   }

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("The loggers of the command")
+@Isolated("replaces standard error")
 class MessageLoggersTest {
 
   private final System.Logger logger =

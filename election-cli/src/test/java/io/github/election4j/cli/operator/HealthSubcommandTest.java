@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
@@ -26,8 +26,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election health, of real members,")
+@Execution(ExecutionMode.CONCURRENT)
 class HealthSubcommandTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -39,9 +42,8 @@ class HealthSubcommandTest {
 
   @BeforeEach
   void findPorts() throws Exception {
-    List<Integer> ports = LoopbackPorts.find(2);
-    first = "127.0.0.1:" + ports.get(0);
-    second = "127.0.0.1:" + ports.get(1);
+    first = Loopback.freeAddress();
+    second = Loopback.freeAddress();
   }
 
   private int health(String... options) {

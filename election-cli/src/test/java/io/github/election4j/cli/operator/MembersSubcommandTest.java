@@ -15,10 +15,10 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +35,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election members")
+@Execution(ExecutionMode.CONCURRENT)
 class MembersSubcommandTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -56,10 +59,7 @@ class MembersSubcommandTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    String ids = "abcd";
-    for (int port : LoopbackPorts.find(ids.length())) {
-      addresses.put(Character.toString(ids.charAt(addresses.size())), "127.0.0.1:" + port);
-    }
+    List.of("a", "b", "c", "d").forEach(id -> addresses.put(id, Loopback.freeAddress()));
   }
 
   @AfterEach

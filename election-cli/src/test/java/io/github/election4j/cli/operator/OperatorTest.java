@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.AllowAdmin;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -27,10 +27,13 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("An operator's command")
+@Execution(ExecutionMode.CONCURRENT)
 class OperatorTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -48,7 +51,7 @@ class OperatorTest {
 
   @BeforeEach
   void chooseAddress() throws Exception {
-    address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
+    address = Loopback.freeAddress();
   }
 
   private Election start(AllowAdmin allowAdmin) throws Exception {

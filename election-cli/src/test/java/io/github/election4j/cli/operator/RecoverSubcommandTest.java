@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +28,11 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election recover")
+@Execution(ExecutionMode.CONCURRENT)
 class RecoverSubcommandTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -48,9 +51,8 @@ class RecoverSubcommandTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    List<Integer> ports = LoopbackPorts.find(2);
-    a = "127.0.0.1:" + ports.get(0);
-    b = "127.0.0.1:" + ports.get(1);
+    a = Loopback.freeAddress();
+    b = Loopback.freeAddress();
     state = folder.resolve("a");
   }
 

@@ -16,10 +16,10 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.Configuration;
@@ -28,7 +28,6 @@ import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import io.github.election4j.wire.MemberRole;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,12 +36,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("The clients of real replicas")
+@Execution(ExecutionMode.CONCURRENT)
 class ReplicasTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -59,8 +62,8 @@ class ReplicasTest {
     Election.closeAll(running);
   }
 
-  private void list(int size) throws IOException {
-    addresses = LoopbackPorts.find(size).stream().map(port -> "127.0.0.1:" + port).toList();
+  private void list(int size) {
+    addresses = Stream.generate(Loopback::freeAddress).limit(size).toList();
     list = String.join(",", addresses);
   }
 

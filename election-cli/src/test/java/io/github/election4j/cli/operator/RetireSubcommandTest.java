@@ -10,10 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class RetireSubcommandTest {
   @BeforeEach
   void recordGroups() throws Exception {
     state = folder.resolve("a");
-    String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+    String address = Loopback.freeAddress();
     Election.closeAll(
         Election.startAll(
             IntStream.rangeClosed(1, 8)

@@ -11,17 +11,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +32,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election status, of real members,")
+@Execution(ExecutionMode.CONCURRENT)
 class StatusSubcommandTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -51,9 +53,8 @@ class StatusSubcommandTest {
 
   @BeforeEach
   void start() throws Exception {
-    List<Integer> ports = new ArrayList<>(LoopbackPorts.find(3));
     for (String id : List.of("a", "b", "c")) {
-      addresses.put(id, "127.0.0.1:" + ports.removeFirst());
+      addresses.put(id, Loopback.freeAddress());
     }
     for (String id : addresses.keySet()) {
       members.put(id, startMember(id));
