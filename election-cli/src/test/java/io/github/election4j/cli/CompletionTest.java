@@ -11,7 +11,9 @@ import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.member.RunSubcommand;
+import io.github.election4j.cli.operator.StatusSubcommand;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.settings.Settings;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,9 +67,9 @@ class CompletionTest {
       "in bash gives the subcommands and their options, but where a value or a program stands")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs bash")
   void bash(String words, String completed) throws Exception {
-    List<String> asked = new ArrayList<>(List.of("bash", "-c", BASH, "bash", script("bash")));
-    asked.addAll(List.of(words.split(" ")));
-    List<String> answer = run(asked);
+    List<String> command = new ArrayList<>(List.of("bash", "-c", BASH, "bash", script("bash")));
+    command.addAll(List.of(words.split(" ")));
+    List<String> answer = run(command);
     assertEquals(completed.isEmpty() ? List.of("") : List.of(completed), answer);
   }
 
@@ -77,17 +79,14 @@ class CompletionTest {
   void fish() throws Exception {
     if (isInstalled("fish")) {
       assertEquals(
-          List.of("status\tasks every member for its role, term and lease"),
-          run(List.of("fish", "-c", FISH, script("fish"), "election", "st")).stream()
-              .map(
-                  line ->
-                      line.replaceFirst(
-                          "\t.*", "\t" + "asks every member for its role, term and lease"))
-              .toList());
+          List.of("status\t" + new StatusSubcommand().summary),
+          run(List.of("fish", "-c", FISH, script("fish"), "election", "st")));
       List<String> states =
           run(List.of("fish", "-c", FISH, script("fish"), "election", "run", "--stat"));
       assertEquals(1, states.size(), states::toString);
-      assertTrue(states.getFirst().startsWith("--state\twhere term"), states::toString);
+      assertTrue(
+          states.getFirst().startsWith("--state\t" + Settings.named("state").orElseThrow().help()),
+          states::toString);
     }
   }
 
@@ -131,7 +130,7 @@ class CompletionTest {
     Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
     process.getOutputStream().close();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertTrue(process.waitFor(ElectionImage.PATIENCE_SECONDS, TimeUnit.SECONDS));
+    assertTrue(process.waitFor(ElectionImage.TIMEOUT_SECONDS, TimeUnit.SECONDS));
     return List.of(output.stripTrailing().split("\n"));
   }
 }

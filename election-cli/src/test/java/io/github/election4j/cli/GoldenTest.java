@@ -4,22 +4,21 @@
  */
 package io.github.election4j.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Golden;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,10 +34,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Holds what scripts and people rely on: subcommands, options, variables, exit statuses, event
  * lines, JSON fields and messages. A change of the file is a change for users.
  */
-@DisplayName("What the command takes and says")
+@DisplayName("The command's options and output")
 class GoldenTest {
-
-  private static final Path GOLDEN = Path.of("src/test/resources/command.txt");
 
   /** A variable may stand before the word election; nothing but these variables is set. */
   private static final String WORDS =
@@ -159,8 +156,8 @@ class GoldenTest {
       completion fish
       """;
 
-  /** Asked of a real leader. Numbers differ each time, and the width of columns with them. */
-  private static final String ORDERS =
+  /** Run against a real leader. Numbers differ each time, and the width of columns with them. */
+  private static final String ADMIN_COMMANDS =
       """
       status
       status --json
@@ -176,29 +173,26 @@ class GoldenTest {
       reset --id a --json
       """;
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
-  private final StringBuilder said = new StringBuilder();
+  private final StringBuilder transcript = new StringBuilder();
 
   @Test
   @DisplayName("stays as it was released")
   void stays() throws Exception {
     for (var subcommand : Main.subcommands()) {
-      say("%s --help".formatted(subcommand.name()), List.of(), false);
+      run("%s --help".formatted(subcommand.name()), List.of(), false);
     }
-    assertTrue(said.toString().lines().allMatch(line -> line.length() <= 80), "80 columns");
+    assertTrue(transcript.toString().lines().allMatch(line -> line.length() <= 80), "80 columns");
     for (String line : WORDS.lines().toList()) {
-      say(line, List.of(), false);
+      run(line, List.of(), false);
     }
     events();
-    orders();
-    if (Boolean.getBoolean("golden.update")) {
-      Files.writeString(GOLDEN, said);
-    }
-    assertEquals(Files.readString(GOLDEN), said.toString(), "to write it again: -Dgolden.update");
+    adminCommands();
+    assertWording(Golden.TRANSCRIPT, transcript.toString());
   }
 
-  private void say(String line, List<String> more, boolean varies) throws Exception {
+  private void run(String line, List<String> more, boolean varies) throws Exception {
     Map<String, String> environment = new HashMap<>();
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     while (words.getFirst().startsWith("ELECTION_")) {
@@ -213,14 +207,14 @@ class GoldenTest {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     int status =
         new CommandLine(Main.subcommands(), new Terminal(output, messages), environment).run(words);
-    said.append("$ ").append(line).append("  => ").append(status).append('\n');
+    transcript.append("$ ").append(line).append("  => ").append(status).append('\n');
     for (ByteArrayOutputStream stream : List.of(output, messages)) {
       // Only a module knows its version.
       String text =
           stream
               .toString(StandardCharsets.UTF_8)
               .replaceAll("(?m)^election (\\(version unknown\\)|[0-9]\\S*)$", "election VERSION");
-      said.append(
+      transcript.append(
           varies
               ? text.replaceAll("127.0.0.1:[0-9]+", "ADDRESS")
                   .replaceAll("[0-9]+(\\.[0-9]+)?", "N")
@@ -229,7 +223,7 @@ class GoldenTest {
                   .replaceAll(" +", " ")
               : text);
     }
-    said.append('\n');
+    transcript.append('\n');
   }
 
   private void events() {
@@ -238,12 +232,12 @@ class GoldenTest {
     for (EventKind kind : EventKind.values()) {
       EventLine line =
           new EventLine(Instant.EPOCH, "a", "g", kind, 4, Optional.of("b"), "follower", details);
-      said.append(line.toJson()).append('\n').append(line.toSentence()).append("\n\n");
+      transcript.append(line.toJson()).append('\n').append(line.toSentence()).append("\n\n");
     }
   }
 
-  private void orders() throws Exception {
-    String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+  private void adminCommands() throws Exception {
+    String address = Loopback.freeAddress();
     List<String> member = List.of("--member", "a=" + address, "--timeout", "5s");
     try (Election election =
         Election.builder("a")
@@ -253,13 +247,10 @@ class GoldenTest {
             .timing(ElectionSettings.Timing.SHARED)
             .closeTimeout(Duration.ofMillis(700)) // resigning takes longer, and is not waited for
             .start()) {
-      for (String line : ORDERS.lines().toList()) {
+      for (String line : ADMIN_COMMANDS.lines().toList()) {
         Await.until("it leads", election::isLeader);
-        say(line.replace("ADDRESS", address), member, true);
+        run(line.replace("ADDRESS", address), member, true);
       }
     }
-    String text = said.toString().replace(address, "ADDRESS");
-    said.setLength(0);
-    said.append(text);
   }
 }

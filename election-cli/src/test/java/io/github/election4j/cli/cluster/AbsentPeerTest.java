@@ -4,10 +4,13 @@
  */
 package io.github.election4j.cli.cluster;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
+
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.nio.file.Path;
@@ -20,11 +23,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A leader whose heartbeats the transport repeats to a quorum")
 @Tag("thorough")
 class AbsentPeerTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   @TempDir private Path folder;
 
@@ -47,11 +53,19 @@ class AbsentPeerTest {
 
       cluster.get(absent).close();
 
-      Await.until(
-          "the leader warns",
-          () -> warnings.stream().anyMatch(line -> line.startsWith("No reply from")),
-          () -> warnings);
+      Member member = cluster.members().get(ThreeMembers.IDS.indexOf(absent));
+      awaitWording("cluster: absent member", () -> firstWarningOf(member));
     }
+  }
+
+  /** Up to the member's address, after which the text has times and the system's reason. */
+  private String firstWarningOf(Member member) {
+    return warnings.stream()
+        .filter(line -> line.contains(member.address()))
+        .map(line -> line.substring(0, line.indexOf(member.address())))
+        .map(start -> start.replaceAll("\\b" + member.id() + "\\b", "ID"))
+        .findFirst()
+        .orElse("");
   }
 
   private void note(Instant at, ElectionEvent event) {

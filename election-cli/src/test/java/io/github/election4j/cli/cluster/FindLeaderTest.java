@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.cluster;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.transport.socket.SocketTls;
@@ -27,17 +30,20 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A program that is not a member")
 class FindLeaderTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final Map<String, String> properties = new HashMap<>();
   private Member member;
 
   @BeforeEach
   void describe() throws Exception {
-    member = Member.of("a", "127.0.0.1:" + LoopbackPorts.find(1).getFirst());
+    member = Member.of("a", Loopback.freeAddress());
     properties.putAll(Map.of("id", "a", "group", "g", "member", "a=" + member.address()));
     properties.putAll(Map.of("transport", "socket", "no-rehearsal", "true"));
   }
@@ -56,7 +62,7 @@ class FindLeaderTest {
       FutureTask<Leader> search =
           new FutureTask<>(() -> SocketTransport.findLeader("g", all, Await.TIMEOUT));
       Thread.ofPlatform().start(search);
-      Await.until("the member is asked", () -> failure("g", all).contains("knows no leader"));
+      awaitWording("find leader: none yet", () -> failure("g", all));
       election.eligible(true);
       assertEquals(new Leader("a", member.address(), 1), search.get());
       Await.until(
@@ -68,15 +74,13 @@ class FindLeaderTest {
   }
 
   @Test
-  @DisplayName("is told why it finds none")
+  @DisplayName("learns why it finds none")
   void explains() throws Exception {
     try (Election election = start()) {
       Await.until("the member leads", election::isLeader);
       List<Member> mistaken = List.of(Member.of("b", member.address()));
-      Await.until(
-          "the id is named", () -> failure("g", mistaken).contains("'a' is at that address"));
-      Await.until(
-          "the group is named", () -> failure("h", List.of(member)).contains("not in group 'h'"));
+      awaitWording("find leader: other member", () -> failure("g", mistaken));
+      awaitWording("find leader: other group", () -> failure("h", List.of(member)));
     }
     assertTrue(failure("g", List.of(member)).contains("'a' at " + member.address()));
     assertThrows(

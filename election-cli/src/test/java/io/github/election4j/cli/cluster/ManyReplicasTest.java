@@ -11,8 +11,8 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Role;
 import io.github.election4j.cli.cluster.CountingRelays.Traffic;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Replicas;
-import io.github.election4j.cli.testkit.Unshown;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.IOException;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("thorough")
 class ManyReplicasTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final int LIMIT = 100;
   private static final int SURPLUS = 5;
@@ -65,7 +65,7 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("found a cluster of 50, and follow another leader when the first one closes")
+  @DisplayName("bootstrap a cluster of 50, and follow another leader when the first one closes")
   void fiftyElect() throws Exception {
     replicas.start(50);
     replicas.stop(replicas.awaitSettled());
@@ -139,7 +139,7 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("admit 100; the others stay out, say why, and take the places that become free")
+  @DisplayName("admit 100; the others stay out, report why, and take the places that become free")
   void surplusStaysOut() throws Exception {
     replicas.start(5);
     replicas.awaitSettled();
@@ -149,7 +149,7 @@ class ManyReplicasTest {
 
   @Test
   @EnabledIfSystemProperty(named = "replicas.many", matches = "true")
-  @DisplayName("keep to that limit if more than 100 found the cluster")
+  @DisplayName("keep to that limit if more than 100 bootstrap the cluster")
   void surplusOfFoundersStaysOut() throws Exception {
     replicas.start(LIMIT + SURPLUS);
     expectSurplusOut();
@@ -173,8 +173,7 @@ class ManyReplicasTest {
   private List<Election> outside() {
     return replicas.all().stream()
         .filter(
-            each ->
-                each.health().detail().contains("the maximum of 100 members. Run fewer replicas."))
+            each -> !each.health().ready() && each.health().detail().contains(" " + LIMIT + " "))
         .toList();
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,13 +23,13 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A queue of lines")
 class LineQueueTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final UnreadStream stream = new UnreadStream();
   private final LineQueue lines = new LineQueue("print", stream);
 
   @Test
-  @DisplayName("holds nobody up, leaves out what nobody reads, and says where and how much")
+  @DisplayName("holds nobody up, leaves out what nobody reads, and reports where and how much")
   void leavesOut() throws Exception {
     lines.print("first");
     stream.awaitWriter();
@@ -38,7 +39,7 @@ class LineQueueTest {
     lines.print("needed");
     lines.offer("other", count -> count + " more left out");
     stream.read();
-    assertTrue(lines.awaitWritten(PATIENCE));
+    assertTrue(lines.awaitWritten(TIMEOUT));
 
     List<String> written = stream.text().lines().toList();
     assertEquals("first", written.get(0));
@@ -48,7 +49,7 @@ class LineQueueTest {
         written.subList(1 + LineQueue.CAPACITY, written.size()));
 
     lines.offer("again", count -> count + " left out");
-    assertTrue(lines.awaitWritten(PATIENCE));
+    assertTrue(lines.awaitWritten(TIMEOUT));
     assertTrue(stream.text().endsWith("again\n"));
   }
 
@@ -61,7 +62,7 @@ class LineQueueTest {
     assertFalse(lines.awaitWritten(Duration.ofMillis(20)));
 
     Thread reader = Thread.ofPlatform().start(stream::read);
-    assertTrue(lines.awaitWritten(PATIENCE));
+    assertTrue(lines.awaitWritten(TIMEOUT));
     reader.join();
   }
 
@@ -83,7 +84,7 @@ class LineQueueTest {
     LineQueue queue = new LineQueue("print", broken);
     for (int number = 1; number <= 3; number++) {
       queue.print("x");
-      assertTrue(queue.awaitWritten(PATIENCE));
+      assertTrue(queue.awaitWritten(TIMEOUT));
       assertEquals(number, tried.get());
     }
   }
@@ -95,17 +96,17 @@ class LineQueueTest {
     PrintStream messages = terminal.messageStream();
     messages.println("é 😀");
     messages.printf("two%nlines");
-    terminal.tell("three");
+    terminal.printMessage("three");
     messages.println(" and more");
     for (int number = 0; number < 2 * LineQueue.CAPACITY; number++) {
       messages.println("some");
     }
     stream.read();
-    assertTrue(terminal.awaitTold());
+    assertTrue(terminal.flushMessages());
     String text = stream.text();
     assertTrue(text.startsWith("é 😀\ntwo\nthree\nlines and more\nsome\n"), text);
-    assertTrue(
-        text.endsWith(" messages were dropped because standard error was not read)\n"), text);
+    assertWording(
+        "standard error: dropped lines", text.lines().toList().getLast().replaceAll("\\d+", "N"));
     assertTrue(text.getBytes(StandardCharsets.UTF_8).length < 10_000, text);
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.drawing;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -32,8 +33,8 @@ class DrawSubcommandTest {
   @Test
   @DisplayName("makes one page of several files")
   void severalFiles() throws Exception {
-    Path first = write("a.log", new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text());
-    Path second = write("b.log", new Logs().say(5, "b", EventKind.STARTED, 1, "follower").text());
+    Path first = write("a.log", new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text());
+    Path second = write("b.log", new Logs().event(5, "b", EventKind.STARTED, 1, "follower").text());
     assertEquals(0, run(first.toString(), second.toString()));
     assertTrue(text(results).startsWith("<!DOCTYPE html>"));
     assertTrue(text(results).contains("2 members, 2 events"));
@@ -41,56 +42,55 @@ class DrawSubcommandTest {
   }
 
   @Test
-  @DisplayName("writes a drawing into a file, and says how many lines it has left out")
+  @DisplayName("writes a drawing into a file, and reports how many lines it has left out")
   void intoAFile() throws Exception {
-    String line = new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path log = write("a.log", "noise\n" + line + "\nnoise\n");
     Path drawing = folder.resolve("a.svg");
     assertEquals(0, run("--svg", "--to", drawing.toString(), log.toString()));
     assertTrue(Files.readString(drawing).startsWith("<svg xmlns="));
     assertEquals("", text(results));
-    assertEquals("election draw: left out 2 lines that are not events\n", text(messages));
+    assertWording("draw: two foreign lines", text(messages));
     messages.reset();
     assertEquals(0, run("--to", drawing.toString(), write("b.log", line + "\nnoise\n").toString()));
-    assertEquals("election draw: left out 1 line that is not an event\n", text(messages));
+    assertWording("draw: one foreign line", text(messages));
   }
 
   @Test
-  @DisplayName("says so when there is nothing to draw, or a file is missing")
+  @DisplayName("reports that when there is nothing to draw, or a file is missing")
   void nothingToDraw() throws Exception {
     assertEquals(1, run(write("text.log", "09:05:00  a  started\n").toString()));
-    assertEquals(
-        "election draw: no line is an event; expected lines of election run --json",
-        text(messages).lines().findFirst().orElseThrow());
+    assertWording("draw: no events", text(messages));
+    messages.reset();
     assertEquals(1, run(folder.resolve("missing").toString()));
-    assertTrue(text(messages).endsWith("missing does not exist\n"), text(messages));
+    assertWording("draw: missing file", text(messages));
     assertEquals("", text(results));
   }
 
   @Test
-  @DisplayName("says why the first line of a log without events is none")
+  @DisplayName("reports why the first line of a log without events is none")
   void reasonOfTheFirstLine() throws Exception {
-    String line = new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Map<String, String> reasons =
         Map.of(
             line.replace(",", ",\n"),
-            "one JSON object on a line",
+            "several lines",
             "[" + line + "," + line + "]",
-            "one JSON object on a line",
+            "array",
             line.replace("}", ",\"pod\":{\"name\":\"a\"}}"),
-            "without nested values",
+            "nested value",
             line.replace("Z\"", "+00:00\""),
-            "is not a timestamp",
+            "time zone",
             line.replace("\"term\":1", "\"term\":1.5"),
-            "a whole number as \"term\"",
+            "fractional term",
             "\u001b[1m" + "x".repeat(1_000),
-            "instead of: ?[1mx");
+            "long line with an escape");
     for (Map.Entry<String, String> reason : reasons.entrySet()) {
       messages.reset();
       assertEquals(1, run(write("a.log", "\n" + reason.getKey()).toString()));
-      String said = text(messages);
-      assertTrue(said.contains("a.log, line 2: ") && said.contains(reason.getValue()), said);
-      assertTrue(said.length() < 1_000, said);
+      String printed = text(messages);
+      assertWording("draw: " + reason.getValue(), printed);
+      assertTrue(printed.length() < 1_000, printed);
     }
   }
 
@@ -102,20 +102,21 @@ class DrawSubcommandTest {
     results.reset();
     assertEquals(0, run("--svg", Logs.DEMO.toString(), Logs.DEMO.toString()));
     assertEquals(once, text(results));
-    assertTrue(text(messages).matches("election draw: left out \\d+ repeated events\n"));
+    assertWording("draw: repeated events", text(messages).replaceAll("\\d+", "N"));
   }
 
   @Test
   @DisplayName("names a file without events among others, and refuses one in another encoding")
   void unreadFile() throws Exception {
-    String line = new Logs().say(0, "a", EventKind.STARTED, 1, "follower").text();
+    String line = new Logs().event(0, "a", EventKind.STARTED, 1, "follower").text();
     Path good = write("a.log", line);
     Path other = write("b.log", "");
     assertEquals(0, run(good.toString(), other.toString()));
-    assertEquals("election draw: " + other + " contains no events\n", text(messages));
+    assertWording("draw: empty file", text(messages));
+    messages.reset();
     Files.writeString(other, line, StandardCharsets.UTF_16LE);
     assertEquals(1, run(good.toString(), other.toString()));
-    assertTrue(text(messages).contains(other + " is in UTF-16;"), text(messages));
+    assertWording("draw: UTF-16", text(messages));
   }
 
   private Path write(String name, String text) throws Exception {

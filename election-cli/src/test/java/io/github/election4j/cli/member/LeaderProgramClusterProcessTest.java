@@ -4,10 +4,11 @@
  */
 package io.github.election4j.cli.member;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.Chronicle.Tenure;
+import io.github.election4j.cli.cluster.LeaderHistory.Tenure;
 import io.github.election4j.cli.cluster.LocalCluster;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramClusterProcessTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(ElectionImage.PATIENCE_SECONDS);
+  private static final Duration TIMEOUT = Duration.ofSeconds(ElectionImage.TIMEOUT_SECONDS);
 
   /** Programs do not say that they have run: one looks again. */
   private static final Duration GLANCE = Duration.ofMillis(20);
@@ -146,15 +147,14 @@ class LeaderProgramClusterProcessTest {
     long start = System.nanoTime();
     while (!cluster.takeUntil(() -> programOfLeader(members, wanted).isPresent(), GLANCE)) {
       assertTrue(
-          System.nanoTime() - start < PATIENCE.toNanos(),
+          System.nanoTime() - start < TIMEOUT.toNanos(),
           () -> "no leader's program has run: " + notes() + ", " + events);
     }
     return programOfLeader(members, wanted).orElseThrow();
   }
 
   private Optional<Note> programOfLeader(Set<String> members, Predicate<Tenure> wanted) {
-    Optional<Tenure> tenure =
-        cluster.chronicle(LocalCluster.GROUP).leaderOf(members).filter(wanted);
+    Optional<Tenure> tenure = cluster.history(LocalCluster.GROUP).leaderOf(members).filter(wanted);
     return notes().stream()
         .filter(note -> tenure.filter(its -> isOf(its, note)).isPresent())
         .findFirst();
@@ -164,18 +164,14 @@ class LeaderProgramClusterProcessTest {
     return note.id().equals(tenure.leader()) && note.term() == tenure.term();
   }
 
-  /** A busy machine has no leader for a moment, now and then: the operator is to try again. */
   private ElectionImage.Result operator(String... words) throws Exception {
     List<String> all = new ArrayList<>(List.of(words));
-    all.addAll(List.of("--group", LocalCluster.GROUP));
+    all.addAll(List.of("--group", LocalCluster.GROUP, "--timeout", "30s"));
     for (Member member : cluster.members()) {
       all.addAll(List.of("--member", member.id() + "=" + member.address()));
     }
     ElectionImage.Result result = ElectionImage.run(all.toArray(String[]::new));
-    for (int tries = 1; result.status() != 0; tries++) {
-      assertTrue(tries < 10, result.messages()::toString);
-      result = ElectionImage.run(all.toArray(String[]::new));
-    }
+    assertEquals(0, result.status(), result::toString);
     return result;
   }
 

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.member;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +44,7 @@ class LeaderProgramProcessTest {
     String address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
     member = new ArrayList<>(List.of("run", "--id", "only", "--member", "only=" + address));
     member.addAll(List.of("--state", folder.resolve("state").toString()));
-    member.addAll(ElectionImage.PATIENT_TIMING);
+    member.addAll(ElectionImage.SLOW_TIMING);
   }
 
   @Test
@@ -58,22 +59,17 @@ class LeaderProgramProcessTest {
             && result.output().stream().allMatch(line -> line.matches("only default \\d+")),
         result.output()::toString);
     assertTrue(
-        result.messages().stream()
-            .anyMatch(
-                line -> line.endsWith("the program ended with status 7 (it ended by itself)")),
+        result.messages().stream().anyMatch(line -> line.matches(".*  only  .* 7 \\(.*\\)")),
         result.messages()::toString);
   }
 
   @Test
-  @DisplayName("is told of among the events, with its process and its status")
+  @DisplayName("is reported among the events, with its process and its status")
   void events() throws Exception {
     ElectionImage.Result result = run("true", "--json");
     assertEquals(0, result.status());
     List<EventLine> events = events(result);
-    assertTrue(
-        result.messages().stream()
-            .anyMatch(line -> line.contains("each next leader will run it again")),
-        result.messages()::toString);
+    assertWording("program: exits at once", String.join("\n", result.notices()));
     EventLine started = last(events, EventKind.PROGRAM_STARTED);
     assertTrue(Long.parseLong(started.details().get("pid")) > 0);
     assertTrue(started.toJson().contains("\"pid\":" + started.details().get("pid")));
@@ -90,7 +86,8 @@ class LeaderProgramProcessTest {
     ElectionImage.Result result = ElectionImage.run(member.toArray(String[]::new));
     assertEquals(127, result.status());
     assertTrue(
-        result.messages().stream().anyMatch(line -> line.contains("No such file")),
+        result.messages().stream()
+            .anyMatch(line -> line.contains(folder.resolve("absent").toString())),
         result.messages()::toString);
   }
 
@@ -107,16 +104,16 @@ class LeaderProgramProcessTest {
   }
 
   @Test
-  @DisplayName("that fails runs again with --restart, after a back-off that doubles and is told")
+  @DisplayName(
+      "that fails runs again with --restart, after a back-off that doubles and is reported")
   void backOff() throws Exception {
     try (ElectionImage election = start("echo run $ELECTION_TERM; exit 3", "--restart")) {
       for (int run = 0; run < 3; run++) {
         election.awaitLine(line -> line.startsWith("run "));
       }
       ElectionImage.signal("TERM", election.process().pid());
-      String told = String.join(" ", election.awaitEnd().messages()).replaceAll("\\s+", " ");
-      assertTrue(told.contains("status 3. This member will not lead for 1 s"), told);
-      assertTrue(told.contains("status 3. This member will not lead for 2 s"), told);
+      List<String> notices = election.awaitEnd().notices();
+      assertWording("program: back-off", String.join("\n", notices.subList(0, 2)));
     }
   }
 

@@ -41,7 +41,7 @@ class NoDescriptorsProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("leads on, says so once, and listens again when it has some")
+  @DisplayName("leads on, reports that once, and listens again when it has some")
   void leadsOn() throws Exception {
     assumeTrue(Files.isExecutable(PRLIMIT), PRLIMIT + " is missing");
     int port = LoopbackPorts.find(1).get(0);
@@ -62,13 +62,13 @@ class NoDescriptorsProcessTest {
       assertEquals(
           1,
           result.messages().stream()
-              .filter(line -> line.contains("Cannot accept connections"))
+              .filter(line -> line.matches(".* WARNING \\S*socket.*IOException.*"))
               .count(),
           result.messages()::toString);
       assertFalse(
           result.output().stream()
               .filter(line -> line.contains("leadership-lost"))
-              .anyMatch(line -> !line.contains("it resigned")),
+              .anyMatch(line -> !line.contains("resigned")),
           result.output()::toString);
     }
   }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.member;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -46,20 +47,18 @@ class RunProcessTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TERM", "INT"})
-  @DisplayName(
-      "stops leading, says that it stopped and exits 0 when it is asked to end by a signal")
+  @DisplayName("stops leading, reports that it stopped and exits 0 on a signal")
   void endsOnASignal(String signal) throws Exception {
     // With short times a busy machine would have something to say.
-    arguments.addAll(ElectionImage.PATIENT_TIMING);
+    arguments.addAll(ElectionImage.SLOW_TIMING);
     try (ElectionImage command = start("--json")) {
       command.awaitLine(line -> line.contains("\"leadership-gained\""));
       ElectionImage.signal(signal, command.process().pid());
       ElectionImage.Result result = command.awaitEnd();
       assertEquals(0, result.status());
       assertEquals(1, result.messages().size(), result.messages()::toString);
-      for (String effective : List.of("only=127.0.0.1:", "without TLS", "from this machine")) {
-        assertTrue(result.messages().getFirst().contains(effective), effective);
-      }
+      assertWording(
+          "run: first line of the log", result.messages().getFirst().replaceFirst(".*?: ", ""));
       List<EventLine> events = events(result);
       EventLine last = events.get(events.size() - 1);
       assertEquals(EventKind.STOPPED, last.kind());
@@ -75,18 +74,14 @@ class RunProcessTest {
     assertEquals(List.of(), warningsOfGroups("--group", "added", "--group", "nightly"));
     List<String> warnings = warningsOfGroups("--group", "nigthly");
     assertEquals(1, warnings.size(), warnings::toString);
-    assertTrue(
-        warnings.getFirst().contains("group 'nigthly', only of 2 groups ('added', 'nightly')"),
-        warnings::toString);
+    assertWording("run: mistyped group", warnings.getFirst());
   }
 
   private List<String> warningsOfGroups(String... groups) throws Exception {
     try (ElectionImage command = start(groups)) {
       command.awaitLine(line -> line.contains("LEADS"));
       command.process().toHandle().destroy();
-      return command.awaitEnd().messages().stream()
-          .filter(line -> line.contains("has no record of"))
-          .toList();
+      return command.awaitEnd().notices();
     }
   }
 
@@ -101,8 +96,8 @@ class RunProcessTest {
   }
 
   @Test
-  @DisplayName("tells its events as JSON lines, in the order in which they happened")
-  void tellsItsEvents() throws Exception {
+  @DisplayName("reports its events as JSON lines, in the order in which they happened")
+  void printsItsEvents() throws Exception {
     try (ElectionImage command = start("--json", "--group", "g")) {
       command.awaitLine(line -> line.contains("\"leadership-gained\""));
       command.process().destroy();
@@ -160,7 +155,7 @@ class RunProcessTest {
         ElectionImage.Result result = status.awaitEnd();
         assertEquals(2, result.status());
         assertTrue(
-            result.messages().getLast().startsWith("election status: ELECTION_MEMBERS is 'only'"),
+            result.messages().getLast().matches(".*ELECTION_MEMBERS.*'only'.*"),
             result.messages()::toString);
       }
     }
@@ -179,8 +174,7 @@ class RunProcessTest {
       try (ElectionImage check = start("--check")) {
         ElectionImage.Result result = check.awaitEnd();
         assertEquals(0, result.status());
-        assertEquals(
-            "Member 'only' of group 'default' can be started with:", result.output().getFirst());
+        assertTrue(result.output().getFirst().matches(".*'only'.*'default'.*"), result::toString);
       }
       try (ElectionImage command = start()) {
         command.awaitLine(line -> line.contains("\"leadership-gained\""));

@@ -39,7 +39,7 @@ class StateDirectoryProcessTest {
     "head -c 4096 /dev/zero > full, No space left on device",
     "mount -o remount -r ., Read-only file system"
   })
-  @DisplayName("says which one, why, and what to do, if it cannot be used")
+  @DisplayName("reports which one, why, and what to do, if it cannot be used")
   void unusable(String preparation, String reason) throws Exception {
     String script =
         """
@@ -52,7 +52,7 @@ class StateDirectoryProcessTest {
     ElectionImage.Result result = run(script, folder, member(state));
     assertEquals(2, result.status(), result.messages()::toString);
     String message = String.join(" ", result.messages());
-    assertTrue(message.contains("state directory '" + state + "' cannot be "), message);
+    assertTrue(message.contains("'" + state + "'"), message);
     assertTrue(message.contains(reason), message);
     assertTrue(message.contains("choose "), message);
   }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,10 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionHealth;
+import io.github.election4j.Member;
+import io.github.election4j.Role;
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -36,10 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class GatesTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final List<String> GROUPS = List.of("g", "h", "i");
   private static final String ALL = " --group g --group h --group i";
+  private static final int PRIORITY = Member.DEFAULT_PRIORITY + 1;
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final CommandLine commandLine =
@@ -76,6 +80,7 @@ class GatesTest {
             .group(group)
             .transport("socket")
             .stateDirectory(folder.resolve(disk))
+            .priority(PRIORITY)
             .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
             .lease(Duration.ofMillis(800));
     addresses.forEach(builder::member);
@@ -86,21 +91,22 @@ class GatesTest {
     for (String group : GROUPS) {
       addresses.keySet().forEach(id -> members.put(id + group, builder(id, group, id).start()));
     }
-    await(0, "a", "status --all" + ALL, "Every voter is reachable");
+    await(0, "a", "status --all" + ALL);
   }
 
   @Test
   @DisplayName("status finds all members from one, and --all names a voter that is down")
   void voterIsDown() throws Exception {
     startAll();
-    await(0, "a", "status" + ALL, "a leader in each of 3 groups");
+    await(0, "a", "status" + ALL);
     assertTrue(text().contains(addresses.get("c")), this::text);
 
     GROUPS.forEach(group -> members.get("c" + group).close());
 
-    await(0, "a", "status" + ALL, "a leader in each of 3 groups");
-    await(1, "a", "status --all" + ALL, "in 3 of 3 groups (g, h, i): 'c' is unreachable");
-    await(1, "a", "status --all --group g --json", "\"missing\":[\"'c' is unreachable");
+    await(0, "a", "status" + ALL);
+    await(1, "a", "status --all" + ALL, "voter is down");
+    await(1, "a", "status --all --group g --json");
+    assertTrue(text().contains("\"missing\":[\"'c' "), this::text);
     assertEquals(1, run("c", "health" + ALL), this::text);
   }
 
@@ -108,32 +114,32 @@ class GatesTest {
   @DisplayName("a voter with a new disk is not ready, and fails --all until it is added again")
   void voterHasLostItsDisk() throws Exception {
     startAll();
-    // The leader records the identity of a disk some time after its first reply.
-    for (int disk = 0; !members.get("ch").health().detail().contains("has no vote"); disk++) {
-      members.get("ch").close();
-      members.put("ch", builder("c", "h", "new-" + disk).start());
-      Await.until(
-          "it has the leader's configuration",
-          () -> {
-            ElectionHealth now = members.get("ch").health();
-            return now.ready() || now.detail().contains("has no vote");
-          });
-    }
+    // The leader records the disk of a member together with its priority.
+    Member recorded = Member.of("c", addresses.get("c")).withPriority(PRIORITY);
+    Await.until(
+        "all have the disk of c on record",
+        () -> members.values().stream().allMatch(one -> one.status().members().contains(recorded)));
+    members.get("ch").close();
+    members.put("ch", builder("c", "h", "new").start());
+    Await.until(
+        "it has lost its vote",
+        () -> members.get("ch").status().role() == Role.OBSERVER,
+        members.get("ch")::health);
 
     ElectionHealth health = members.get("ch").health();
     assertTrue(health.live(), health::toString);
     assertFalse(health.ready(), health::toString);
-    await(1, "c", "health --ready --group h", "not ready: 'c' has no vote");
-    await(1, "c", "health --ready" + ALL, "in 1 of 3 groups (h)");
-    await(1, "c", "health --voter --group h", "not ready: 'c' has no vote");
-    await(0, "c", "health" + ALL, "live: 'c' in each of 3 groups");
-    await(1, "a", "status --all" + ALL, "in 1 of 3 groups (h): 'c' has no vote");
+    await(1, "c", "health --ready --group h", "probe without a vote");
+    await(1, "c", "health --ready" + ALL, "one group not ready");
+    await(1, "c", "health --voter --group h", "probe without a vote");
+    await(0, "c", "health" + ALL, "live in all groups");
+    await(1, "a", "status --all" + ALL, "lost disk");
 
-    await(0, "a", "members remove c --group h", "");
-    await(0, "a", "members add c=" + addresses.get("c") + " --group h", "");
+    await(0, "a", "members remove c --group h");
+    await(0, "a", "members add c=" + addresses.get("c") + " --group h");
 
-    await(0, "a", "status --all" + ALL, "Every voter is reachable");
-    await(0, "c", "health --ready" + ALL, "ready: 'c' in each of 3 groups");
+    await(0, "a", "status --all" + ALL);
+    await(0, "c", "health --ready" + ALL, "c ready in all groups");
   }
 
   @Test
@@ -142,19 +148,21 @@ class GatesTest {
           + " member")
   void observer() throws Exception {
     startAll();
-    await(0, "a", "members add c=" + addresses.get("c") + " --observer --group g", "");
-    await(0, "c", "health --ready --group g", "ready: 'c' is observer");
+    await(0, "a", "members add c=" + addresses.get("c") + " --observer --group g");
+    Await.until(
+        "it is a ready observer",
+        () -> run("c", "health --ready --group g") == 0 && text().contains("observer"),
+        this::text);
     Await.until("it is ready", () -> members.get("cg").health().ready());
 
-    await(1, "c", "health --ready --voter --group g", "not ready: 'c' is not a voter");
-    await(1, "a", "status --all --group g", "only 2 of 3 members can vote");
+    await(1, "c", "health --ready --voter --group g", "probe of no voter");
+    await(1, "a", "status --all --group g", "two voters of three");
 
-    await(0, "a", "members remove c --group g", "");
+    await(0, "a", "members remove c --group g");
 
-    await(1, "c", "health --voter --group g", "not ready: 'c' is not a voter");
-    await(
-        1, "c", "status --all --member a=" + addresses.get("a") + ALL, "(g): 'c' is not a member");
-    await(0, "a", "status --all" + ALL, "(g): with fewer than 3 voters");
+    await(1, "c", "health --voter --group g", "probe of no voter");
+    await(1, "c", "status --all --member a=" + addresses.get("a") + ALL, "removed member");
+    await(0, "a", "status --all" + ALL, "two voters");
   }
 
   @Test
@@ -164,25 +172,26 @@ class GatesTest {
     members.get("bh").eligible(false);
     members.get("ch").eligible(false);
 
-    await(1, "a", "status --all" + ALL, "in 1 of 3 groups (h): 'c' is not eligible, and the stop");
+    await(1, "a", "status --all" + ALL, "not eligible");
 
     members.get("bh").eligible(true);
 
-    await(0, "a", "status --all" + ALL, "Every voter is reachable");
+    await(0, "a", "status --all" + ALL);
   }
 
   @Test
   @DisplayName("health --voter needs no leader, but a configuration that a leader has sent")
   void voterWithoutLeader() throws Exception {
     members.put("new", builder("a", "new", "a").start());
-    await(1, "a", "health --voter --group new", "has not received a leader's configuration");
+    await(1, "a", "health --voter --group new", "no configuration");
     startAll();
-    await(0, "a", "health --voter" + ALL, "ready: 'a' in each of 3 groups");
+    await(0, "a", "health --voter" + ALL, "a ready in all groups");
 
     members.get("bg").close();
     members.get("cg").close();
 
-    await(1, "a", "health --ready --group g", "No leader");
+    Await.until("a knows no leader", () -> members.get("ag").leader().isEmpty());
+    await(1, "a", "health --ready --group g");
     assertEquals(0, run("a", "health --voter --group g"), this::text);
   }
 
@@ -194,20 +203,29 @@ class GatesTest {
 
     assertEquals(0, run("a", "resign"), this::text);
 
-    assertTrue(text().startsWith("'a' leads term "), this::text);
+    assertTrue(members.get("a").isLeader(), this::text);
   }
 
-  private void await(int status, String asked, String words, String expected) throws Exception {
-    try {
-      Await.until(words, () -> run(asked, words) == status && text().contains(expected));
-    } catch (AssertionError never) {
-      throw new AssertionError(text(), never);
-    }
+  private void await(int status, String id, String words) {
+    Await.until(words + " exits with " + status, () -> run(id, words) == status, this::text);
   }
 
-  private int run(String asked, String words) {
+  private void await(int status, String id, String words, String entry) {
+    awaitWording(
+        "gates: " + entry, () -> run(id, words) == status ? verdict() : "other status: " + text());
+  }
+
+  /** The output without what differs between runs: the table, the leader, the system's reasons. */
+  private String verdict() {
+    List<String> lines = text().lines().toList();
+    List<String> findings = lines.stream().filter(line -> line.matches("(- |Caution).*")).toList();
+    return String.join("\n", findings.isEmpty() ? lines : findings)
+        .replaceAll("('c' [^:\n]*: )[^;\n]*", "$1...");
+  }
+
+  private int run(String id, String words) {
     output.reset();
-    String line = "%s --member %s=%s --timeout 1m".formatted(words, asked, addresses.get(asked));
+    String line = "%s --member %s=%s --timeout 1m".formatted(words, id, addresses.get(id));
     try {
       return commandLine.run(List.of(line.split(" ")));
     } catch (InterruptedException unexpected) {

@@ -4,14 +4,15 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
@@ -25,11 +26,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election health, of real members,")
+@Execution(ExecutionMode.CONCURRENT)
 class HealthSubcommandTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -38,9 +42,8 @@ class HealthSubcommandTest {
 
   @BeforeEach
   void findPorts() throws Exception {
-    List<Integer> ports = LoopbackPorts.find(2);
-    first = "127.0.0.1:" + ports.get(0);
-    second = "127.0.0.1:" + ports.get(1);
+    first = Loopback.freeAddress();
+    second = Loopback.freeAddress();
   }
 
   private int health(String... options) {
@@ -55,8 +58,8 @@ class HealthSubcommandTest {
             List.of(new HealthSubcommand()), new Terminal(output, messages), environment);
     try {
       return commandLine.run(Stream.concat(Stream.of("health"), Stream.of(options)).toList());
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 
@@ -73,13 +76,14 @@ class HealthSubcommandTest {
   }
 
   @Test
-  @DisplayName("says that a leader is live and ready, also where the environment names the members")
+  @DisplayName(
+      "reports that a leader is live and ready, also where the environment names the members")
   void leader() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it is ready", () -> health("--member", "a=" + first, "--ready") == 0);
-      assertEquals("ready: 'a' is leader (active) in term 1, and knows leader 'a'", line());
+      assertWording("health: ready", line());
       assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
-      assertTrue(line().startsWith("live: 'a' is leader (active)"), line());
+      assertWording("health: live", line());
 
       String members = "a=%s,b=%s".formatted(first, second);
       Map<String, String> environment = Map.of("ELECTION_MEMBERS", members, "ELECTION_ID", "a");
@@ -91,19 +95,19 @@ class HealthSubcommandTest {
   }
 
   @Test
-  @DisplayName("says that a member without a leader is live, and why it is not ready")
+  @DisplayName("reports that a member without a leader is live, and why it is not ready")
   void noLeader() {
     try (Election member = start("a", Map.of("a", first, "b", second))) {
       assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
       assertEquals(1, health("--member", "a=" + first, "--ready", "--timeout", "5s"));
-      assertTrue(line().startsWith("not ready: No leader: "), line());
+      assertTrue(line().matches("not ready: .*1 of 2.*"), line());
       assertTrue(member.health().live());
     }
   }
 
   @Test
   @DisplayName(
-      "says that an absent or a stopped member is not live, and one that refuses to answer is")
+      "reports that an absent or a stopped member is not live, and one that refuses to answer is")
   void notLive() throws Exception {
     assertEquals(1, health("--member", "a=" + first));
     assertTrue(line().startsWith("not live: 'a': "), line());
@@ -111,9 +115,9 @@ class HealthSubcommandTest {
     assertTrue(line().startsWith("not ready: 'a': "), line());
     try (Election other = start("b", Map.of("b", second))) {
       assertEquals(0, health("--member", "a=" + second, "--timeout", "5s"));
-      assertTrue(line().contains("refused the request): 'a': member 'b'"), line());
+      assertWording("health: other member", line());
       assertEquals(0, health("--member", "b=" + second, "--group", "other", "--timeout", "5s"));
-      assertTrue(line().contains("give the cluster's group name"), line());
+      assertWording("health: other group", line());
       assertEquals(1, health("--member", "a=" + second, "--ready", "--timeout", "5s"));
       assertTrue(other.health().live());
     }
@@ -127,7 +131,8 @@ class HealthSubcommandTest {
   }
 
   @Test
-  @DisplayName("asks members of the default group, too, if the group is that of a program's leader")
+  @DisplayName(
+      "queries members of the default group, too, if the group is that of a program's leader")
   void groupOfTheEnvironment() {
     try (Election member = start("a", Map.of("a", first))) {
       Await.until("it is ready", () -> health("--member", "a=" + first, "--ready") == 0);

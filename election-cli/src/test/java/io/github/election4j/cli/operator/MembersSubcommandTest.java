@@ -4,6 +4,8 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,10 +15,10 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -33,11 +35,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election members")
+@Execution(ExecutionMode.CONCURRENT)
 class MembersSubcommandTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final Duration LEASE = Duration.ofMillis(600);
 
@@ -54,10 +59,7 @@ class MembersSubcommandTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    String ids = "abcd";
-    for (int port : LoopbackPorts.find(ids.length())) {
-      addresses.put(Character.toString(ids.charAt(addresses.size())), "127.0.0.1:" + port);
-    }
+    List.of("a", "b", "c", "d").forEach(id -> addresses.put(id, Loopback.freeAddress()));
   }
 
   @AfterEach
@@ -78,13 +80,13 @@ class MembersSubcommandTest {
             .start());
   }
 
-  private void found(String... ids) {
+  private void bootstrap(String... ids) {
     for (String id : ids) {
       ElectionBuilder builder = Election.builder(id);
       for (String member : List.of("a", "b", "c")) {
         builder.member(member, addresses.get(member));
       }
-      // It is told who leads by its rank, so that the tests need not ask.
+      // Its priority makes a the first leader.
       start(id, builder.priority(id.equals("a") ? 9 : 2));
     }
   }
@@ -123,18 +125,14 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("list shows who belongs to the cluster, as the leader says")
   void lists() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     assertEquals(0, run("list"), this::messages);
     List<String> lines = output().lines().toList();
     assertEquals(List.of("ID", "ADDRESS", "KIND", "PRIORITY"), List.of(lines.get(0).split(" +")));
     assertTrue(lines.get(2).startsWith("b   " + addresses.get("b") + "  voter"), this::output);
     assertTrue(
-        lines
-            .get(4)
-            .endsWith(
-                "reported by %s, which leads term %d"
-                    .formatted(id(leader), leader.status().term())),
+        lines.get(4).matches(".* %s, .* %d".formatted(id(leader), leader.status().term())),
         this::output);
 
     output.reset();
@@ -146,7 +144,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("add takes in an observer, makes a voter of it, and shows each step")
   void adds() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     join("d");
     Election leader = leader();
     assertEquals(0, run("add", text("d"), "--observer", "--timeout", "60s"), this::messages);
@@ -156,12 +154,12 @@ class MembersSubcommandTest {
             .lines()
             .reduce((one, next) -> next)
             .orElseThrow()
-            .endsWith("is in force here: a, b, c, d (observer)"),
+            .endsWith(": a, b, c, d (observer)"),
         this::output);
     Await.until("it follows, too", () -> running.get("d").leader().equals(leader.leader()));
 
     output.reset();
-    refused("'d' is an observer, so nothing was changed", "replace", "d", text("d"));
+    refused("replace an observer", "replace", "d", text("d"));
     assertEquals(0, run("add", text("d"), "--priority", "7", "--timeout", "60s"), this::messages);
     assertEquals(List.of("a", "b", "c", "d"), members(leader));
     assertTrue(
@@ -179,7 +177,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("remove lets the leader go, too, after it has handed over")
   void removesTheLeader() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election old = leader();
     assertEquals(0, run("remove", id(old), "--timeout", "60s"), this::messages);
     assertFalse(old.isLeader());
@@ -191,7 +189,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("replace gives the new member the priority of the old one, also under the same id")
   void replaces() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     join("d");
     Await.until(
         "c has its priority",
@@ -210,7 +208,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("set wants exactly these, moves them, and leaves vote and priority alone")
   void sets() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     join("d");
     String moved = id(leader).equals("b") ? "c" : "b";
@@ -233,7 +231,7 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("move corrects the address of one, and leaves all else alone")
   void moves() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
     String moved = id(leader).equals("b") ? "c" : "b";
     Await.until(
@@ -254,43 +252,38 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("that is not finished in time names the members in force and the silent ones")
+  @DisplayName("that is not finished in time names the members in force and the unreachable ones")
   void unfinished() throws Exception {
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
-    Await.until(
-        "the newcomer is expected",
-        () ->
-            isRefused("in force here: a, b, c, d (observer)", "add", text("d"), "--timeout", "2s"));
-    assertTrue(
-        messages().startsWith("election members: the change of the members is not finished"));
-    assertTrue(messages().contains("no reply from member 'd': "), this::messages);
+    awaitRefusal("not finished", "add", text("d"));
+
     assertEquals(0, run("remove", "d", "--timeout", "60s"), this::messages);
     assertEquals(List.of("a", "b", "c"), members(leader));
   }
 
   @Test
-  @DisplayName("asks for no removal that would have to wait for a silent voter")
+  @DisplayName("requests no removal that would have to wait for an unreachable voter")
   void keepsMajority() throws Exception {
-    foundLedByA();
+    bootstrapLedByA();
     running.get("b").close();
     Await.until("a misses b", () -> leader().status().peers().getFirst().trouble().isPresent());
-    String kept = "'c' keeps its vote, because only 1 of the 2 remaining voters";
+    String kept = "no majority without c";
     awaitRefusal(kept, "replace", "c", text("c"));
     awaitRefusal(kept, "remove", "c");
     awaitRefusal(kept, "set", text("a"), text("b"));
     awaitRefusal(kept, "add", text("c"), "--observer");
 
-    found("b");
+    bootstrap("b");
 
     assertStays("a", "b", "c");
   }
 
   @Test
-  @DisplayName("asks for the removal of a healthy voter only when its replacement votes")
+  @DisplayName("requests the removal of a healthy voter only when its replacement votes")
   void addsFirst() throws Exception {
-    foundLedByA();
-    awaitRefusal("'c' keeps its vote", "replace", "c", text("d"));
+    bootstrapLedByA();
+    awaitRefusal("replacement is down", "replace", "c", text("d"));
 
     join("d");
 
@@ -303,8 +296,8 @@ class MembersSubcommandTest {
   @Test
   @DisplayName("withdraws a removal that the leader has not finished in time")
   void withdraws() throws Exception {
-    foundLedByA();
-    awaitRefusal("the removal of 'a' was withdrawn", "remove", "a");
+    bootstrapLedByA();
+    awaitRefusal("withdrawn", "remove", "a");
 
     running.get("b").eligible(true);
 
@@ -312,8 +305,8 @@ class MembersSubcommandTest {
   }
 
   /** The others are not eligible. */
-  private void foundLedByA() {
-    found("a", "b", "c");
+  private void bootstrapLedByA() {
+    bootstrap("a", "b", "c");
     running.get("b").eligible(false);
     running.get("c").eligible(false);
     Await.until("a leads", () -> running.get("a").isLeader());
@@ -321,10 +314,11 @@ class MembersSubcommandTest {
         "all follow", () -> running.values().stream().allMatch(one -> one.health().ready()));
   }
 
-  private void awaitRefusal(String reason, String... words) {
-    String[] hasty =
+  /** How far a change comes within its timeout depends on the load, so this polls. */
+  private void awaitRefusal(String entry, String... words) {
+    String[] withTimeout =
         Stream.concat(Stream.of(words), Stream.of("--timeout", "1s")).toArray(String[]::new);
-    Await.until(reason, () -> isRefused(reason, hasty), this::messages);
+    awaitWording("members: " + entry, () -> refusal(withTimeout));
   }
 
   /** A leader takes a waiting step at the first reply that allows it, so two leases are enough. */
@@ -340,35 +334,36 @@ class MembersSubcommandTest {
   }
 
   @Test
-  @DisplayName("that makes no sense for the members in force changes nothing, and says why")
+  @DisplayName("that makes no sense for the members in force changes nothing, and reports why")
   void nonsense() throws Exception {
     minimumQuorum = 3;
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
-    refused("is at " + addresses.get("b") + " already", "add", "b=127.0.0.1:9");
-    refused("is the address of member 'b'", "add", "e=" + addresses.get("b"));
-    refused("is the address of member 'b'", "move", "c=" + addresses.get("b"));
-    refused("'x' is not a member, so nothing was changed; the members are a, b, c", "remove", "x");
-    refused("'x' is not a member, so nothing was changed; the", "move", "x=127.0.0.1:9");
-    refused("the minimum quorum is 3; expected at most the number of voters (2)", "remove", "c");
+    refused("id in use", "add", "b=127.0.0.1:9");
+    refused("address in use", "add", "e=" + addresses.get("b"));
+    refused("address in use", "move", "c=" + addresses.get("b"));
+    refused("unknown id", "remove", "x");
+    refused("unknown id", "move", "x=127.0.0.1:9");
+    refused("minimum quorum", "remove", "c");
     assertEquals(List.of("a", "b", "c"), members(leader));
     assertTrue(leader.isLeader());
   }
 
-  /** How far somebody comes in a short time is a matter of how busy the machine is. */
-  private boolean isRefused(String reason, String... words) {
+  /** The exit status and the messages, without what differs between runs and systems. */
+  private String refusal(String... words) {
     messages.reset();
     try {
-      return run(words) == 1 && messages().contains(reason);
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+      return "exit %d: %s"
+          .formatted(run(words), messages())
+          .replaceAll("(?<![\\d.])\\d+\\.\\d+(?!\\.?\\d)", "N.N")
+          .replaceAll("(member '.': )[^;\n]*", "$1...");
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 
-  private void refused(String reason, String... words) throws Exception {
-    messages.reset();
-    assertEquals(1, run(words), this::output);
-    assertTrue(messages().contains(reason), this::messages);
+  private void refused(String entry, String... words) {
+    assertWording("members: " + entry, refusal(words));
     assertEquals("", output());
   }
 
@@ -376,27 +371,30 @@ class MembersSubcommandTest {
   @DisplayName("is refused by members that take no commands, while list is answered")
   void notAllowed() throws Exception {
     allowAdmin = AllowAdmin.NONE;
-    found("a", "b", "c");
+    bootstrap("a", "b", "c");
     Election leader = leader();
-    refused("accepts admin commands from nobody", "remove", "c");
-    refused("accepts admin commands from nobody", "add", text("d"));
-    refused("accepts admin commands from nobody", "set", text("a"));
+    for (String change : List.of("remove c", "add " + text("d"), "set " + text("a"))) {
+      output.reset();
+      assertEquals(1, run((change + " --json").split(" ")));
+      assertTrue(output().contains("\"outcome\":\"not-allowed\""), this::output);
+    }
+
     assertEquals(3, members(leader).size());
     assertEquals(0, run("list"));
   }
 
   @Test
-  @DisplayName("without a leader says so; list shows what those who answer hold")
+  @DisplayName("without a leader reports that; list shows what those who answer hold")
   void noLeader() throws Exception {
-    found("a");
+    bootstrap("a");
     assertEquals(1, run("list"));
-    assertTrue(output().contains("No reachable member knows a leader"), this::output);
+    assertWording("members: list without a leader", output());
     output.reset();
-    String noLeader = "no reachable member knows a leader";
-    Await.until("it says so", () -> isRefused(noLeader, "remove", "c", "--timeout", "300ms"));
+
+    awaitWording("members: no leader", () -> refusal("remove", "c", "--timeout", "300ms"));
     running.get("a").close();
-    refused("no member is reachable: member 'a': ", "list");
-    refused("no member is reachable: member 'a': ", "remove", "c");
+    refused("none reachable", "list");
+    refused("none reachable", "remove", "c");
   }
 
   private int run(String... words) throws InterruptedException {

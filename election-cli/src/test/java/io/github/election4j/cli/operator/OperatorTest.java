@@ -4,15 +4,16 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.AllowAdmin;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -26,13 +27,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("An operator's command")
+@Execution(ExecutionMode.CONCURRENT)
 class OperatorTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -47,7 +51,7 @@ class OperatorTest {
 
   @BeforeEach
   void chooseAddress() throws Exception {
-    address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
+    address = Loopback.freeAddress();
   }
 
   private Election start(AllowAdmin allowAdmin) throws Exception {
@@ -71,20 +75,17 @@ class OperatorTest {
   }
 
   @Test
-  @DisplayName("is carried out by the member, which says what it did")
+  @DisplayName("is carried out by the member, which reports what it did")
   void done() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK, Duration.ofMillis(200))) {
       long term = election.status().term();
       assertEquals(0, run("resign", "--timeout", "60s"), this::messages);
-      assertTrue(output().matches("'a' leads term \\d+\n"), output());
+      assertWording("admin: resigned", output().replaceAll("\\d+", "N"));
       assertTrue(election.status().term() > term);
 
       output.reset();
       assertEquals(0, run("reset", "--id", "a", "--json"));
-      assertEquals(
-          "{\"subcommand\":\"reset\",\"command\":\"reset\",\"member\":\"a\",\"outcome\":\"done\",\"detail\":\"member"
-              + " 'a' waits for an election\"}\n",
-          output());
+      assertWording("admin: reset", output());
       assertEquals("", messages());
     }
   }
@@ -102,10 +103,9 @@ class OperatorTest {
               List.of("resign"), List.of("transfer", "--to", "a"), List.of("reset", "--id", "a"))) {
         messages.reset();
         assertEquals(1, run(words.toArray(String[]::new)));
-        assertTrue(
-            messages()
-                .startsWith("election " + words.get(0) + ": member 'a' accepts admin commands"),
-            messages());
+        assertWording(
+            "admin: not allowed by " + allowAdmin,
+            messages().replace("election " + words.get(0), "COMMAND"));
       }
       assertEquals("", output());
       assertTrue(election.isLeader());
@@ -116,27 +116,31 @@ class OperatorTest {
   @Test
   @DisplayName("that nobody takes ends with the reason and status 1")
   void nobody() throws Exception {
-    assertEquals(1, run("resign"));
-    assertTrue(
-        messages().startsWith("election resign: no member is reachable: member 'a': "), messages());
-    assertTrue(messages().contains("; check that the member is running"), messages());
+    assertEquals(1, run("resign", "--timeout", "300ms"));
+    assertWording("admin: none reachable", withoutReason(messages()));
+
     assertTrue(messages.toString(StandardCharsets.UTF_8).lines().allMatch(this::fits), messages());
     messages.reset();
     assertEquals(1, run("reset", "--id", "a", "--json"));
-    assertTrue(output().contains("\"outcome\":\"no-answer\""), output());
-    assertTrue(output().contains("; check that the member is running"), output());
+    assertWording("admin: no answer", withoutReason(output()));
+
     assertEquals("", messages());
   }
 
   @Test
-  @DisplayName("with the name of another group is told which option to correct, and nothing twice")
+  @DisplayName("with the name of another group learns which option to correct, and nothing twice")
   void otherGroup() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       assertEquals(1, run("resign", "--group", "other"));
-      assertTrue(messages().contains("give the cluster's group name with --group"), messages());
+      assertWording("admin: other group", messages());
       assertEquals(1, messages().lines().count(), messages());
       assertTrue(election.isLeader());
     }
+  }
+
+  /** The reason for a refused connection differs between systems. */
+  private static String withoutReason(String text) {
+    return text.replaceAll("(member 'a': )[^;]*", "$1...");
   }
 
   private boolean fits(String line) {

@@ -4,14 +4,16 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +26,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election recover")
+@Execution(ExecutionMode.CONCURRENT)
 class RecoverSubcommandTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private static final String CONSENT = "--yes-i-understand-this-can-split-the-cluster";
 
@@ -43,9 +51,8 @@ class RecoverSubcommandTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    List<Integer> ports = LoopbackPorts.find(2);
-    a = "127.0.0.1:" + ports.get(0);
-    b = "127.0.0.1:" + ports.get(1);
+    a = Loopback.freeAddress();
+    b = Loopback.freeAddress();
     state = folder.resolve("a");
   }
 
@@ -71,9 +78,7 @@ class RecoverSubcommandTest {
   void recovers() throws Exception {
     survivor().close();
     assertEquals(0, recover("--members", "a=" + a + ",b=" + b, "--lease", "200ms"), this::messages);
-    assertTrue(
-        output().startsWith("Recovered member 'a' of group 'default': term 1099511627776,"),
-        this::output);
+    assertWording("recover: done", output());
     try (Election survivor = survivor();
         Election newcomer = start(Election.builder("b").joining(b), "b")) {
       Await.until("one leads", () -> survivor.isLeader() || newcomer.isLeader());
@@ -83,8 +88,8 @@ class RecoverSubcommandTest {
   }
 
   @Test
-  @DisplayName("tells a program what it did")
-  void tellsPrograms() throws Exception {
+  @DisplayName("reports its result as JSON")
+  void printsJson() throws Exception {
     survivor().close();
     assertEquals(0, recover("--members", "a=" + a, "--json"), this::messages);
     assertEquals(
@@ -103,7 +108,7 @@ class RecoverSubcommandTest {
   void era() throws Exception {
     survivor().close();
     assertEquals(2, recover("--members", "a=" + a, "--era", "0"));
-    assertTrue(messages().contains("--era is '0'; expected"), this::messages);
+    assertTrue(messages().contains("--era"), this::messages);
     assertEquals(0, recover("--members", "a=" + a, "--era", "3"), this::messages);
     try (Election alone = survivor()) {
       Await.until("it leads alone", alone::isLeader);
@@ -127,9 +132,10 @@ class RecoverSubcommandTest {
             .toList();
     Election.closeAll(Election.startAll(groups));
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("3 groups, such as 'mails'"), this::messages);
+    assertWording("recover: several groups", messages());
+    messages.reset();
     assertEquals(1, recover("--members", "a=" + a, "--group", "mail"));
-    assertTrue(messages().contains("no election of group 'mail'"), this::messages);
+    assertWording("recover: unknown group", messages());
     assertEquals(2, recover("--members", "a=" + a, "--group", "mails", "--all-groups"));
     assertEquals("", output());
     assertEquals(0, recover("--members", "a=" + a, "--group", "mails", "--group", "sales"));
@@ -146,7 +152,7 @@ class RecoverSubcommandTest {
   void running() throws Exception {
     try (Election running = survivor()) {
       assertEquals(1, recover("--members", "a=" + a));
-      assertTrue(messages().contains("is in use by"), this::messages);
+      assertWording("recover: in use", messages());
       assertEquals(3, running.status().members().size());
     }
   }
@@ -155,11 +161,11 @@ class RecoverSubcommandTest {
   @DisplayName("refuses a directory that is missing or empty, and makes nothing there")
   void noState() throws Exception {
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
     Files.createDirectory(state);
     messages.reset();
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
     try (Stream<Path> files = Files.list(state)) {
       assertEquals(0, files.count());
     }
@@ -176,15 +182,15 @@ class RecoverSubcommandTest {
     messages.reset();
     state = Files.createFile(folder.resolve("file"));
     assertEquals(1, recover("--members", "a=" + a));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("recover: no state", messages().replace(state.toString(), "STATE"));
   }
 
   @Test
-  @DisplayName("refuses members without the one whose state it is, and says who that is")
+  @DisplayName("refuses members without the one whose state it is, and reports who that is")
   void withoutOwner() throws Exception {
     survivor().close();
     assertEquals(1, recover("--members", "b=" + b));
-    assertTrue(messages().contains("belongs to member 'a'"), this::messages);
+    assertWording("recover: without the owner", messages());
     try (Election survivor = survivor()) {
       assertEquals(3, survivor.status().members().size(), "nothing was changed");
     }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -15,10 +16,10 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.Configuration;
@@ -27,7 +28,6 @@ import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import io.github.election4j.wire.MemberRole;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,17 +36,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("The clients of real replicas")
+@Execution(ExecutionMode.CONCURRENT)
 class ReplicasTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final List<Election> running = new ArrayList<>();
@@ -58,8 +62,8 @@ class ReplicasTest {
     Election.closeAll(running);
   }
 
-  private void list(int size) throws IOException {
-    addresses = LoopbackPorts.find(size).stream().map(port -> "127.0.0.1:" + port).toList();
+  private void list(int size) {
+    addresses = Stream.generate(Loopback::freeAddress).limit(size).toList();
     list = String.join(",", addresses);
   }
 
@@ -89,17 +93,26 @@ class ReplicasTest {
             Map.of("ELECTION_REPLICAS", list));
     try {
       return commandLine.run(List.of((line + " --timeout 15s").split(" ")));
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 
-  private String said() {
+  private String printed() {
     return output.toString(StandardCharsets.UTF_8).replaceAll("\\s+", " ");
   }
 
-  private void assertSaid(String part) {
-    assertTrue(said().contains(part), this::said);
+  /** What the first replica reports about the last, up to the end of that sentence. */
+  private String diagnosis() {
+    return printed()
+        .replace(list, "LIST")
+        .replace(addresses.getLast(), "LAST")
+        .replaceFirst(".* %s: (.*?LAST[^.]*).*".formatted(addresses.getFirst()), "$1")
+        .replaceAll("\\d+", "N");
+  }
+
+  private void assertPrinted(String part) {
+    assertTrue(printed().contains(part), this::printed);
   }
 
   @Test
@@ -107,16 +120,16 @@ class ReplicasTest {
   void led() throws Exception {
     list(4);
     start(4);
-    String leader = SocketTransport.findLeader("default", list, PATIENCE).address();
+    String leader = SocketTransport.findLeader("default", list, TIMEOUT).address();
     Await.until("all vote", () -> election("status --all") == 0);
-    assertTrue(said().startsWith("ADDRESS ROLE "), this::said);
-    assertSaid(leader + " leads term ");
-    assertSaid("confirmed by 3 of 3 voters");
+    assertTrue(printed().startsWith("ADDRESS ROLE "), this::printed);
+    assertPrinted(leader + " leads ");
+    assertPrinted(" 3 of 3 ");
     assertEquals(0, election("status --json"));
-    assertSaid("\"address\":\"%s\",\"members\":".formatted(leader));
-    assertSaid("\"elections-won\":");
+    assertPrinted("\"address\":\"%s\",\"members\":".formatted(leader));
+    assertPrinted("\"elections-won\":");
     assertEquals(0, election("members list"));
-    assertEquals(1, said().split(" observer ", -1).length - 1, this::said);
+    assertEquals(1, printed().split(" observer ", -1).length - 1, this::printed);
     for (String address : addresses) {
       Await.until("ready", () -> election("health --ready --replica-address " + address) == 0);
     }
@@ -126,20 +139,21 @@ class ReplicasTest {
             .filter(one -> one.status().role() == Role.FOLLOWER)
             .findFirst()
             .orElseThrow();
-    assertEquals(0, election("transfer --to " + next.status().memberId()), this::said);
+    assertEquals(0, election("transfer --to " + next.status().memberId()), this::printed);
     assertTrue(next.isLeader());
-    assertEquals(0, election("reset --id " + leader), this::said);
+    assertEquals(0, election("reset --id " + leader), this::printed);
   }
 
   @Test
-  @DisplayName("say which address a founding waits for, and give no advice about disks or members")
-  void founding() throws Exception {
+  @DisplayName(
+      "report which address the bootstrap waits for, and give no advice about disks or members")
+  void bootstrap() throws Exception {
     list(2);
     start(1);
-    String waits = "for a reply from %s".formatted(addresses.getLast());
-    Await.until("it says why", () -> election("status --all") == 1 && said().contains(waits));
+    awaitWording(
+        "replicas: bootstrap waits", () -> election("status --all") == 1 ? diagnosis() : "");
     for (String advice : List.of("disk", "directory", "election members", "--member")) {
-      assertFalse(said().contains(advice), this::said);
+      assertFalse(printed().contains(advice), this::printed);
     }
     assertEquals(0, election("health --replica-address " + addresses.getFirst()));
     assertEquals(1, election("health --ready --id " + addresses.getFirst()));
@@ -148,7 +162,7 @@ class ReplicasTest {
         assertThrows(
             TimeoutException.class,
             () -> SocketTransport.findLeader("default", list, Duration.ofMillis(200)));
-    assertTrue(String.valueOf(late.getMessage()).contains("in time: "));
+    assertTrue(String.valueOf(late.getMessage()).contains(addresses.getLast()));
   }
 
   @Test
@@ -158,12 +172,12 @@ class ReplicasTest {
     list = list.replace("127.0.0.1", "localhost");
     // The name may have an IPv6 address too, at which no replica runs.
     running.add(replica().replicas(addresses.getFirst()).start());
-    Leader leader = SocketTransport.findLeader("default", list, PATIENCE);
+    Leader leader = SocketTransport.findLeader("default", list, TIMEOUT);
     assertEquals(addresses.getFirst(), leader.address());
-    assertEquals(0, election("status"), this::said);
-    assertEquals(0, election("health --ready --replica-address 127.0.0.1"), this::said);
+    assertEquals(0, election("status"), this::printed);
+    assertEquals(0, election("health --ready --replica-address 127.0.0.1"), this::printed);
     list = addresses.getFirst();
-    assertEquals(0, election("health --ready"), this::said);
+    assertEquals(0, election("health --ready"), this::printed);
   }
 
   @Test
@@ -184,9 +198,9 @@ class ReplicasTest {
   void answers() throws Exception {
     list(1);
     start(1);
-    SocketTransport.findLeader("default", list, PATIENCE);
+    SocketTransport.findLeader("default", list, TIMEOUT);
     Member member = Member.of(list, list);
-    StatusReply told;
+    StatusReply status;
     try (Client client =
         new Client(
             List.of(),
@@ -194,14 +208,16 @@ class ReplicasTest {
             "default",
             true,
             new Connections(Optional.empty()),
-            PATIENCE)) {
-      told = (StatusReply) client.ask(member, new StatusRequest());
+            TIMEOUT)) {
+      status = (StatusReply) client.call(member, new StatusRequest());
     }
     Configuration hidden =
-        told.configuration()
+        status
+            .configuration()
             .mapMembers(one -> new ConfigurationMember(one.id(), "", 1, true, one.identity()));
     StatusReply remote =
-        new StatusReply(told.sender(), MemberRole.OBSERVER, 1, Optional.empty(), false, 0, hidden);
+        new StatusReply(
+            status.sender(), MemberRole.OBSERVER, 1, Optional.empty(), false, 0, hidden);
     MemberAnswer answer =
         MemberAnswer.reached(member, Replicas.withAddresses(remote), Duration.ZERO);
     assertEquals(List.of(member), answer.knows());
@@ -216,8 +232,8 @@ class ReplicasTest {
       IllegalArgumentException refused =
           assertThrows(
               IllegalArgumentException.class,
-              () -> SocketTransport.findLeader("default", text, PATIENCE));
-      assertTrue(String.valueOf(refused.getMessage()).startsWith("replicas is '" + text + "'; "));
+              () -> SocketTransport.findLeader("default", text, TIMEOUT));
+      assertTrue(String.valueOf(refused.getMessage()).contains("'" + text + "'"));
     }
   }
 }

@@ -4,14 +4,16 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,10 +25,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("election retire")
 class RetireSubcommandTest {
+
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -37,7 +42,7 @@ class RetireSubcommandTest {
   @BeforeEach
   void recordGroups() throws Exception {
     state = folder.resolve("a");
-    String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+    String address = Loopback.freeAddress();
     Election.closeAll(
         Election.startAll(
             IntStream.rangeClosed(1, 8)
@@ -67,11 +72,11 @@ class RetireSubcommandTest {
   void given() throws Exception {
     Path file = Files.writeString(folder.resolve("groups"), "g3\ng4\ng9\n");
     assertEquals(0, retire("--group", "g2", "--groups", file.toString()), this::messages);
-    assertTrue(output().startsWith("Retired 3 groups ('g2', 'g3', 'g4')."), this::output);
-    assertTrue(output().contains("fencing token"), this::output);
-    assertTrue(messages().contains("not found in '" + state + "': group 'g9'"), this::messages);
+    assertWording("retire: done", output());
+
+    assertWording("retire: unknown group", messages());
     assertEquals(0, retire("--group", "g2"));
-    assertEquals("No group was retired\n", output());
+    assertWording("retire: none", output());
     assertEquals(0, retire("--list"));
     assertEquals("g1\ng5\ng6\ng7\ng8\n", output());
   }
@@ -80,10 +85,9 @@ class RetireSubcommandTest {
   @DisplayName("removes all others, but nothing if a group to keep is not on record")
   void allExcept() throws Exception {
     assertEquals(1, retire("--all-except", "--group", "g1", "--group", "g22"));
-    assertTrue(messages().contains("names group 'g22'"), this::messages);
+    assertWording("retire: unknown group to keep", messages());
     assertEquals(0, retire("--all-except", "--group", "g1", "--group", "g2"), this::messages);
-    assertTrue(
-        output().startsWith("Retired 6 groups ('g3', 'g4', 'g5', 'g6', 'g7', ...)"), this::output);
+    assertTrue(output().contains(" 6 groups ('g3', 'g4', 'g5', 'g6', 'g7', ...)"), this::output);
     assertEquals(List.of("g1", "g2"), Election.groupsOnRecord(state));
   }
 
@@ -101,9 +105,9 @@ class RetireSubcommandTest {
   void noState() throws Exception {
     state = folder.resolve("mistyped");
     assertEquals(1, retire("--group", "g1"));
-    assertTrue(messages().contains("holds no state of a member"), this::messages);
+    assertWording("retire: no state", messages());
     assertEquals(0, retire("--list"));
-    assertTrue(messages().contains("no group is stored"), this::messages);
+    assertWording("retire: empty list", messages());
     assertFalse(Files.exists(state));
   }
 

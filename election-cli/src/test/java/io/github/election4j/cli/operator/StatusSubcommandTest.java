@@ -4,38 +4,42 @@
  */
 package io.github.election4j.cli.operator;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.testkit.Unshown;
+import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @DisplayName("election status, of real members,")
+@Execution(ExecutionMode.CONCURRENT)
 class StatusSubcommandTest {
 
-  @RegisterExtension static final Unshown WARNINGS = new Unshown();
+  @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final CommandLine commandLine =
@@ -49,9 +53,8 @@ class StatusSubcommandTest {
 
   @BeforeEach
   void start() throws Exception {
-    List<Integer> ports = new ArrayList<>(LoopbackPorts.find(3));
     for (String id : List.of("a", "b", "c")) {
-      addresses.put(id, "127.0.0.1:" + ports.removeFirst());
+      addresses.put(id, Loopback.freeAddress());
     }
     for (String id : addresses.keySet()) {
       members.put(id, startMember(id));
@@ -74,7 +77,9 @@ class StatusSubcommandTest {
             new Terminal(closed, new ByteArrayOutputStream()),
             Map.of());
     assertEquals(
-        0, unread.run(List.of("status", "--member", "a=" + addresses.get("a"), "--watch")));
+        0,
+        unread.run(
+            List.of("status", "--member", "a=" + addresses.get("a"), "--watch", "--every=100ms")));
   }
 
   private Election startMember(String id) {
@@ -95,10 +100,10 @@ class StatusSubcommandTest {
 
   @Test
   @DisplayName(
-      "finds all members from one, names the unreachable with the reason, and says why none leads")
+      "finds all members from one, names the unreachable with the reason, and reports why none"
+          + " leads")
   void judgesTheCluster() throws Exception {
-    Await.until(
-        "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
+    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
     assertEquals(6, text().lines().count(), text());
 
     // Who leads may change on a busy machine, so each step asks anew.
@@ -106,19 +111,20 @@ class StatusSubcommandTest {
     members.get(dead).close();
     String missed = ": '%s' at %s: ".formatted(dead, addresses.get(dead));
     Await.until("the leader misses it", () -> status("a") == 0 && text().contains(missed));
-    assertTrue(text().contains("confirmed by 2 of 3 voters"), text());
+    assertTrue(isConfirmedBy(2), text());
 
     members.get(dead.equals("b") ? "c" : "b").close();
     Await.until(
         "nobody leads, and it says why",
-        () -> status("a") == 1 && text().contains("1 of 3 voters reachable, 2 needed"));
+        () ->
+            status("a") == 1
+                && text().lines().anyMatch(line -> line.matches("a: .* 1 of 3 .* 2 .*")));
   }
 
   @Test
   @DisplayName("counts the groups that each member leads, and names those without a leader")
   void counts() throws Exception {
-    Await.until(
-        "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
+    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
     String all = String.join(",", addresses.entrySet().stream().map(Object::toString).toList());
     output.reset();
     int status =
@@ -130,28 +136,26 @@ class StatusSubcommandTest {
         text().lines().skip(1).limit(3).map(line -> List.of(line.split(" +"))).toList();
     assertEquals(1, rows.stream().filter(row -> row.get(2).equals("1")).count(), this::text);
     assertTrue(rows.stream().allMatch(row -> row.getLast().equals("1")), this::text);
-    assertTrue(text().contains("1 of 2 groups have no leader"), this::text);
-    assertTrue(text().contains(": absent"), this::text);
+    assertWording("status: a group without a leader", text().lines().toList().getLast());
   }
 
   @Test
-  @DisplayName("tells with --watch of each change in a line, while members die and return")
+  @DisplayName("reports with --watch each change in a line, while members die and return")
   void watches() throws Exception {
-    Await.until(
-        "all agree", () -> status("a") == 0 && text().contains("confirmed by 3 of 3 voters"));
+    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
     output.reset();
-    String asked = "a=" + addresses.get("a");
+    String target = "a=" + addresses.get("a");
     FutureTask<Integer> watch =
         new FutureTask<>(
             () ->
                 commandLine.run(
-                    List.of("status", "--member", asked, "--watch", "--every", "100ms")));
+                    List.of("status", "--member", target, "--watch", "--every", "100ms")));
     Thread watching = Thread.ofVirtual().start(watch);
     try {
-      Await.until("all are told of", () -> text().contains("confirmed by 3 of 3 voters"));
+      Await.until("all are told of", () -> isConfirmedBy(3));
       members.get("a").close();
       Await.until("it dies", () -> text().contains("  a: unreachable: "));
-      Await.until("others lead on", () -> text().contains("confirmed by 2 of 3 voters"));
+      Await.until("others lead on", () -> isConfirmedBy(2));
       members.put("a", startMember("a"));
       Await.until(
           "it is back",
@@ -163,13 +167,20 @@ class StatusSubcommandTest {
     assertThrows(ExecutionException.class, watch::get);
   }
 
-  private int status(String asked) {
+  /** Looks for the line about the leader. A member's diagnosis counts voters too, after a colon. */
+  private boolean isConfirmedBy(int voters) {
+    return Pattern.compile("(?m)(^|  )[abc] \\w.* %d of 3".formatted(voters))
+        .matcher(text())
+        .find();
+  }
+
+  private int status(String target) {
     output.reset();
     try {
       return commandLine.run(
-          List.of("status", "--member", asked + "=" + addresses.get(asked), "--timeout", "5s"));
-    } catch (InterruptedException nobodyDoesThat) {
-      throw new IllegalStateException(nobodyDoesThat);
+          List.of("status", "--member", target + "=" + addresses.get(target), "--timeout", "5s"));
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException(interrupted);
     }
   }
 

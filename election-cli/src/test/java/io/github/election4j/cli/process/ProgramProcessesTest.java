@@ -4,9 +4,9 @@
  */
 package io.github.election4j.cli.process;
 
+import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.process.ProgramProcesses.Progress;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ProgramProcessesTest {
 
   private static final long IN_GRACE = -1;
-  private static final long LONG_AFTER_KILL = ProgramProcesses.AFTER_FORCE.toNanos();
+  private static final long LONG_AFTER_KILL = ProgramProcesses.KILL_TIMEOUT.toNanos();
 
   private final FakeProcess program = new FakeProcess();
 
@@ -39,7 +39,7 @@ class ProgramProcessesTest {
   void hiddenCommand() {
     program.killable = false;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
-    assertEquals(Progress.STUBBORN, processes.end(LONG_AFTER_KILL));
+    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
     program.alive = false;
     assertEquals(Progress.ENDED, processes.end(LONG_AFTER_KILL));
   }
@@ -60,8 +60,8 @@ class ProgramProcessesTest {
     program.failingListings = Integer.MAX_VALUE;
     assertEquals(Progress.ENDING, processes.end(IN_GRACE));
     assertFalse(program.alive);
-    assertEquals(Progress.STUBBORN, processes.end(LONG_AFTER_KILL));
-    assertTrue(processes.describeRest().contains("failed to list"), processes::describeRest);
+    assertEquals(Progress.STUCK, processes.end(LONG_AFTER_KILL));
+    assertWording("program: children unknown", processes.describeRest());
   }
 
   /** A process about which the system shows nothing. */
