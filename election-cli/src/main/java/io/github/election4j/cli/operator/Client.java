@@ -198,7 +198,9 @@ record Client(
 
   Optional<StatusReply> queryLeader(Optional<Member> leader) throws InterruptedException {
     return leader.isPresent()
-        ? MemberAnswer.ask(leader.get(), withSearchTimeout()).status().filter(ClusterReport::leads)
+        ? MemberAnswer.query(leader.get(), withSearchTimeout())
+            .status()
+            .filter(ClusterReport::leads)
         : Optional.empty();
   }
 

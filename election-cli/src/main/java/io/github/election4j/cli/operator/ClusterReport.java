@@ -49,7 +49,7 @@ record ClusterReport(List<MemberAnswer> answers) {
         MemberAnswer answer = unreachable.get(member);
         if (answer == null) {
           answer = send(member, client);
-          if (answer.silence().filter(why -> !why.refusal()).isPresent()) {
+          if (answer.failure().filter(why -> !why.refusal()).isPresent()) {
             unreachable.put(member, answer);
           }
         }
@@ -60,7 +60,7 @@ record ClusterReport(List<MemberAnswer> answers) {
 
   /** Queries all members in parallel, on request also for their view of the others. Blocks. */
   static ClusterReport query(Client client, boolean peers) throws InterruptedException {
-    return query(client, peers ? MemberAnswer::askWithPeers : MemberAnswer::ask);
+    return query(client, peers ? MemberAnswer::queryWithPeers : MemberAnswer::query);
   }
 
   private static ClusterReport query(Client client, Query query) throws InterruptedException {
@@ -74,7 +74,7 @@ record ClusterReport(List<MemberAnswer> answers) {
 
   /** Also queries the members that the answers mention, and each for its view of the others. */
   static ClusterReport survey(Client client) throws InterruptedException {
-    return survey(client, (member, to) -> MemberAnswer.askWithPeers(member, to).timedAgain(to));
+    return survey(client, (member, to) -> MemberAnswer.queryWithPeers(member, to).timedAgain(to));
   }
 
   /** Also queries the members that the answers mention. */
@@ -88,7 +88,7 @@ record ClusterReport(List<MemberAnswer> answers) {
         answers.put(answer.member().id(), answer);
         // Only some members may reveal the addresses to this machine.
         answer
-            .knows()
+            .knownMembers()
             .forEach(
                 member ->
                     found.merge(
@@ -147,7 +147,7 @@ record ClusterReport(List<MemberAnswer> answers) {
   /** Whether every member has refused the group or the certificate, which waiting cannot change. */
   boolean isRefusedByAll() {
     return answers.stream()
-        .allMatch(answer -> answer.silence().filter(Client.NoAnswer::refusal).isPresent());
+        .allMatch(answer -> answer.failure().filter(Client.NoAnswer::refusal).isPresent());
   }
 
   /**
@@ -185,7 +185,7 @@ record ClusterReport(List<MemberAnswer> answers) {
     for (MemberAnswer answer : answers) {
       String id = answer.member().id();
       answer
-          .silence()
+          .failure()
           .ifPresent(why -> unreachable.add("member '%s': %s".formatted(id, why.reason())));
     }
     return unreachable;
@@ -195,7 +195,7 @@ record ClusterReport(List<MemberAnswer> answers) {
     Map<String, String> needing = new LinkedHashMap<>();
     for (MemberAnswer answer : answers) {
       answer
-          .silence()
+          .failure()
           .flatMap(Client.NoAnswer::remedy)
           .ifPresent(
               remedy -> needing.merge(remedy, answer.member().id(), (ids, id) -> ids + ", " + id));
@@ -234,7 +234,7 @@ record ClusterReport(List<MemberAnswer> answers) {
     for (MemberAnswer answer : answers) {
       if (leader.map(answer.member().id()::equals).orElse(true)
           || answer.peers().flatMap(PeersReply::diagnosis).isPresent()) {
-        remarks.addAll(answer.complaints());
+        remarks.addAll(answer.problems());
       }
     }
     answers.forEach(answer -> remarks.addAll(answer.remarks()));

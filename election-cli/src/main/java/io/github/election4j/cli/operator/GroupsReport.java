@@ -66,7 +66,7 @@ final class GroupsReport {
   /** With {@code all}, applies the {@link VoterCheck} to each group. Blocks. */
   static GroupsReport query(Client client, List<String> groups, boolean all)
       throws InterruptedException {
-    Query each = all ? MemberAnswer::askWithPeers : MemberAnswer::ask;
+    Query each = all ? MemberAnswer::queryWithPeers : MemberAnswer::query;
     Query query = each.skippingUnreachable();
     return new GroupsReport(
         client.inEach(

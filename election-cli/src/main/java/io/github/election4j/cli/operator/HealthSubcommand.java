@@ -69,7 +69,7 @@ public final class HealthSubcommand extends Subcommand {
       verdict =
           groups.size() > 1
               ? checkAll(member, named, groups, required)
-              : check(member, first, MemberAnswer::ask, required);
+              : check(member, first, MemberAnswer::query, required);
     }
     terminal.print(PlainText.line(verdict.text()));
     return verdict.healthy() ? EXIT_DONE : EXIT_NOT_DONE;
@@ -89,7 +89,7 @@ public final class HealthSubcommand extends Subcommand {
   private static Verdict checkAll(
       Member member, Client client, List<String> groups, Requirement required)
       throws InterruptedException {
-    Query each = MemberAnswer::ask;
+    Query each = MemberAnswer::query;
     Query query = each.skippingUnreachable();
     Map<String, Verdict> verdicts =
         client.inEach(groups, group -> check(member, group, query, required));
@@ -130,7 +130,7 @@ public final class HealthSubcommand extends Subcommand {
         required.leader() && left.isPositive()
             ? answer.withPeers(client.with(List.of(), left)).peers().flatMap(PeersReply::diagnosis)
             : Optional.empty();
-    boolean refused = !ready && answer.silence().map(Client.NoAnswer::refusal).orElse(false);
+    boolean refused = !ready && answer.failure().map(Client.NoAnswer::refusal).orElse(false);
     // A member that refuses to answer is live, too.
     boolean healthy =
         refused
@@ -178,7 +178,7 @@ public final class HealthSubcommand extends Subcommand {
   private static String describe(MemberAnswer answer) {
     String id = answer.member().id();
     if (answer.status().isEmpty()) {
-      return "'%s': %s".formatted(id, answer.silence().map(Client.NoAnswer::sentence).orElse(""));
+      return "'%s': %s".formatted(id, answer.failure().map(Client.NoAnswer::sentence).orElse(""));
     }
     StatusReply status = answer.status().get();
     String role =

@@ -65,7 +65,7 @@ final class ManyGroups {
     ClusterReport report = client.queryAll();
     List<Member> present =
         report.answers().stream()
-            .filter(answer -> answer.silence().map(Client.NoAnswer::refusal).orElse(true))
+            .filter(answer -> answer.failure().map(Client.NoAnswer::refusal).orElse(true))
             .map(MemberAnswer::member)
             .toList();
     return report.replies().isEmpty() ? client : client.with(present, client.timeout());

@@ -7,6 +7,7 @@ package io.github.election4j.cli.operator;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Values;
+import io.github.election4j.report.MemberReport;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.PeersReply;
@@ -34,7 +35,7 @@ record MemberAnswer(
     Optional<StatusReply> status,
     Duration roundTrip,
     Optional<PeersReply> peers,
-    Optional<Client.NoAnswer> silence,
+    Optional<Client.NoAnswer> failure,
     boolean replica) {
 
   static final String LOST_VOTE =
@@ -43,19 +44,20 @@ record MemberAnswer(
           + " ID=HOST:PORT";
 
   private static final String REFUSED = "refused-";
-  private static final String NOT_ELIGIBLE = "not-eligible-";
+
   private static final int TIMED_TRIPS = 3;
 
-  static MemberAnswer ask(Member member, Client client) throws InterruptedException {
-    MemberAnswer answer = askStatus(member, client);
+  static MemberAnswer query(Member member, Client client) throws InterruptedException {
+    MemberAnswer answer = queryStatus(member, client);
     return client.replicas().isPresent() ? answer.asReplica() : answer;
   }
 
   MemberAnswer asReplica() {
-    return new MemberAnswer(member, status, roundTrip, peers, silence, true);
+    return new MemberAnswer(member, status, roundTrip, peers, failure, true);
   }
 
-  private static MemberAnswer askStatus(Member member, Client client) throws InterruptedException {
+  private static MemberAnswer queryStatus(Member member, Client client)
+      throws InterruptedException {
     long start = System.nanoTime();
     try {
       Reply reply = client.call(member, new StatusRequest());
@@ -67,13 +69,13 @@ record MemberAnswer(
             "member '%s' is at this address".formatted(status.sender().id()), false);
       }
       return reached(member, status, Duration.ofNanos(System.nanoTime() - start));
-    } catch (IOException failure) {
-      return silent(member, client.explain(failure));
+    } catch (IOException thrown) {
+      return unreachable(member, client.explain(thrown));
     }
   }
 
-  static MemberAnswer askWithPeers(Member member, Client client) throws InterruptedException {
-    return ask(member, client).withPeers(client);
+  static MemberAnswer queryWithPeers(Member member, Client client) throws InterruptedException {
+    return query(member, client).withPeers(client);
   }
 
   /**
@@ -83,13 +85,13 @@ record MemberAnswer(
   MemberAnswer timedAgain(Client client) throws InterruptedException {
     Duration shortest = roundTrip;
     for (int trip = 0; trip < TIMED_TRIPS && status.isPresent(); trip++) {
-      MemberAnswer again = ask(member, client);
+      MemberAnswer again = query(member, client);
       if (again.status.isEmpty()) {
         break;
       }
       shortest = again.roundTrip.compareTo(shortest) < 0 ? again.roundTrip : shortest;
     }
-    return new MemberAnswer(member, status, shortest, peers, silence, replica);
+    return new MemberAnswer(member, status, shortest, peers, failure, replica);
   }
 
   static MemberAnswer reached(Member member, StatusReply status, Duration roundTrip) {
@@ -97,7 +99,7 @@ record MemberAnswer(
         member, Optional.of(status), roundTrip, Optional.empty(), Optional.empty(), false);
   }
 
-  static MemberAnswer silent(Member member, Client.NoAnswer why) {
+  static MemberAnswer unreachable(Member member, Client.NoAnswer why) {
     return new MemberAnswer(
         member, Optional.empty(), Duration.ZERO, Optional.empty(), Optional.of(why), false);
   }
@@ -106,19 +108,19 @@ record MemberAnswer(
   MemberAnswer withPeers(Client client) throws InterruptedException {
     try {
       return status.isPresent()
-              && client.call(member, new PeersRequest()) instanceof PeersReply told
-          ? with(told)
+              && client.call(member, new PeersRequest()) instanceof PeersReply reply
+          ? with(reply)
           : this;
     } catch (IOException noAnswer) {
       return this;
     }
   }
 
-  MemberAnswer with(PeersReply told) {
-    return new MemberAnswer(member, status, roundTrip, Optional.of(told), silence, replica);
+  MemberAnswer with(PeersReply reply) {
+    return new MemberAnswer(member, status, roundTrip, Optional.of(reply), failure, replica);
   }
 
-  List<Member> knows() {
+  List<Member> knownMembers() {
     Map<String, Member> known = new LinkedHashMap<>();
     if (status.isPresent()) {
       for (ConfigurationMember named : status.get().configuration().members()) {
@@ -139,16 +141,16 @@ record MemberAnswer(
 
   /**
    * Whether this member is the other one, or has heard from it without trouble. Always false if it
-   * does not tell this client.
+   * does not report to this client.
    */
-  boolean hears(String id) {
+  boolean hasHeardFrom(String id) {
     return (peers.isPresent() && member.id().equals(id))
         || reports().stream()
             .filter(peer -> peer.id().equals(id) && peer.trouble().isEmpty())
             .anyMatch(peer -> peer.contact().sinceNanos().isPresent());
   }
 
-  /** What goes wrong between this member and another, if it tells this client. */
+  /** What goes wrong between this member and another, if it reports to this client. */
   Optional<String> troubleWith(String id) {
     return reports().stream()
         .filter(peer -> peer.id().equals(id))
@@ -161,25 +163,25 @@ record MemberAnswer(
    */
   boolean hasLostVote() {
     return status
-        .filter(told -> !replica && told.role() == MemberRole.OBSERVER)
-        .filter(told -> told.configuration().isVoter(member.id()))
+        .filter(reply -> !replica && reply.role() == MemberRole.OBSERVER)
+        .filter(reply -> reply.configuration().isVoter(member.id()))
         .isPresent();
   }
 
-  List<String> complaints() {
+  List<String> problems() {
     Optional<String> diagnosis = peers.flatMap(PeersReply::diagnosis);
     if (diagnosis.isPresent()) {
       return List.of(member.id() + ": " + diagnosis.get());
     }
-    List<String> complaints = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     for (PeerReport peer : reports()) {
       OptionalLong since = peer.contact().sinceNanos();
       String met =
           since.isEmpty() ? "never reached" : "last reached " + millis(since.getAsLong()) + " ago";
       String where = "%s: '%s' at %s: ".formatted(member.id(), peer.id(), peer.address());
-      peer.trouble().ifPresent(trouble -> complaints.add(where + trouble + " (" + met + ")"));
+      peer.trouble().ifPresent(trouble -> problems.add(where + trouble + " (" + met + ")"));
     }
-    return complaints;
+    return problems;
   }
 
   List<String> remarks() {
@@ -189,7 +191,7 @@ record MemberAnswer(
       remarks.add(member.id() + ": not eligible to lead: " + String.join("; ", reasons));
     }
     List<String> refused = new ArrayList<>();
-    Map<String, Long> counters = counters();
+    Map<String, Long> counters = report().counters();
     counters.forEach(
         (name, count) -> {
           if (name.startsWith(REFUSED) && count > 0) {
@@ -211,22 +213,19 @@ record MemberAnswer(
     return !ineligible().isEmpty();
   }
 
-  /** Only the counters tell it, except of an active leader. */
+  /** Only a report has the eligibility. An active leader is eligible without one. */
   boolean hidesEligibility() {
-    return peers.isEmpty() && status.filter(told -> !told.active()).isPresent();
+    return peers.isEmpty() && status.filter(reply -> !reply.active()).isPresent();
   }
 
-  /** Also true for a member of a build whose counters have no reasons of ineligibility. */
+  /** Also true for an older member, whose report has no eligibility. */
   boolean isEligible() {
     return status.isPresent() && !hidesEligibility() && !isIneligible();
   }
 
-  /** The reasons for which it is not eligible. Empty also if it tells this client no counters. */
+  /** The reasons for which it is not eligible. Empty also if it reports nothing to this client. */
   private List<String> ineligible() {
-    return counters().keySet().stream()
-        .filter(name -> name.startsWith(NOT_ELIGIBLE))
-        .map(name -> name.substring(NOT_ELIGIBLE.length()))
-        .toList();
+    return report().ineligibility();
   }
 
   private static String explain(String reason) {
@@ -257,32 +256,35 @@ record MemberAnswer(
     };
   }
 
-  private Map<String, Long> counters() {
-    return peers.map(PeersReply::counters).orElse(Map.of());
+  private MemberReport report() {
+    return MemberReport.decode(peers.map(PeersReply::counters).orElse(Map.of()));
   }
 
-  /** Its times in force. Empty if it tells this client no counters, or is of an earlier release. */
+  /** Its times in force. Empty if it does not report them to this client. */
   Optional<String> times() {
-    Long promise = counters().get("lease-promise-micros");
-    Long min = counters().get("election-timeout-min-micros");
-    Long max = counters().get("election-timeout-max-micros");
-    return promise == null || min == null || max == null
-        ? Optional.empty()
-        : Optional.of(
-            "lease promise %d ms, election timeout %d to %d ms"
-                .formatted(promise / 1_000, min / 1_000, max / 1_000));
+    return report()
+        .times()
+        .map(
+            times ->
+                "lease promise %d ms, election timeout %d to %d ms"
+                    .formatted(
+                        times.promise().toMillis(),
+                        times.minElectionTimeout().toMillis(),
+                        times.maxElectionTimeout().toMillis()));
   }
 
   /** Its role in words, without values that change all the time. */
-  String standing() {
+  String describeRole() {
     if (status.isEmpty()) {
-      return "unreachable: " + silence.map(Client.NoAnswer::reason).orElse("");
+      return "unreachable: " + failure.map(Client.NoAnswer::reason).orElse("");
     }
-    StatusReply told = status.get();
-    if (told.role() == MemberRole.LEADER) {
-      return told.active() ? "leader" : "elected, not active";
+    StatusReply reply = status.get();
+    if (reply.role() == MemberRole.LEADER) {
+      return reply.active() ? "leader" : "elected, not active";
     }
-    return Values.word(told.role()) + told.leader().map(" of "::concat).orElse("") + eligibility();
+    return Values.word(reply.role())
+        + reply.leader().map(" of "::concat).orElse("")
+        + eligibility();
   }
 
   private String eligibility() {
@@ -293,7 +295,7 @@ record MemberAnswer(
   String nameOf(String id) {
     return !replica
         ? id
-        : Stream.concat(Stream.of(member), knows().stream())
+        : Stream.concat(Stream.of(member), knownMembers().stream())
             .filter(known -> known.id().equals(id) && !known.address().isEmpty())
             .map(Member::address)
             .findFirst()
@@ -302,20 +304,20 @@ record MemberAnswer(
 
   Object[] cells() {
     if (status.isEmpty()) {
-      return new Object[] {member.id(), member.address(), standing()};
+      return new Object[] {member.id(), member.address(), describeRole()};
     }
-    StatusReply told = status.get();
+    StatusReply reply = status.get();
     // The lease of a sole voter has no end. The message then holds the largest value.
-    long lease = told.leaseRemainingNanos();
+    long lease = reply.leaseRemainingNanos();
     String left = lease < WireLimits.MAX_PROMISE_NANOS ? millis(lease) : "unlimited";
     return new Object[] {
       member.id(),
       member.address(),
-      Values.word(told.role()) + (told.active() ? " (active)" : eligibility()),
-      told.term(),
-      told.leader().map(this::nameOf).orElse("-"),
-      told.configuration().id(),
-      told.active() ? left : "-",
+      Values.word(reply.role()) + (reply.active() ? " (active)" : eligibility()),
+      reply.term(),
+      reply.leader().map(this::nameOf).orElse("-"),
+      reply.configuration().id(),
+      reply.active() ? left : "-",
       millis(roundTrip.toNanos())
     };
   }
@@ -323,16 +325,17 @@ record MemberAnswer(
   Json json() {
     Json json = new Json().put("id", member.id()).put("address", member.address());
     json.put("reachable", status.isPresent());
-    silence.ifPresent(why -> json.put("reason", why.sentence()));
+    failure.ifPresent(why -> json.put("reason", why.sentence()));
     status.ifPresent(
-        told ->
-            json.put("role", Values.word(told.role()))
-                .put("active", told.active(), "term", told.term(), "leader", told.leader())
-                .put("configuration", told.configuration().id())
-                .put("leaseRemainingMicros", told.leaseRemainingNanos() / 1_000)
+        reply ->
+            json.put("role", Values.word(reply.role()))
+                .put("active", reply.active(), "term", reply.term(), "leader", reply.leader())
+                .put("configuration", reply.configuration().id())
+                .put("leaseRemainingMicros", reply.leaseRemainingNanos() / 1_000)
                 .put("roundTripMicros", roundTrip.toNanos() / 1_000));
     if (peers.isPresent()) {
       Json counters = new Json();
+      // The released JSON has times and eligibility among the counters, as the wire does.
       peers.get().counters().forEach(counters::put);
       if (isIneligible()) {
         json.put("notEligible", ineligible());

@@ -316,12 +316,13 @@ final class MembersChange {
             .member(given.id())
             .filter(known -> known.voter() && known.isAt(given.address()))
             .isPresent()
-        && MemberAnswer.ask(given, client.withSearchTimeout())
+        && MemberAnswer.query(given, client.withSearchTimeout())
             .status()
             .filter(own -> own.role() != MemberRole.OBSERVER)
             .filter(own -> own.configuration().id().equals(current.id()))
             .isPresent()
-        && !MemberAnswer.askWithPeers(leader, client.withSearchTimeout()).deniesVoteOf(given.id());
+        && !MemberAnswer.queryWithPeers(leader, client.withSearchTimeout())
+            .deniesVoteOf(given.id());
   }
 
   private List<Member> wantedAfter(Configuration current) {

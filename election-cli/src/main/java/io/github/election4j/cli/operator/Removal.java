@@ -36,7 +36,7 @@ record Removal(Configuration current, List<Member> wanted) {
    */
   List<ConfigurationMember> healthyLeavers(MemberAnswer leader) {
     return leavers().stream()
-        .filter(leaver -> leader.hears(leaver.id()))
+        .filter(leaver -> leader.hasHeardFrom(leaver.id()))
         .filter(
             leaver ->
                 wanted.stream()
@@ -69,7 +69,7 @@ record Removal(Configuration current, List<Member> wanted) {
   Optional<String> obstacle(MemberAnswer leader) {
     List<ConfigurationMember> kept = healthyLeavers(leader);
     List<String> voters = wantedVoters().stream().map(Member::id).toList();
-    List<String> unreachable = voters.stream().filter(id -> !leader.hears(id)).toList();
+    List<String> unreachable = voters.stream().filter(id -> !leader.hasHeardFrom(id)).toList();
     int reachable = voters.size() - unreachable.size();
     // Without any voter the request is invalid, which the leader explains.
     if (kept.isEmpty() || voters.isEmpty() || reachable > voters.size() / 2) {

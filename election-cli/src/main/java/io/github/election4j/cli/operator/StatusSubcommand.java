@@ -141,7 +141,7 @@ public final class StatusSubcommand extends Subcommand {
     /** Others that the answers name are polled, too, even after the named member has died. */
     private List<Member> withFound(List<Member> targets, ClusterReport report) {
       List<Member> mentioned =
-          report.answers().stream().flatMap(answer -> answer.knows().stream()).toList();
+          report.answers().stream().flatMap(answer -> answer.knownMembers().stream()).toList();
       Map<String, Member> all = new LinkedHashMap<>();
       client.listed().forEach(member -> all.put(member.id(), member));
       mentioned.forEach(member -> all.putIfAbsent(member.id(), member));
@@ -156,7 +156,7 @@ public final class StatusSubcommand extends Subcommand {
       for (MemberAnswer answer : report.answers()) {
         String id = answer.member().id();
         String term = answer.status().map(status -> " in term " + status.term()).orElse("");
-        seen.put(id, id + ": " + answer.standing() + term);
+        seen.put(id, id + ": " + answer.describeRole() + term);
       }
       seen.put("", report.conclusion());
       return seen;

@@ -175,7 +175,7 @@ final class VoterCheck {
       return Optional.of(MemberAnswer.LOST_VOTE);
     }
     return answer
-        .silence()
+        .failure()
         .map(
             why ->
                 why.isOfOtherGroup()

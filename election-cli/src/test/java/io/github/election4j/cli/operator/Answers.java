@@ -50,7 +50,7 @@ final class Answers {
   }
 
   static MemberAnswer unreachable(String id) {
-    return MemberAnswer.silent(
+    return MemberAnswer.unreachable(
         Member.of(id, "h:" + id),
         new Client.NoAnswer("connection refused", Optional.of("start it")));
   }

@@ -66,7 +66,8 @@ class NoAnswerTest {
             true,
             new Connections(Optional.empty()),
             Duration.ofSeconds(1));
-    assertWording("no answer: no address", MemberAnswer.ask(Member.of("b", ""), client).standing());
+    assertWording(
+        "no answer: no address", MemberAnswer.query(Member.of("b", ""), client).describeRole());
   }
 
   @Test

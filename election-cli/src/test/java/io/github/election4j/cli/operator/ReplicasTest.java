@@ -220,7 +220,7 @@ class ReplicasTest {
             status.sender(), MemberRole.OBSERVER, 1, Optional.empty(), false, 0, hidden);
     MemberAnswer answer =
         MemberAnswer.reached(member, Replicas.withAddresses(remote), Duration.ZERO);
-    assertEquals(List.of(member), answer.knows());
+    assertEquals(List.of(member), answer.knownMembers());
     assertTrue(answer.hasLostVote());
     assertFalse(answer.asReplica().hasLostVote());
   }

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One cluster from its founding to its end, with a few episodes. The seed fixes the topology, the
+ * One cluster from its bootstrap to its end, with a few episodes. The seed fixes the topology, the
  * episodes and their faults, but not the scheduling, so a race may need several runs of its seed.
  */
 final class Round {
@@ -31,7 +31,7 @@ final class Round {
   private final SplittableRandom random;
   private final Topology topology;
   private final History history;
-  private String phase = "founding";
+  private String phase = "bootstrap";
 
   Round(long seed, Options options, Summary summary) {
     this.seed = seed;

@@ -275,7 +275,8 @@ class TaskPoliciesTest {
     resign(first);
     pass(5);
     VirtualMember second = leader();
-    cluster.members()
+    cluster
+        .members()
         .forEach(
             member -> member.driver.setEligible(member.equals(first) || member.equals(second)));
     pass(1);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Founders that were given other lists, in every way that lists overlap and in every order of
- * arrival: design, section 5 rule 12. {@code -Dbootstrap.runs} is how many runs are drawn at random,
- * and lets four founders be given lists in all ways.
+ * arrival: design, section 5 rule 12. {@code -Dbootstrap.runs} is how many runs are drawn at
+ * random, and lets four founders be given lists in all ways.
  */
 @DisplayName("Of founders that were given other lists")
 @Tag("proof")
