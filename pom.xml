@@ -729,14 +729,13 @@
                   <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <executable>jar</executable>
+                  <executable>java</executable>
                   <arguments>
-                    <argument>--update</argument>
-                    <argument>--file=${project.build.directory}/${project.build.finalName}.jar</argument>
-                    <argument>--date=${project.build.outputTimestamp}</argument>
-                    <argument>-C</argument>
+                    <argument>${quick.jvm}</argument>
+                    <argument>${maven.multiModuleProjectDirectory}/.mvn/AddDescriptor.java</argument>
+                    <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
                     <argument>${project.build.outputDirectory}</argument>
-                    <argument>module-info.class</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -168,7 +168,7 @@ class ModulesTest {
   private static String describe(ModuleDescriptor module) {
     List<String> lines = new ArrayList<>();
     add(lines, "requires", module.requires());
-    add(lines, "exports", module.exports());
+    add(lines, "exports", module.exports().stream().map(ModulesTest::describe).toList());
     add(lines, "opens", module.opens());
     add(lines, "uses", module.uses());
     add(lines, "provides", module.provides());
@@ -196,5 +196,11 @@ class ModulesTest {
                     .formatted(file)
                 + " -pl module-info-docs -am verify -Dtest=ModulesTest"
                 + " -Dsurefire.failIfNoSpecifiedTests=false -Dgolden.update");
+  }
+
+  /** The targets of a qualified export are a set, whose order differs from run to run. */
+  private static String describe(Exports exports) {
+    String targets = String.join(", ", new TreeSet<>(exports.targets()));
+    return exports.source() + (exports.isQualified() ? " to " + targets : "");
   }
 }

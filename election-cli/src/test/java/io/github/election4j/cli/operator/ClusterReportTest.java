@@ -8,10 +8,12 @@ import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.report.MemberReport;
 import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.MemberRole;
 import io.github.election4j.wire.PeerReport;
 import io.github.election4j.wire.WireLimits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,11 +173,11 @@ class ClusterReportTest {
   }
 
   private static MemberAnswer withTimes(MemberAnswer answer, long micros) {
-    Map<String, Long> counters =
-        Map.of(
-            "lease-promise-micros", micros,
-            "election-timeout-min-micros", micros,
-            "election-timeout-max-micros", 2 * micros);
+    Duration promise = Duration.ofNanos(1_000 * micros);
+    MemberReport.Times times =
+        new MemberReport.Times(
+            Duration.ofMillis(50), promise, promise.multipliedBy(2), promise, promise);
+    Map<String, Long> counters = new MemberReport(Map.of(), Optional.of(times), List.of()).encode();
     return answer.with(new PeersReply(answer.member().id(), Optional.empty(), List.of(), counters));
   }
 
