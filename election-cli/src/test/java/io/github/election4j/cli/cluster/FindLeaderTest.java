@@ -46,6 +46,9 @@ class FindLeaderTest {
     member = Member.of("a", Loopback.freeAddress());
     properties.putAll(Map.of("id", "a", "group", "g", "member", "a=" + member.address()));
     properties.putAll(Map.of("transport", "socket", "no-rehearsal", "true"));
+    // With times that may stretch, a member without a disk waits for the longest lease at its
+    // start.
+    properties.put("timing", "local");
   }
 
   private Election start() {

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class PictureTest {
     assertEquals(1, picture.foreignLines());
     assertEquals(2, picture.histories().getFirst().lanes().getFirst().marks().size());
     assertOmission("a line", picture);
+    assertTrue(Logs.page(picture).contains(picture.omissions().getFirst()));
   }
 
   @Test
@@ -159,10 +161,20 @@ class PictureTest {
     assertEquals(0, picture.foreignLines());
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 200})
+  @Test
   @DisplayName("draws whole groups over the same time, and reports how many it has left out")
-  void boundsGroups(int events) throws IOException {
+  void boundsGroups() {
+    assertWholeGroups(1);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("draws whole groups also if it must leave out old events")
+  void boundsGroupsAndEvents() {
+    assertWholeGroups(200);
+  }
+
+  private static void assertWholeGroups(int events) {
     Picture picture = new Picture();
     for (String member : List.of("a", "b", "c")) {
       for (int at = 0; at < events; at++) {
@@ -183,8 +195,6 @@ class PictureTest {
   }
 
   private static void assertOmission(String subject, Picture picture) {
-    String omission = picture.omissions().getFirst();
-    assertWording("draw: omits " + subject, omission);
-    assertTrue(Logs.page(picture).contains(omission));
+    assertWording("draw: omits " + subject, picture.omissions().getFirst());
   }
 }

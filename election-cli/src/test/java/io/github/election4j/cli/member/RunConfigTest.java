@@ -28,12 +28,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing is started here: {@code RunProcessTest} runs a member of a file. */
@@ -326,13 +328,29 @@ class RunConfigTest {
     assertWording("config: existing directory", text);
   }
 
+  static List<String> repeatedParts() {
+    return List.of(" ", "\u00a0", "\\", "\"", "x", "%a", "$", "<a", ", ");
+  }
+
+  @ParameterizedTest
+  @MethodSource("repeatedParts")
+  @DisplayName("refuses a line that would overflow the stack of a recursive pattern")
+  void longLines(String part) throws Exception {
+    assertRefusesLinesWith(part.repeat(20_000));
+  }
+
   /** With quadratic time, a line of this length would exceed the timeout of every test run. */
   @ParameterizedTest
-  @ValueSource(strings = {" ", "\u00a0", "\\", "\"", "x", "%a", "$", "<a", ", "})
+  @MethodSource("repeatedParts")
+  @Tag("thorough")
   @DisplayName("refuses a line of nearly 1 MiB")
-  void longLines(String part) throws Exception {
+  void hugeLines(String part) throws Exception {
+    assertRefusesLinesWith(part.repeat(500_000));
+  }
+
+  private void assertRefusesLinesWith(String text) throws Exception {
     for (String key : List.of("group = a", "state = ~", "")) {
-      Files.writeString(file, key + part.repeat(500_000) + "?");
+      Files.writeString(file, key + text + "?");
       assertEquals(2, check(Map.of(), "--id", "a"));
     }
   }

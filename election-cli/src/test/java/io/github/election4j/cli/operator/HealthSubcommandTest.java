@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
@@ -70,7 +71,7 @@ class HealthSubcommandTest {
   }
 
   private static Election start(String id, Map<String, String> members) {
-    var builder = Election.builder(id).transport("socket").volatileVotes();
+    var builder = Election.builder(id).transport("socket").volatileVotes().timing(Timing.LOCAL);
     members.forEach(builder::member);
     return builder.start();
   }

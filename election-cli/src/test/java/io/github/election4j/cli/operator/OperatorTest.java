@@ -55,10 +55,7 @@ class OperatorTest {
   }
 
   private Election start(AllowAdmin allowAdmin) throws Exception {
-    return start(allowAdmin, Duration.ofSeconds(1));
-  }
-
-  private Election start(AllowAdmin allowAdmin, Duration shortest) throws Exception {
+    Duration shortest = Duration.ofMillis(200);
     Election election =
         Election.builder("a")
             .member("a", address)
@@ -77,7 +74,7 @@ class OperatorTest {
   @Test
   @DisplayName("is carried out by the member, which reports what it did")
   void done() throws Exception {
-    try (Election election = start(AllowAdmin.LOOPBACK, Duration.ofMillis(200))) {
+    try (Election election = start(AllowAdmin.LOOPBACK)) {
       long term = election.status().term();
       assertEquals(0, run("resign", "--timeout", "60s"), this::messages);
       assertWording("admin: resigned", output().replaceAll("\\d+", "N"));

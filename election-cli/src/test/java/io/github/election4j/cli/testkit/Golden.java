@@ -80,10 +80,19 @@ public final class Golden {
   }
 
   private static String read(String name) {
-    try {
-      return parse(Files.readString(FILE)).getOrDefault(escape(name), "(no such entry)");
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
+    return Recorded.ENTRIES.getOrDefault(escape(name), "(no such entry)");
+  }
+
+  /** Loaded on demand, because during an update another fork may be writing the file. */
+  private static final class Recorded {
+    static final Map<String, String> ENTRIES = load();
+
+    private static Map<String, String> load() {
+      try {
+        return parse(Files.readString(FILE));
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
     }
   }
 
