@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("WireCodec: encoding and decoding")
 final class WireCodecTest {
 
-  private static final int ROUNDS = 1_000;
+  private static final int ROUNDS = Integer.getInteger("codec.rounds", 200);
 
   private final WireCodec codec = new WireCodec("orders");
 

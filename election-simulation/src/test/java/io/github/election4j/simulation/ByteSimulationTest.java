@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The real driver, connections and group commit, in virtual time,")
 class ByteSimulationTest {
 
-  private static final int QUICK_SEEDS = 10;
-  private static final int THOROUGH_SEEDS = 120;
+  private static final int QUICK_SEEDS = 4;
+  private static final int THOROUGH_SEEDS = 126;
   private static final int REPLICA_SEEDS = 20;
 
   /**

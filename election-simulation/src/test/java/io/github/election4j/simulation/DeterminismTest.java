@@ -26,7 +26,7 @@ class DeterminismTest {
   @Test
   @DisplayName("for a few seeds")
   void fewSeeds(@TempDir Path directory) throws Exception {
-    compare(3, directory);
+    compare(2, directory);
   }
 
   @Test

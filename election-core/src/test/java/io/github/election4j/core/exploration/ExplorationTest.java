@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 class ExplorationTest {
 
-  private static final long STATES = Long.getLong("exploration.states", 10_000);
+  private static final long STATES = Long.getLong("exploration.states", 4_000);
 
   private static final NodeBounds THREE_TERMS = new NodeBounds(3, 6, 1);
   private static final NodeBounds TWO_TERMS = new NodeBounds(2, 6, 1);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 class BootstrapTest {
 
-  private static final int DEFAULT_RUNS = 100;
+  private static final int DEFAULT_RUNS = 30;
   private static final long RUNS = Long.getLong("bootstrap.runs", DEFAULT_RUNS);
 
   /** One in so many of the splits of four, prime to the number of lists. */

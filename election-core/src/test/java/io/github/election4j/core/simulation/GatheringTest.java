@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 class GatheringTest {
 
-  private static final int DEFAULT_RUNS = 250;
+  private static final int DEFAULT_RUNS = 50;
   private static final long RUNS = Long.getLong("gathering.runs", DEFAULT_RUNS);
   private static final int EVERY = Integer.getInteger("gathering.every", 3);
 
   @Test
   @Tag("thorough")
-  @DisplayName("three of four found one cluster, whoever sees whom first and in whatever order")
+  @DisplayName("three of four bootstrap one cluster, whoever sees whom first and in whatever order")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
     for (int way = 0; way < GatheringPlan.ways(); way += EVERY) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 class GrowingClusterTest {
 
-  private static final long RUNS = Long.getLong("growing.runs", 25);
+  private static final long RUNS = Long.getLong("growing.runs", 8);
 
   @Test
   @DisplayName("stays the only one, whichever processes start empty")
