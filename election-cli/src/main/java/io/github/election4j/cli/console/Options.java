@@ -197,9 +197,9 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     }
     if (name.equals("replicas") && all.stream().anyMatch(option -> option.name.equals("state"))) {
       throw new UsageException(
-          "--replicas does not apply to this command: replicas have no state directory, and found a"
-              + " new cluster by themselves after a lost majority; check election status"
-              + " --replicas");
+          "--replicas does not apply to this command: replicas have no state directory, and"
+              + " bootstrap a new cluster by themselves after a lost majority; check election"
+              + " status --replicas");
     }
     throw new UsageException(
         "unknown option --"

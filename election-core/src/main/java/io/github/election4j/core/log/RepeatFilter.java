@@ -212,8 +212,9 @@ final class RepeatFilter {
       warnings =
           new Warnings(Set.of(), warnings.written(), Optional.empty(), warnings.sinceNanos());
     }
+    boolean idle = burst.isEmpty() && warnings.isOver(nowNanos);
     boolean drained =
-        burst.isEmpty() && warnings.isOver(nowNanos)
+        idle
             ? topics.remove(key, topic)
             : topics.replace(key, topic, new Topic(burst, warnings, topic.decision));
     if (drained) {

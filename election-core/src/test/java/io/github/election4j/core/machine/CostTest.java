@@ -61,7 +61,7 @@ class CostTest {
 
   private void bootstrap() {
     cluster.bootstrap(MachineDriver.membersOf("a", "b", "c"));
-    cluster.pass(Duration.ofMillis(1_000));
+    cluster.pass(Duration.ofSeconds(1));
   }
 
   /** What was done meanwhile, of these kinds. */
@@ -132,7 +132,7 @@ class CostTest {
         Map.of(
             "Heartbeat", 40, "answers", 40, "timers of a", 20, "timers of b", 5, "timers of c", 4),
         during(
-            () -> cluster.pass(Duration.ofMillis(1_000)),
+            () -> cluster.pass(Duration.ofSeconds(1)),
             "PreVote",
             "Heartbeat",
             "answers",
