@@ -86,8 +86,8 @@ final class GroupsMeasurement {
       long groups = numberOf(count);
       awaitLeaders(processes, groups);
       long ledMillis = (System.nanoTime() - begun) / 1_000_000;
-      // A process is busy, and stretches further, for 15 s after a start.
-      pause(20_000);
+      // A process is busy for 15 s after a start, and forgets the delays of that time in a minute.
+      pause(closes ? 20_000 : 60_000);
       if (closes) {
         measureClose(processes, groups);
         return;
