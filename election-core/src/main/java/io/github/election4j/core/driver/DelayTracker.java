@@ -125,7 +125,7 @@ public final class DelayTracker {
     running.decrementAndGet();
   }
 
-  /** This process or a peer starts, closes or returns. */
+  /** This process or a peer starts, closes, dies or returns. */
   void onBusy(long nowNanos) {
     Delay expected = new Delay(Delay.Kind.ELECTIONS, running.get() * BUSY_NANOS_PER_ELECTION);
     busy.updateAndGet(

@@ -388,6 +388,10 @@ public final class GroupDriver {
 
   /** Notes whether the transport has evidence that a peer's process is gone. */
   void setGone(String peer, boolean gone) {
+    if (gone) {
+      // A dead peer is mostly restarted at once, and the lease must be longer before it returns.
+      stretcher.onBusy(platform.nanoTime());
+    }
     executor.execute(() -> peers.find(peer).ifPresent(found -> found.setGone(gone)));
   }
 

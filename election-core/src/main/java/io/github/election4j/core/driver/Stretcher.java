@@ -160,7 +160,8 @@ final class Stretcher {
   }
 
   /**
-   * A process closes or returns, which gives work to all elections that it shares with this one.
+   * A process closes, dies or returns, which gives work to all elections that it shares with this
+   * one. For any thread.
    */
   void onBusy(long nowNanos) {
     delays.onBusy(nowNanos);

@@ -114,4 +114,20 @@ class StretcherTest {
     assertEquals(1, active.size());
     assertTrue(isStretched(active.getFirst()));
   }
+
+  @Test
+  @DisplayName("stretch for many elections when a peer dies, before it can return")
+  void peerDies() {
+    for (int election = 1; election < 100; election++) {
+      leader.environment.delays().onElectionStarted(cluster.nowNanos());
+    }
+    pass(Duration.ofSeconds(70));
+    long atRest = leader.driver.times().promiseNanos();
+    cluster.crash(followers.getFirst().id());
+    leader.suspect(followers.getFirst().id());
+    pass(Duration.ofSeconds(2));
+    assertTrue(leader.driver.times().promiseNanos() > atRest);
+    pass(Duration.ofSeconds(70));
+    assertEquals(atRest, leader.driver.times().promiseNanos());
+  }
 }

@@ -39,6 +39,7 @@ public final class VirtualMember {
   Monitor monitor;
   PublishedView view;
   SimulatedPlatform platform;
+  Environment environment;
   int leaderships;
 
   /** How long a request takes to reach this member. */
@@ -98,7 +99,8 @@ public final class VirtualMember {
                 leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,
             reportingToCluster(monitor),
             () -> {});
-    driver = new GroupDriver(Environment.start(platform), machine, settings, view, outputs, log);
+    environment = Environment.start(platform);
+    driver = new GroupDriver(environment, machine, settings, view, outputs, log);
     monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort);
     handler = new PeerHandler(driver, settings, monitor, log);
   }
