@@ -11,6 +11,7 @@ import io.github.election4j.core.machine.DelayMemory;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.platform.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -81,10 +82,12 @@ public final class DelayTracker {
     }
   }
 
-  /** The promise that was reported last for the elections with one floor and ceiling. */
-  private final Map<Range, Long> reported = new ConcurrentHashMap<>();
-
-  private record Range(long promiseNanos, long maxPromiseNanos) {}
+  /**
+   * The promise that was reported last for the elections with one floor and ceiling. The key is no
+   * record, whose first hash would initialise slow classes just when the process is short of time
+   * or memory.
+   */
+  private final Map<List<Long>, Long> reported = new ConcurrentHashMap<>();
 
   DelayTracker(Clock clock, Periods periods) {
     long now = clock.nanoTime();
@@ -163,7 +166,7 @@ public final class DelayTracker {
 
   /** Whether no other election with these settings has reported the change to this promise. */
   boolean isFirstToReport(MachineSettings settings, long promiseNanos) {
-    Range range = new Range(settings.promiseNanos(), settings.maxPromiseNanos());
+    List<Long> range = List.of(settings.promiseNanos(), settings.maxPromiseNanos());
     Long before = reported.put(range, promiseNanos);
     return before == null || before != promiseNanos;
   }
