@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -78,12 +79,10 @@ public final class FullHeap {
   }
 
   private void embedded(Path folder, String address) throws Exception {
-    Election election =
-        Election.builder("a")
-            .member("a", address)
-            .stateDirectory(folder)
-            .listener(FullHeap::failAtTheLoss)
-            .start();
+    // A JDK class whose initialisation meets a full heap stays unusable. Any real program has
+    // printed a record long before.
+    Objects.requireNonNull(new Block(new byte[0], "").toString());
+    Election election = start(folder, address);
     boolean led = election.awaitLeader(Duration.ofMinutes(1)).id().equals("a");
     full.set(true);
     Thread filling = Thread.ofPlatform().start(this::fill);
@@ -94,6 +93,18 @@ public final class FullHeap {
     System.out.println(
         led + " " + election.isLeader() + " " + election.status().failure().orElse("well"));
     election.close();
+    // The first loss may have come while the heap was full, when no listener can throw.
+    try (Election again = start(folder, address)) {
+      await(TIMEOUT_NANOS, again::isLeader);
+    }
+  }
+
+  private static Election start(Path folder, String address) {
+    return Election.builder("a")
+        .member("a", address)
+        .stateDirectory(folder)
+        .listener(FullHeap::failAtTheLoss)
+        .start();
   }
 
   /** The member warns of it, and its log must still take that. */
