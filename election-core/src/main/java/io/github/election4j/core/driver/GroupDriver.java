@@ -222,9 +222,13 @@ public final class GroupDriver {
         () -> {
           heartbeats.drainAcks().ifPresent(this::process);
           if (!hasEnded()) {
-            task.accept(machine.status());
+            task.accept(status());
           }
         });
+  }
+
+  private NodeStatus status() {
+    return machine.status(platform.nanoTime());
   }
 
   /** Runs a task between two steps, on a thread of the library. */
@@ -380,7 +384,7 @@ public final class GroupDriver {
         () -> {
           if (hasEnded()) {
             answer.refuse(PendingRequests.ENDED);
-          } else if (!steering.intercept(request, answer, machine::status)) {
+          } else if (!steering.intercept(request, answer, this::status)) {
             process(requests.add(request, caller, answer, receivedNanos));
           }
         });

@@ -68,10 +68,10 @@ public final class ElectionMachine {
     bootstrap = new BootstrapRules(state, stepDown, discoveredBootstrap, installer, warnings);
     duties = new LeaderDuties(state, stepDown, bootstrap);
     campaign = new Campaign(state, stepDown, duties, warnings, bootstrap);
-    replicas = new ReplicaRules(state, installer);
+    handOver = new HandOver(state, stepDown, duties);
+    replicas = new ReplicaRules(state, installer, handOver);
     SenderCheck senders = new SenderCheck(state, installer, warnings, bootstrap, replicas);
     voter = new Voter(state, terms, senders, stepDown, campaign, bootstrap);
-    handOver = new HandOver(state, stepDown, duties);
     reconfiguration = new Reconfiguration(state, duties, handOver, bootstrap);
     repetition = new RepetitionRules(state, duties, reconfiguration, handOver, bootstrap);
     replies = new Replies(state, terms, senders, campaign, duties, handOver, bootstrap);
@@ -168,7 +168,7 @@ public final class ElectionMachine {
           reconfiguration.onProposed(proposed.members(), nowNanos);
       case Input.MembersChosen chosen -> reconfiguration.onChosen(chosen.members(), nowNanos);
       case Input.FoundersChosen chosen -> onFoundersChosen(chosen, nowNanos);
-      case Input.CaretakerWanted caretaker -> state.setCaretaker(caretaker.wanted());
+      case Input.CaretakerWanted caretaker -> state.setCaretakerWanted(caretaker.wanted());
       case Input.Restarted restarted -> replicas.onRestarted(restarted.identity(), nowNanos);
       case Input.WallClockRead read -> state.onWallClockRead(read.millis());
       case Input.FoundersDiscovered discovered ->
@@ -391,8 +391,8 @@ public final class ElectionMachine {
     return state.view();
   }
 
-  public NodeStatus status() {
-    return replicas.status();
+  public NodeStatus status(long nowNanos) {
+    return replicas.status(nowNanos);
   }
 
   public boolean isReplica() {

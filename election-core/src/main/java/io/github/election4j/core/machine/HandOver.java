@@ -163,21 +163,21 @@ final class HandOver {
   }
 
   /**
-   * Runs after every input, so also when a transfer has been refused meanwhile. A replica without a
-   * successor may first make an observer one, and {@code core.replicas} then asks it to resign.
+   * Runs after every input, so also when a transfer has been refused meanwhile. An ineligible
+   * replica resigns only on request: see {@link RaftState#isIneligibleReplica}. A caretaker that
+   * has given up its lease cannot use it when it is eligible again, so it resigns too.
    */
   void resignIfIneligible(long nowNanos) {
-    if (!(state.role() instanceof Leader leading)) {
-      return;
-    }
-    boolean resigns =
-        state.isOnlyCaretaker()
-            ? duties.isActiveOrCaretaker(leading, nowNanos) && hasSuccessor(leading, nowNanos)
-            // A caretaker that has given up its lease cannot use it when it is eligible again.
-            : !state.isEligible() || leading.tenure().stage() == Tenure.Stage.GIVEN_UP;
-    if (resigns) {
+    if (state.role() instanceof Leader leading
+        && !state.isIneligibleReplica()
+        && (!state.isEligible() || leading.tenure().stage() == Tenure.Stage.GIVEN_UP)) {
       onResignRequested(Optional.empty(), nowNanos);
     }
+  }
+
+  /** Whether a resignation would begin a hand-over now. */
+  boolean canHandOver(Leader leading, long nowNanos) {
+    return duties.isActiveOrCaretaker(leading, nowNanos) && hasSuccessor(leading, nowNanos);
   }
 
   /** Whether no hand-over is under way, and this leader will yield to no member. */
@@ -234,7 +234,9 @@ final class HandOver {
       return;
     }
     Optional<String> successor = bestSuccessor(leading, leading.handOver(), nowNanos);
-    if (successor.isEmpty() && state.isOnlyCaretaker() && leading.handOver().tried().isEmpty()) {
+    if (successor.isEmpty()
+        && state.isIneligibleReplica()
+        && leading.handOver().tried().isEmpty()) {
       // The other voters may all be closing too. An observer can then take over once it is a voter.
       state.updateRoleState(leading.with(HandOverProgress.NONE));
       return;

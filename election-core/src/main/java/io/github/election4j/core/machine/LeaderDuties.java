@@ -364,7 +364,7 @@ final class LeaderDuties {
   void activateIfReady(long nowNanos) {
     Leader leading = leading();
     Tenure tenure = leading.tenure();
-    if (isReadyToActivate(leading, nowNanos) && !state.isOnlyCaretaker()) {
+    if (isReadyToActivate(leading, nowNanos) && !state.isIneligibleReplica()) {
       state.updateRoleState(leading.with(tenure.with(Tenure.Stage.GAINED)));
       state.publishChanges();
       state.emit(new Effect.Announce(new ElectionEvent.LeadershipGained(state.term())));
@@ -372,13 +372,13 @@ final class LeaderDuties {
   }
 
   /**
-   * Whether a leader is active, or would be if it were eligible. Such a caretaker holds the
-   * promises for a lease and only does not use it, so it may change the members and hand over.
+   * Whether a leader is active, or a <em>caretaker</em>: an ineligible replica that holds the
+   * promises for a lease and does not use it, so it may change the members and hand over.
    */
   boolean isActiveOrCaretaker(Leader leading, long nowNanos) {
     Tenure tenure = leading.tenure();
     boolean promised = isReadyToActivate(leading, nowNanos) || tenure.lease().isGivenUp(nowNanos);
-    return tenure.isActive(nowNanos) || (state.isOnlyCaretaker() && promised);
+    return tenure.isActive(nowNanos) || (state.isIneligibleReplica() && promised);
   }
 
   /** Whether an elected leader has all that a lease needs. */

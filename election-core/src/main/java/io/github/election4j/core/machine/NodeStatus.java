@@ -15,6 +15,7 @@ import java.util.Optional;
  *
  * @param configuration the one in force, which may be newer than the published one
  * @param leader a leader that this node hears itself, or is
+ * @param caretakerWanted the value of the latest {@link Input.CaretakerWanted}
  * @param timing the times in force
  * @param leading present while this node has the role of leader
  */
@@ -24,6 +25,7 @@ public record NodeStatus(
     Configuration configuration,
     Optional<Leader> leader,
     boolean eligible,
+    boolean caretakerWanted,
     MachineSettings.Timing timing,
     Optional<Leading> leading) {
 
@@ -34,9 +36,14 @@ public record NodeStatus(
    * @param changing whether a change of members is unfinished
    * @param staging whether the next configuration is being written
    * @param active whether it uses its lease, which a caretaker does not
+   * @param canHandOver whether a successor is ready, and this leader has a lease to release to it
    */
   public record Leading(
-      Map<String, Follower> followers, boolean changing, boolean staging, boolean active) {}
+      Map<String, Follower> followers,
+      boolean changing,
+      boolean staging,
+      boolean active,
+      boolean canHandOver) {}
 
   /** When a member has last confirmed a heartbeat, and whether it was eligible. */
   public record Follower(long heardNanos, boolean eligible) {}

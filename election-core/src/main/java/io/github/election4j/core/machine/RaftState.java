@@ -69,8 +69,11 @@ final class RaftState {
   private BootstrapState bootstrap;
   private boolean eligible = true;
 
-  /** Whether this replica campaigns although it is not eligible (design, section 8 rule 2). */
-  private boolean caretaker;
+  /**
+   * Whether this replica campaigns although it is not eligible, to become a caretaker (design,
+   * section 8 rule 2).
+   */
+  private boolean caretakerWanted;
 
   /** The peers whose latest heartbeat reply said that they are not eligible. */
   private Set<String> ineligiblePeers = Set.of();
@@ -223,11 +226,11 @@ final class RaftState {
   }
 
   /**
-   * Whether this node may campaign: it is an eligible voter or a caretaker, and no witness, and
-   * there are enough voters.
+   * Whether this node may campaign: it is a voter and no witness, it is eligible or wanted as a
+   * caretaker, and there are enough voters.
    */
   boolean mayCampaign() {
-    return (eligible || caretaker)
+    return (eligible || caretakerWanted)
         && isVoter()
         && mayLead(self)
         && Era.leftAfter(Math.max(term(), seenTerm)) > 0
@@ -242,14 +245,20 @@ final class RaftState {
     eligible = isEligible;
   }
 
-  void setCaretaker(boolean wanted) {
-    caretaker = wanted && replica;
+  boolean isCaretakerWanted() {
+    return caretakerWanted;
+  }
+
+  void setCaretakerWanted(boolean wanted) {
+    caretakerWanted = wanted && replica;
   }
 
   /**
-   * Whether this node leads, or would lead, only to change the members. It is never active then.
+   * Such a node does not become active, but one that is active stays so until it resigns. {@code
+   * core.replicas} decides when, because the leader may first have to make an observer its
+   * successor.
    */
-  boolean isOnlyCaretaker() {
+  boolean isIneligibleReplica() {
     return replica && !eligible;
   }
 

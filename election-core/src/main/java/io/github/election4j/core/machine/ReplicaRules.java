@@ -20,8 +20,10 @@ final class ReplicaRules {
 
   private final RaftState state;
   private final ConfigurationInstaller installer;
+  private final HandOver handOver;
 
-  ReplicaRules(RaftState state, ConfigurationInstaller installer) {
+  ReplicaRules(RaftState state, ConfigurationInstaller installer, HandOver handOver) {
+    this.handOver = handOver;
     this.state = state;
     this.installer = installer;
   }
@@ -89,7 +91,7 @@ final class ReplicaRules {
     }
   }
 
-  NodeStatus status() {
+  NodeStatus status(long nowNanos) {
     return new NodeStatus(
         state.sender(),
         state.term(),
@@ -99,11 +101,14 @@ final class ReplicaRules {
             .filter(LeaderContact::heard)
             .flatMap(contact -> contact.toLeader(state.configuration(), Optional.empty())),
         state.isEligible(),
+        state.isCaretakerWanted(),
         state.timing(),
-        state.role() instanceof Leader leading ? Optional.of(leading(leading)) : Optional.empty());
+        state.role() instanceof Leader leading
+            ? Optional.of(leading(leading, nowNanos))
+            : Optional.empty());
   }
 
-  private NodeStatus.Leading leading(Leader leading) {
+  private NodeStatus.Leading leading(Leader leading, long nowNanos) {
     Map<String, NodeStatus.Follower> followers = new HashMap<>();
     for (ProgressTracker.Ack ack : leading.progress().acks()) {
       followers.put(
@@ -113,6 +118,7 @@ final class ReplicaRules {
         Map.copyOf(followers),
         leading.change().wanted().isPresent(),
         state.durable.isStaging(),
-        leading.tenure().wasAnnounced());
+        leading.tenure().wasAnnounced(),
+        handOver.canHandOver(leading, nowNanos));
   }
 }

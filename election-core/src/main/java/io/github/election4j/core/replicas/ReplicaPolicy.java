@@ -55,7 +55,6 @@ public final class ReplicaPolicy {
   private MemberChoice members;
   private long membersTerm;
   private boolean leaving;
-  private boolean caretaker;
   private boolean lookupInFlight;
   private OptionalLong lookupStartedNanos = OptionalLong.empty();
   private Optional<String> lookupFailure = Optional.empty();
@@ -227,7 +226,8 @@ public final class ReplicaPolicy {
       actions.add(new Decision.Submit(new Input.MembersChosen(wanted)));
     }
     if (restartReason.isPresent()
-        || (!status.eligible() && !isNeededAsLeader(status, wanted, nowNanos))) {
+        || (!status.eligible()
+            && (leading.canHandOver() || !isNeededAsLeader(status, wanted, nowNanos)))) {
       actions.add(new Decision.Submit(new Input.ResignRequested(Optional.empty())));
     }
     return differs || !status.eligible() || members.awaitsReply(status, nowNanos)
@@ -254,7 +254,7 @@ public final class ReplicaPolicy {
     boolean early = nowNanos - leadsIneligible.nanos < status.timing().maxElectionNanos();
     return status.leading().orElseThrow().active()
         ? early && (othersChange || members.awaitsReply(status, nowNanos))
-        : early || caretaker || othersChange;
+        : early || status.caretakerWanted() || othersChange;
   }
 
   /** Looks for a leader, or for the others to bootstrap a cluster with. */
@@ -351,9 +351,8 @@ public final class ReplicaPolicy {
         !status.eligible()
             && called
             && (isLeaderlessForLong(status, nowNanos)
-                || (caretaker && status.leading().isPresent()));
-    if (wanted != caretaker) {
-      caretaker = wanted;
+                || (status.caretakerWanted() && status.leading().isPresent()));
+    if (wanted != status.caretakerWanted()) {
       actions.add(new Decision.Submit(new Input.CaretakerWanted(wanted)));
     }
   }

@@ -81,7 +81,14 @@ class ReplicaPolicyTest {
 
   private static NodeStatus without(Configuration configuration) {
     return new NodeStatus(
-        sender('a'), 5, configuration, Optional.empty(), true, SETTINGS.timing(), Optional.empty());
+        sender('a'),
+        5,
+        configuration,
+        Optional.empty(),
+        true,
+        false,
+        SETTINGS.timing(),
+        Optional.empty());
   }
 
   private static NodeStatus leading(String members, String answering, long nowNanos) {
@@ -97,8 +104,9 @@ class ReplicaPolicyTest {
         cluster(members),
         Optional.of(new Leader("a", "a", 5)),
         true,
+        false,
         SETTINGS.timing(),
-        Optional.of(new NodeStatus.Leading(followers, false, false, true)));
+        Optional.of(new NodeStatus.Leading(followers, false, false, true, false)));
   }
 
   private void pass(long seconds, Function<Long, NodeStatus> status) {
@@ -289,8 +297,9 @@ class ReplicaPolicyTest {
             first,
             Optional.of(new Leader("a", "a", 5)),
             true,
+            false,
             SETTINGS.timing(),
-            Optional.of(new NodeStatus.Leading(Map.of(), false, false, false)));
+            Optional.of(new NodeStatus.Leading(Map.of(), false, false, false, false)));
     Decision.Action resign = new Decision.Submit(new Input.ResignRequested(Optional.empty()));
 
     pass(2, time -> waiting);
@@ -321,6 +330,7 @@ class ReplicaPolicyTest {
             cluster("abc"),
             Optional.of(new Leader("b", "b", 5)),
             true,
+            false,
             SETTINGS.timing(),
             Optional.empty());
 
