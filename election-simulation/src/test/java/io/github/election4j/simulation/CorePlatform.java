@@ -30,7 +30,7 @@ final class CorePlatform implements Platform, Scheduler {
   private final SimulatedThread timer;
   private final SimulatedThread steps;
   private final long originNanos;
-  private final Instant wallOrigin;
+  private Instant wallOrigin;
 
   CorePlatform(RunContext run, SimulatedProcess process, SimulatedDisk disk) {
     this.run = run;
@@ -40,6 +40,10 @@ final class CorePlatform implements Platform, Scheduler {
     steps = process.newThread();
     originNanos = process.nanoTime();
     wallOrigin = FIRST_WALL_TIME.plusNanos(run.now());
+  }
+
+  void moveWallClock(long nanos) {
+    wallOrigin = wallOrigin.plusNanos(nanos);
   }
 
   List<SimulatedThread> threads() {

@@ -37,16 +37,26 @@ record GroupRecord(
   record Exchange(String responder, Request request, Reply reply) {}
 
   static GroupRecord of(RunContext run, ElectionSettings settings, List<NodeClock> clocks) {
+    return of(run, settings, clocks, true, new HashSet<>());
+  }
+
+  /** Applications that reach each other share their {@code exchanges}. */
+  static GroupRecord of(
+      RunContext run,
+      ElectionSettings settings,
+      List<NodeClock> clocks,
+      boolean exclusive,
+      Set<Exchange> exchanges) {
     List<Member> hosts =
         IntStream.range(0, clocks.size())
             .mapToObj(host -> Member.of(Network.nameOf(host), ""))
             .toList();
     return new GroupRecord(
         settings,
-        new Exclusivity(new Roster(hosts), run.timeline(), clocks, true),
+        new Exclusivity(new Roster(hosts), run.timeline(), clocks, exclusive),
         new BallotHistory(run.findings(), settings.group()),
         new PromiseLedger(),
-        new HashSet<>(),
+        exchanges,
         new LinkedHashMap<>());
   }
 

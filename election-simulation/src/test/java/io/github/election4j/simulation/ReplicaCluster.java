@@ -4,11 +4,11 @@
  */
 package io.github.election4j.simulation;
 
-import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.simulation.NodeClock;
 import io.github.election4j.core.simulation.Orchestrator;
 import io.github.election4j.core.simulation.ReplicaHosts;
@@ -17,11 +17,10 @@ import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.wire.Configuration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -33,7 +32,10 @@ final class ReplicaCluster implements ReplicaHosts {
   private final List<NodeClock> clocks;
   private final Network network;
   private final NameService names;
-  private final GroupRecord group;
+
+  /** One for each application. */
+  private final List<GroupRecord> groups;
+
   private final Orchestrator orchestrator;
 
   ReplicaCluster(RunContext run, ReplicaPlan plan) {
@@ -43,7 +45,14 @@ final class ReplicaCluster implements ReplicaHosts {
     clocks = Stream.generate(() -> ReplicaPlan.newClock(random)).limit(plan.hosts()).toList();
     network = new Network(run, plan.hosts());
     names = new NameService(run);
-    group = GroupRecord.of(run, plan.settings(), clocks);
+    Set<GroupRecord.Exchange> exchanges = new HashSet<>();
+    groups =
+        Stream.generate(
+                () ->
+                    GroupRecord.of(
+                        run, plan.settings(), clocks, plan.demandsExclusivity(), exchanges))
+            .limit(plan.applications())
+            .toList();
     orchestrator = new Orchestrator(plan, run.timeline(), random, this);
   }
 
@@ -62,14 +71,16 @@ final class ReplicaCluster implements ReplicaHosts {
   }
 
   @Override
-  public Replica start(
-      int host, Supplier<CompletableFuture<List<Member>>> lookup, Consumer<ElectionEvent> events) {
+  public Replica start(Launch launch) {
+    int host = launch.host();
+    GroupRecord group = groups.get(launch.application());
     Member self = memberAt(host);
     SimulatedProcess process = new SimulatedProcess(run, clocks.get(host));
     TransportPlatform sockets = new TransportPlatform(run, network, names, process, host);
     ProcessParts parts =
         ProcessParts.start(
             run, host, process, new SimulatedDisk(run, group.name(), self.id()), sockets);
+    parts.core().moveWallClock(launch.wallOffsetNanos());
     NodeIdentity identity =
         NodeIdentity.ofReplica(
             self, parts.core().wallTime().toEpochMilli(), parts.core().nextSecret());
@@ -82,10 +93,10 @@ final class ReplicaCluster implements ReplicaHosts {
             parts.core().newRandom());
     group.ballots().onDiskLost(self.id());
     try {
-      SimulatedMember member = new SimulatedMember(run, parts, group, machine, events);
-      member.steer(plan.newPolicy(self), lookup);
+      SimulatedMember member = new SimulatedMember(run, parts, group, machine, launch.events());
+      member.steer(new ReplicaPolicy(launch.settings()), launch.lookup());
       member.start();
-      return new RunningReplica(parts, member);
+      return new RunningReplica(parts, group, member);
     } catch (IOException notBound) {
       throw new UncheckedIOException(notBound);
     }
@@ -104,9 +115,11 @@ final class ReplicaCluster implements ReplicaHosts {
 
   private final class RunningReplica implements Replica {
     private final ProcessParts parts;
+    private final GroupRecord group;
     private final SimulatedMember member;
 
-    RunningReplica(ProcessParts parts, SimulatedMember member) {
+    RunningReplica(ProcessParts parts, GroupRecord group, SimulatedMember member) {
+      this.group = group;
       this.parts = parts;
       this.member = member;
     }

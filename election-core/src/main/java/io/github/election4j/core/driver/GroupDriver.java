@@ -424,7 +424,8 @@ public final class GroupDriver {
         stretcher.nextInput(platform.nanoTime()).ifPresent(this::stepAfterBeats);
       }
       if (machine.needsWallClock() && !(input instanceof Input.Started)) {
-        stepAfterBeats(new Input.WallClockRead(platform.wallTime().toEpochMilli()));
+        stepAfterBeats(
+            new Input.WallClockRead(steering.firstTermMillis(platform.wallTime().toEpochMilli())));
       }
       if (!beats) {
         stepAfterBeats(input);

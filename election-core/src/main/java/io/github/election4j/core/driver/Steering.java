@@ -37,4 +37,9 @@ public interface Steering {
   default CompletableFuture<?> leave() {
     return CompletableFuture.completedFuture(null);
   }
+
+  /** Runs in the driver's executor. Returns the time from which a founder takes its first term. */
+  default long firstTermMillis(long wallMillis) {
+    return wallMillis;
+  }
 }

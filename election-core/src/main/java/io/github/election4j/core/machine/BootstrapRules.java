@@ -287,7 +287,7 @@ final class BootstrapRules {
   /** Records that a peer agrees with our list, given a reply that carries no different one. */
   void onReplyWithSameList(PeerRequest request, PeerReply reply) {
     // This node may have replaced its discovered list since it sent the request.
-    Optional<Configuration> shown = configurationIn(request);
+    Optional<Configuration> shown = Configurations.shownIn(request);
     boolean ours = shown.isPresent() && shown.get().origin() == state.configuration().origin();
     boolean agreed =
         switch (reply.header().verdict()) {
@@ -306,15 +306,6 @@ final class BootstrapRules {
     state.setBootstrap(state.bootstrap().withAgreed(peer));
   }
 
-  static Optional<Configuration> configurationIn(PeerRequest request) {
-    return switch (request) {
-      case PeerRequest.PreVoteRequest preVote -> Optional.of(preVote.configuration());
-      case PeerRequest.VoteRequest vote -> Optional.of(vote.configuration());
-      case PeerRequest.Heartbeat heartbeat -> heartbeat.configuration();
-      case PeerRequest.TimeoutNow ignored -> Optional.empty();
-    };
-  }
-
   /** The list to attach to the refusal of a peer that has a different one. */
   Optional<Configuration> configurationForRefusal(PeerRequest request, Verdict verdict) {
     return verdict == Verdict.FOUNDERS_DIFFER
@@ -329,7 +320,9 @@ final class BootstrapRules {
     Configuration ours = state.configuration();
     boolean concerned =
         ours.names(request.header().sender().id())
-            || configurationIn(request).filter(theirs -> theirs.names(state.self)).isPresent();
+            || Configurations.shownIn(request)
+                .filter(theirs -> theirs.names(state.self))
+                .isPresent();
     return concerned ? Optional.of(ours) : Optional.empty();
   }
 

@@ -9,8 +9,10 @@ import io.github.election4j.Member;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /** Converts between the API's {@link Member} lists and {@link Configuration}s. */
 public final class Configurations {
@@ -54,6 +56,16 @@ public final class Configurations {
   /** Whether a configuration has a member with this id and this identity. */
   public static boolean records(Configuration configuration, String id, long identity) {
     return configuration.member(id).filter(member -> member.identity() == identity).isPresent();
+  }
+
+  /** The configuration that a request carries, if any. */
+  public static Optional<Configuration> shownIn(PeerRequest request) {
+    return switch (request) {
+      case PeerRequest.PreVoteRequest preVote -> Optional.of(preVote.configuration());
+      case PeerRequest.VoteRequest vote -> Optional.of(vote.configuration());
+      case PeerRequest.Heartbeat heartbeat -> heartbeat.configuration();
+      case PeerRequest.TimeoutNow ignored -> Optional.empty();
+    };
   }
 
   /** Whether discovery may still set or replace this configuration. */

@@ -149,7 +149,7 @@ final class Replies {
         && !leading.progress().hasAckedAfter(reply.round(), peer.id())) {
       state.updateRoleState(leading.with(leading.progress().withoutConfigurationOf(peer.id())));
       // A request that had the configuration is not repeated, or each refusal would cause the next.
-      if (BootstrapRules.configurationIn(request).isEmpty()) {
+      if (Configurations.shownIn(request).isEmpty()) {
         duties.sendConfiguration(peer.id(), nowNanos);
       }
     }

@@ -57,7 +57,7 @@ final class SenderCheck {
       warnOfDuplicate(sender, caller);
       return Verdict.NOT_A_MEMBER;
     }
-    Optional<Configuration> shown = BootstrapRules.configurationIn(request);
+    Optional<Configuration> shown = Configurations.shownIn(request);
     if (shown.isPresent()) {
       replicas.onListShown(sender.id(), shown.get(), nowNanos);
     }
@@ -143,12 +143,12 @@ final class SenderCheck {
 
   /** The newer configuration of a request, or ours. */
   Configuration effectiveConfiguration(PeerRequest request) {
-    return ifNewer(BootstrapRules.configurationIn(request)).orElse(state.configuration());
+    return ifNewer(Configurations.shownIn(request)).orElse(state.configuration());
   }
 
   /** Installs the newer configuration of a request that is not refused. */
   void installNewer(PeerRequest request, long nowNanos) {
-    installNewer(BootstrapRules.configurationIn(request), nowNanos);
+    installNewer(Configurations.shownIn(request), nowNanos);
   }
 
   /**
@@ -265,7 +265,7 @@ final class SenderCheck {
    * identity in the older configuration that it shows.
    */
   boolean missedItsRemoval(PeerRequest request) {
-    return BootstrapRules.configurationIn(request)
+    return Configurations.shownIn(request)
         .filter(shown -> isOlder(shown) && shown.names(request.header().sender().id()))
         .flatMap(shown -> shown.member(state.self))
         .filter(this::provesOwnIdentity)

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 
 /** Diagnoses the trouble with a peer from the latest messages to and from it. */
-final class PeerTroubles {
+public final class PeerTroubles {
 
   /** Bounds the walk through the causes of an exception, which may form a cycle. */
   private static final int MAX_CAUSE_DEPTH = 8;
@@ -54,6 +54,11 @@ final class PeerTroubles {
     }
     return ofVerdictGiven(stats.verdictGiven())
         .or(() -> ofVerdictReceived(stats.verdictReceived()));
+  }
+
+  /** Why a call has failed, in a few words for a message. */
+  public static String describe(IOException failure) {
+    return trouble(failure).detail();
   }
 
   /** The same trouble between replicas, where no operator attaches disks or adds members. */

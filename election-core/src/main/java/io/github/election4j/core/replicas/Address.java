@@ -20,8 +20,25 @@ final class Address {
   private OptionalLong listedNanos = OptionalLong.empty();
 
   private boolean inLatestList;
+
+  /** The latest of the lookups that have named it. */
+  private Optional<Lookup> naming = Optional.empty();
+
+  /** The value of {@link #naming} when the latest inquiry was sent. */
+  private Optional<Lookup> namingWhenAsked = Optional.empty();
+
+  /** The value of {@link #naming} when the inquiry of {@link #report} was sent. */
+  private Optional<Lookup> namingBeforeReport = Optional.empty();
+
   private boolean callInFlight;
   private OptionalLong askedNanos = OptionalLong.empty();
+
+  /** What the latest inquiry has said. */
+  private Optional<Inquiry> sent = Optional.empty();
+
+  /** Why the latest inquiry that has ended got no report. */
+  private Optional<String> failure = Optional.empty();
+
   private Optional<Report> report = Optional.empty();
 
   /** When the inquiry of {@link #report} was sent, and when the report came. */
@@ -29,7 +46,10 @@ final class Address {
 
   private long reportNanos;
 
-  /** When the first of the present reports came that say {@code EMPTY} with one identity. */
+  /** When the first report with the identity of {@link #report} came. */
+  private long metNanos;
+
+  /** When the first of the present reports came that show one identity to be empty. */
   private OptionalLong emptySinceNanos = OptionalLong.empty();
 
   private Optional<Inquiry> inquiry = Optional.empty();
@@ -45,8 +65,9 @@ final class Address {
 
   // ---- the list
 
-  void onListed(long nowNanos) {
+  void onListed(Lookup lookup, long nowNanos) {
     listedNanos = OptionalLong.of(nowNanos);
+    naming = Optional.of(lookup);
     inLatestList = true;
   }
 
@@ -60,6 +81,12 @@ final class Address {
     }
   }
 
+  void forgetListing() {
+    inLatestList = false;
+    naming = Optional.empty();
+    listedNanos = OptionalLong.empty();
+  }
+
   /** Whether any lookup within the staleness has named it. */
   boolean isListed() {
     return listedNanos.isPresent();
@@ -71,14 +98,15 @@ final class Address {
 
   // ---- its reports
 
-  /**
-   * Whether no inquiry is in flight, and the last is older than an interval or than its own call.
-   */
-  boolean isDue(long intervalNanos, boolean whenCalled, long nowNanos) {
+  /** Whether no inquiry is in flight, and the last is older than an interval or said otherwise. */
+  boolean isDue(Inquiry next, long intervalNanos, long nowNanos) {
     return !callInFlight
-        && (askedNanos.isEmpty()
-            || nowNanos - askedNanos.getAsLong() >= intervalNanos
-            || (whenCalled && inquiry.isPresent() && inquiryNanos - askedNanos.getAsLong() > 0));
+        && (nanosSinceAsked(nowNanos) >= intervalNanos || !sent.equals(Optional.of(next)));
+  }
+
+  boolean hasCalledSinceAsked() {
+    return inquiry.isPresent()
+        && (askedNanos.isEmpty() || inquiryNanos - askedNanos.getAsLong() > 0);
   }
 
   long nanosSinceAsked(long nowNanos) {
@@ -89,34 +117,68 @@ final class Address {
     return callInFlight;
   }
 
-  void onAsked(long nowNanos) {
+  void onAsked(Inquiry next, long nowNanos) {
+    sent = Optional.of(next);
+    namingWhenAsked = naming;
     callInFlight = true;
     askedNanos = OptionalLong.of(nowNanos);
   }
 
-  /** Lets the next inquiry go at once, because this replica has something new to say. */
+  /** Lets the next inquiry go at once, although it says nothing new. */
   void askSoon() {
-    if (!callInFlight) {
-      askedNanos = OptionalLong.empty();
-    }
+    sent = Optional.empty();
   }
 
-  /** The inquiry in flight has ended, with or without a report. */
-  void onResult(Optional<Report> result, long nowNanos) {
+  void onFailure(String reason) {
     callInFlight = false;
-    if (result.isEmpty()) {
-      return;
-    }
-    Report next = result.get();
-    boolean sameProcess = report.isPresent() && report.get().identity() == next.identity();
-    if (next.state() != Report.State.EMPTY) {
+    failure = Optional.of(reason);
+  }
+
+  /**
+   * Safety: a process counts as empty only after {@code waitNanos}, the bootstrap wait of this
+   * replica, because its own wait covers only the staleness of its own list.
+   */
+  void onReport(Report next, long waitNanos, long nowNanos) {
+    callInFlight = false;
+    failure = Optional.empty();
+    if (report.filter(last -> last.identity() == next.identity()).isEmpty()) {
+      metNanos = nowNanos;
       emptySinceNanos = OptionalLong.empty();
-    } else if (!sameProcess || emptySinceNanos.isEmpty()) {
+    }
+    long identityNanos =
+        next.details().map(ReportDetails::identityNanos).orElse(nowNanos - metNanos);
+    if (next.state() != Report.State.EMPTY || identityNanos < waitNanos) {
+      emptySinceNanos = OptionalLong.empty();
+    } else if (emptySinceNanos.isEmpty()) {
       emptySinceNanos = OptionalLong.of(nowNanos);
     }
-    report = result;
+    report = Optional.of(next);
+    namingBeforeReport = namingWhenAsked;
     reportAskedNanos = askedNanos.orElse(nowNanos);
     reportNanos = nowNanos;
+  }
+
+  /** The lookup that had named this address when the process of the latest report was asked. */
+  Optional<Lookup> namingBeforeReport() {
+    return namingBeforeReport;
+  }
+
+  /** When the inquiry of the latest report was sent. */
+  long reportAskedNanos() {
+    return reportAskedNanos;
+  }
+
+  /** When the latest report came. */
+  long reportNanos() {
+    return reportNanos;
+  }
+
+  /** For how long, at least, the process had been at this address when its latest report came. */
+  long uptimeNanos() {
+    return report
+        .flatMap(Report::details)
+        .map(ReportDetails::uptimeNanos)
+        .orElse(reportNanos - metNanos);
   }
 
   /** The latest report, however old. */
@@ -133,16 +195,18 @@ final class Address {
     return nowNanos - reportNanos < FRESH_NANOS ? report : Optional.empty();
   }
 
-  /** Whether its present process had reported {@code EMPTY} by a moment. */
-  boolean wasEmptyAt(long nanos) {
-    return emptySinceNanos.isPresent() && emptySinceNanos.getAsLong() - nanos <= 0;
+  /** Whether its present process is known to have had no cluster for the bootstrap wait. */
+  boolean isEmpty() {
+    return emptySinceNanos.isPresent();
   }
 
-  /** Whether the latest inquiry that has ended got no report. */
-  boolean isSilent(long nowNanos) {
-    return askedNanos.isPresent()
-        && freshReport(nowNanos).isEmpty()
-        && (report.isEmpty() || reportAskedNanos != askedNanos.getAsLong());
+  boolean wasEmptyAt(long nanos) {
+    return isEmpty() && emptySinceNanos.getAsLong() - nanos <= 0;
+  }
+
+  /** Why the latest inquiry that has ended got no report, unless an earlier report is fresh. */
+  Optional<String> silence(long nowNanos) {
+    return freshReport(nowNanos).isEmpty() ? failure : Optional.empty();
   }
 
   // ---- its inquiries
@@ -154,6 +218,16 @@ final class Address {
 
   Optional<Inquiry> freshInquiry(long nowNanos) {
     return nowNanos - inquiryNanos < FRESH_NANOS ? inquiry : Optional.empty();
+  }
+
+  /** The fresh inquiry, if the process of the fresh report has sent it. */
+  Optional<Inquiry> inquiryOfReporter(long nowNanos) {
+    return freshInquiry(nowNanos)
+        .filter(
+            each ->
+                freshReport(nowNanos)
+                    .filter(last -> last.identity() == each.identity())
+                    .isPresent());
   }
 
   /** Whether nothing that is known of it can still matter, unless it is a member's address. */

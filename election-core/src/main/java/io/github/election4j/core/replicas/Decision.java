@@ -18,7 +18,11 @@ import java.util.OptionalLong;
  * @param progress what a replica without a cluster waits for; otherwise empty text
  */
 public record Decision(
-    List<Action> actions, OptionalLong delayNanos, boolean left, String progress) {
+    List<Action> actions,
+    OptionalLong delayNanos,
+    boolean left,
+    String progress,
+    List<Caution> cautions) {
 
   /** Something for the caller to do. None blocks. */
   public sealed interface Action {}
@@ -26,7 +30,10 @@ public record Decision(
   /** Looks the list up, and reports to {@link ReplicaPolicy#onListed}, also after a failure. */
   public record LookUp() implements Action {}
 
-  /** Sends an inquiry, and reports to {@link ReplicaPolicy#onResult}, also after a failure. */
+  /**
+   * Sends an inquiry, and reports to {@link ReplicaPolicy#onReply} or {@link
+   * ReplicaPolicy#onInquiryFailed}.
+   */
   public record Ask(Member peer, PeerRequest request) implements Action {}
 
   /** Gives the machine an input. */
@@ -34,4 +41,7 @@ public record Decision(
 
   /** Gives the machine {@link Input.Restarted} with a new identity, and warns of the reason. */
   public record Restart(String reason) implements Action {}
+
+  /** Warns the operator once. Repeated warnings are counted by their topic. */
+  public record Warn(String topic, String message) implements Action {}
 }

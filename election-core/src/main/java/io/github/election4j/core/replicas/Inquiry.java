@@ -21,11 +21,22 @@ import java.util.Optional;
  * is a pre-vote request for term 0 with a configuration that no cluster has, so that it needs
  * nothing new from a transport.
  *
- * @param wantsMembership false if the caller leaves, or knows that it is not listed
+ * @param wantsMembership whether the caller wants to be a member of the callee's cluster. False if
+ *     it leaves, knows that it is not listed, or does not know that cluster as its application's
+ * @param calleeUnlisted whether the caller leads, and its list has omitted the callee for the
+ *     staleness
  */
-public record Inquiry(Member caller, long identity, boolean eligible, boolean wantsMembership) {
+public record Inquiry(
+    Member caller,
+    long identity,
+    boolean eligible,
+    boolean wantsMembership,
+    boolean calleeUnlisted) {
 
   private static final long ORIGIN = -1;
+
+  /** A flag in the proposed term. */
+  private static final long CALLEE_UNLISTED = 1;
 
   PeerRequest encode(Sender sender) {
     ConfigurationMember self =
@@ -33,7 +44,7 @@ public record Inquiry(Member caller, long identity, boolean eligible, boolean wa
             caller.id(), caller.address(), eligible ? 1 : 0, wantsMembership, identity);
     return new PreVoteRequest(
         new RequestHeader(sender, 0, 0),
-        0,
+        calleeUnlisted ? CALLEE_UNLISTED : 0,
         new Configuration(ConfigurationId.NONE, ORIGIN, List.of(self)));
   }
 
@@ -53,7 +64,8 @@ public record Inquiry(Member caller, long identity, boolean eligible, boolean wa
                     Member.of(self.id(), self.address()),
                     self.identity(),
                     self.priority() > 0,
-                    self.voter()));
+                    self.voter(),
+                    (preVote.proposedTerm() & CALLEE_UNLISTED) != 0));
   }
 
   /** Whether the caller wants to join this configuration, or to leave it. */

@@ -34,10 +34,8 @@ final class MemberChoice {
 
   private static final long MIN_SILENCE_NANOS = 3_000_000_000L;
 
-  /** Some name services return this many addresses at most. */
-  private static final int TRUNCATED_ANSWER = 8;
-
   private final AddressBook book;
+  private final ReplicaSettings settings;
 
   /** The identities of the members that this leader has dropped although they answered. */
   private Set<Long> unlisted = Set.of();
@@ -49,7 +47,8 @@ final class MemberChoice {
   private record Candidate(
       ConfigurationMember member, boolean self, boolean eligible, boolean responsive) {}
 
-  MemberChoice(AddressBook book) {
+  MemberChoice(AddressBook book, ReplicaSettings settings) {
+    this.settings = settings;
     this.book = book;
   }
 
@@ -207,7 +206,7 @@ final class MemberChoice {
 
   /**
    * A partial answer of the name service must not make a minority the cluster, also not by one
-   * member at a time. An answer that may have been cut off drops nobody.
+   * member at a time.
    */
   private List<Candidate> withoutUnlisted(List<Candidate> staying) {
     List<Candidate> listed =
@@ -215,8 +214,7 @@ final class MemberChoice {
     Set<Long> dropped = new HashSet<>(unlisted);
     staying.forEach(each -> dropped.add(each.member.identity()));
     listed.forEach(each -> dropped.remove(each.member.identity()));
-    if (listed.size() <= dropped.size()
-        || book.all().stream().filter(Address::isInLatestList).count() == TRUNCATED_ANSWER) {
+    if (listed.size() <= dropped.size()) {
       return staying;
     }
     unlisted = dropped;
@@ -224,28 +222,32 @@ final class MemberChoice {
   }
 
   private boolean isUnlisted(ConfigurationMember member) {
-    Address address = book.of(member);
-    return !address.isListed()
-        && book.isOmittedSince(address, knownSince(member) + book.stalenessNanos());
+    return book.showsAsForeign(book.of(member), knownSince(member));
   }
 
-  /** The processes that have answered at their address, may join, and are no members yet. */
-  private List<Address> applicants(Configuration current, long nowNanos) {
-    return book.others()
-        .filter(address -> address.isListed() || asksToJoin(address, nowNanos))
-        .filter(
-            address ->
-                address
-                    .freshReport(nowNanos)
-                    .filter(report -> mayJoin(address, report, current))
-                    .isPresent())
+  /** The members of the latest {@link #choose} that the list has omitted for the staleness. */
+  List<Address> unlistedMembers(NodeStatus status) {
+    return status.configuration().members().stream()
+        .filter(this::isUnlisted)
+        .map(book::of)
         .toList();
   }
 
-  /** A list that cannot be stale has the last word. */
-  private boolean asksToJoin(Address address, long nowNanos) {
-    return book.stalenessNanos() > 0
-        && address.freshInquiry(nowNanos).filter(Inquiry::wantsMembership).isPresent();
+  /** The processes that have answered at their address, ask to join, and may. */
+  private List<Address> applicants(Configuration current, long nowNanos) {
+    return book.others()
+        .filter(
+            address ->
+                address.inquiryOfReporter(nowNanos).filter(Inquiry::wantsMembership).isPresent())
+        .filter(
+            address ->
+                canName(address) && mayJoin(address, address.report().orElseThrow(), current))
+        .toList();
+  }
+
+  /** Whether the list names a process, or is stale and may not name it yet. */
+  private boolean canName(Address address) {
+    return settings.stalenessNanos() > 0 ? !book.showsAsForeign(address) : address.isListed();
   }
 
   private static boolean mayJoin(Address address, Report report, Configuration current) {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.replicas;
 
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.WireLimits;
 import java.util.ArrayList;
@@ -12,19 +13,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides whether this replica may propose a first configuration (design, section 8 rule 5, A
- * cluster is bootstrapped only by all).
+ * Decides whether this replica may propose a first configuration, or take one (design, section 8
+ * rule 5, A cluster is bootstrapped only by all).
  */
 final class ReplicaBootstrap {
 
+  /** With the clocks of two other founders, the median is a right one if any one is wrong. */
+  private static final int OTHER_CLOCKS = 2;
+
+  /** The most addresses in one message. */
+  private static final int MAX_NAMED = 3;
+
   private final AddressBook book;
+  private final ReplicaSettings settings;
 
-  /** How long a process runs before it reports {@code EMPTY}, for messages. */
-  private final long emptyAfterNanos;
-
-  ReplicaBootstrap(AddressBook book, long emptyAfterNanos) {
+  ReplicaBootstrap(AddressBook book, ReplicaSettings settings) {
     this.book = book;
-    this.emptyAfterNanos = emptyAfterNanos;
+    this.settings = settings;
   }
 
   /**
@@ -47,7 +52,7 @@ final class ReplicaBootstrap {
     if (!isProposer() || obstacle(nowNanos).isPresent()) {
       return List.of();
     }
-    long lookupNanos = book.lookupNanos().orElseThrow();
+    long lookupNanos = book.latestLookup().orElseThrow().startedNanos();
     if (!listed.stream().allMatch(address -> address.wasEmptyAt(lookupNanos))) {
       return List.of();
     }
@@ -63,6 +68,17 @@ final class ReplicaBootstrap {
 
   private static boolean isEligible(Address address) {
     return address.report().filter(Report::eligible).isPresent();
+  }
+
+  /**
+   * Whether this replica may take a first configuration from a sender. Its own list must name that
+   * sender, and it must know enough clocks, because it may win the first election.
+   */
+  boolean accepts(Configuration founders, String sender) {
+    int count = founders.members().size();
+    return book.others().anyMatch(address -> address.id().equals(sender) && address.isListed())
+        && count >= settings.minimumFounders()
+        && book.reporters(founders).count() >= Math.min(OTHER_CLOCKS, count - 1);
   }
 
   /** Whether only a lookup is missing, which begins after the last report. */
@@ -82,36 +98,60 @@ final class ReplicaBootstrap {
       return Optional.of(
           "until the list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
     }
+    if (book.latestSize() < settings.minimumFounders()) {
+      return Optional.of(
+          "until the list has %d addresses, as minimumFounders requires; it has %d"
+              .formatted(settings.minimumFounders(), book.latestSize()));
+    }
     List<String> silent =
-        addressesOf(listed.stream().filter(each -> each.isSilent(nowNanos)).toList());
+        listed.stream()
+            .flatMap(
+                each ->
+                    each
+                        .silence(nowNanos)
+                        .map(why -> "%s (%s)".formatted(each.member.address(), why))
+                        .stream())
+            .limit(MAX_NAMED)
+            .toList();
     if (!silent.isEmpty()) {
       return Optional.of(
           "for a reply from %s, or until the list has omitted that for %d s"
-              .formatted(String.join(", ", silent), seconds(emptyAfterNanos)));
+              .formatted(String.join(", ", silent), waitSeconds()));
     }
-    for (Address address : listed) {
-      Optional<Report.State> state = address.report().map(Report::state);
-      if (state.isEmpty() || state.get() == Report.State.STARTING) {
-        return Optional.of(
-            "until every listed process has run for %d s".formatted(seconds(emptyAfterNanos)));
-      }
-      if (state.get() != Report.State.EMPTY) {
-        return Optional.of(
-            "for %s, which has a cluster without a leader, or is closing"
-                .formatted(address.member.address()));
-      }
+    return listed.stream()
+        .flatMap(address -> obstacleAt(address).stream())
+        .findFirst()
+        .or(
+            () ->
+                listed.stream().anyMatch(ReplicaBootstrap::isEligible)
+                    ? Optional.empty()
+                    : Optional.of("until a listed process is eligible"));
+  }
+
+  private Optional<String> obstacleAt(Address address) {
+    String name = address.member.address();
+    Optional<Report> report = address.report();
+    // Safety: another application may have taken an address that only earlier answers have named.
+    if (!address.isInLatestList() && !book.showsAsOwn(address)) {
+      return Optional.of("until the list has omitted %s for %d s".formatted(name, waitSeconds()));
     }
-    return listed.stream().anyMatch(ReplicaBootstrap::isEligible)
+    if (report.flatMap(Report::leader).isPresent()) {
+      return Optional.of(
+          "for %s, which has a leader, until the list shows whether that is this application's"
+              .formatted(name));
+    }
+    if (report
+        .filter(each -> each.hasCluster() || each.state() == Report.State.LEAVING)
+        .isPresent()) {
+      return Optional.of(
+          "for %s, which has a cluster without a leader, or is closing".formatted(name));
+    }
+    return address.isEmpty()
         ? Optional.empty()
-        : Optional.of("until a listed process is eligible");
+        : Optional.of("until every listed process has run for %d s".formatted(waitSeconds()));
   }
 
-  /** At most three, so that a message stays short. */
-  private static List<String> addressesOf(List<Address> addresses) {
-    return addresses.stream().limit(3).map(each -> each.member.address()).toList();
-  }
-
-  private static long seconds(long nanos) {
-    return Math.ceilDiv(nanos, 1_000_000_000L);
+  private long waitSeconds() {
+    return Math.ceilDiv(settings.bootstrapWaitNanos(), 1_000_000_000L);
   }
 }

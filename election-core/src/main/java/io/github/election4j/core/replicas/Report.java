@@ -21,9 +21,16 @@ import java.util.stream.Stream;
  *
  * @param origin that of its cluster; {@link Configuration#UNKNOWN_ORIGIN} if it has none
  * @param leader the leader that it hears, or itself if it leads
+ * @param details empty from a replica of the first release that had replicas
  */
 record Report(
-    long identity, State state, boolean eligible, long term, long origin, Optional<Member> leader) {
+    long identity,
+    State state,
+    boolean eligible,
+    long term,
+    long origin,
+    Optional<Member> leader,
+    Optional<ReportDetails> details) {
 
   /** The verdicts are the codes on the wire. */
   enum State {
@@ -44,8 +51,12 @@ record Report(
     }
   }
 
+  boolean hasCluster() {
+    return origin != Configuration.UNKNOWN_ORIGIN;
+  }
+
   boolean hasOtherCluster(Configuration ours) {
-    return origin != Configuration.UNKNOWN_ORIGIN && origin != ours.origin();
+    return hasCluster() && origin != ours.origin();
   }
 
   PeerReply encode(Sender sender, long round) {
@@ -69,7 +80,7 @@ record Report(
             term,
             round,
             state.verdict,
-            new Hints(Optional.empty(), Optional.of(cluster), Optional.empty())));
+            new Hints(details.map(ReportDetails::encode), Optional.of(cluster), Optional.empty())));
   }
 
   /** Empty if the reply is not from a replica. A member with a disk sends no such configuration. */
@@ -92,6 +103,7 @@ record Report(
             cluster.get().origin(),
             cluster.get().members().stream()
                 .findFirst()
-                .map(each -> Member.of(each.id(), each.address()))));
+                .map(each -> Member.of(each.id(), each.address())),
+            header.hints().leader().flatMap(ReportDetails::decode)));
   }
 }

@@ -6,8 +6,8 @@
  * Chooses the members of a cluster of replicas, and when to bootstrap or leave one (design, section
  * 8). Pure, like {@code core.machine}: no thread, clock, lock, I/O or random source.
  *
- * <p>Only {@link io.github.election4j.core.replicas.ReplicaBootstrap} and the wait in {@link
- * io.github.election4j.core.replicas.ReplicaPolicy} matter for safety. Any other wrong choice is a
- * change of members or a crash to the machine, and can only cost the leader.
+ * <p>Safety rests on {@code ReplicaBootstrap}, {@code OwnClusters}, and the facts that they read
+ * from {@code AddressBook}. Any other wrong choice is a change of members or a crash to the
+ * machine, and can only cost the leader.
  */
 package io.github.election4j.core.replicas;

@@ -14,6 +14,7 @@ import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.replicas.ReplicaPolicy;
+import io.github.election4j.core.replicas.ReplicaSettings;
 import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionEngine;
@@ -132,10 +133,15 @@ public final class CoreElectionEngine implements ElectionEngine {
       ElectionPlan plan, StartOptions options, Components parts, ReplicaList list) {
     ReplicaPolicy policy =
         new ReplicaPolicy(
-            plan.self(),
-            list.toString(),
-            list.staleness().toNanos(),
-            GroupDriver.machineSettings(plan.settings(), options));
+            new ReplicaSettings(
+                plan.self(),
+                list.isDnsName()
+                    ? ReplicaSettings.Source.DNS_NAME
+                    : ReplicaSettings.Source.SUPPLIER,
+                list.toString(),
+                list.staleness().toNanos(),
+                options.minimumFounders(),
+                GroupDriver.machineSettings(plan.settings(), options)));
     ReplicaLookups lookups = new ReplicaLookups(parts, list);
     ReplicaDriver replica =
         new ReplicaDriver(

@@ -10,18 +10,22 @@ import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.PublishedView;
 import io.github.election4j.core.driver.Steering;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.monitor.PeerTroubles;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.core.replicas.Caution;
 import io.github.election4j.core.replicas.Decision;
 import io.github.election4j.core.replicas.Inquiry;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
@@ -73,6 +77,8 @@ public final class ReplicaDriver implements Steering {
 
   private volatile String progress = "This replica looks for the others.";
 
+  private volatile List<Caution> cautions = List.of();
+
   /** Create it before the driver starts. */
   public ReplicaDriver(ReplicaPolicy policy, Environment environment, Parts parts) {
     this.policy = policy;
@@ -91,6 +97,11 @@ public final class ReplicaDriver implements Steering {
   /** What a replica without a cluster waits for. For any thread. */
   public String progress() {
     return progress;
+  }
+
+  /** The dangers that the latest review has found. For any thread. */
+  public List<Caution> cautions() {
+    return cautions;
   }
 
   @Override
@@ -113,10 +124,32 @@ public final class ReplicaDriver implements Steering {
     if (inquiry.isPresent()) {
       answer.reply(
           policy.onInquiry(
-              inquiry.get(), request.header().round(), status.get(), platform.nanoTime()));
+              inquiry.get(),
+              request.header().round(),
+              status.get(),
+              wallMillis(),
+              platform.nanoTime()));
       queueReview();
+      return true;
     }
-    return inquiry.isPresent();
+    Optional<Configuration> shown = Configurations.shownIn(request);
+    boolean refused =
+        shown.isPresent()
+            && !policy.accepts(shown.get(), request.header().sender().id(), status.get());
+    if (refused) {
+      answer.refuse("its own list and settings do not let it join this cluster yet");
+    }
+    return refused;
+  }
+
+  @Override
+  public long firstTermMillis(long wallMillis) {
+    return policy.firstTermMillis(
+        parts.view().current().cluster().configuration(), wallMillis, platform.nanoTime());
+  }
+
+  private long wallMillis() {
+    return platform.wallTime().toEpochMilli();
   }
 
   @Override
@@ -150,10 +183,11 @@ public final class ReplicaDriver implements Steering {
     reviewQueued = false;
     try {
       long now = platform.nanoTime();
-      Decision decision = policy.review(status, driver.isAnyTaskRunning(), now);
+      Decision decision = policy.review(status, driver.isAnyTaskRunning(), wallMillis(), now);
       decision.actions().forEach(this::execute);
       decision.delayNanos().ifPresent(delay -> schedule(delay, now));
       report(decision.progress(), now);
+      report(decision.cautions());
       if (decision.left()) {
         left.complete(null);
       }
@@ -169,6 +203,7 @@ public final class ReplicaDriver implements Steering {
       case Decision.LookUp ignored -> lookUp();
       case Decision.Ask ask -> ask(ask.peer(), ask.request());
       case Decision.Submit submit -> driver.submit(submit.input());
+      case Decision.Warn warn -> driver.warn(warn.topic(), warn.message());
       case Decision.Restart restart -> {
         driver.warn(
             "replica restarted",
@@ -207,21 +242,19 @@ public final class ReplicaDriver implements Steering {
             new ReplyReceiver() {
               @Override
               public void replied(Reply reply) {
-                onResult(
-                    peer,
-                    reply instanceof PeerReply fromPeer ? Optional.of(fromPeer) : Optional.empty());
+                if (reply instanceof PeerReply fromPeer) {
+                  update(() -> policy.onReply(peer, fromPeer, platform.nanoTime()));
+                } else {
+                  failed(new IOException("its reply is no report"));
+                }
               }
 
               @Override
               public void failed(IOException reason) {
                 parts.log().debug(() -> "No report from %s: %s".formatted(peer.address(), reason));
-                onResult(peer, Optional.empty());
+                update(() -> policy.onInquiryFailed(peer, PeerTroubles.describe(reason)));
               }
             });
-  }
-
-  private void onResult(Member peer, Optional<PeerReply> reply) {
-    update(() -> policy.onResult(peer, reply, platform.nanoTime()));
   }
 
   /** A scheduled task cannot be removed, so a later one is scheduled only when that one has run. */
@@ -254,5 +287,15 @@ public final class ReplicaDriver implements Steering {
       logged = latest;
       parts.log().info("progress of replicas", latest);
     }
+  }
+
+  /** Warns of each kind when it begins. Its message may change with each report. */
+  private void report(List<Caution> latest) {
+    for (Caution caution : latest) {
+      if (cautions.stream().noneMatch(known -> known.kind() == caution.kind())) {
+        driver.warn(caution.kind().key(), caution.message());
+      }
+    }
+    cautions = latest;
   }
 }

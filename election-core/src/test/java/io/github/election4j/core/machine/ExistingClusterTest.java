@@ -165,7 +165,7 @@ class ExistingClusterTest {
 
       Effect.Call call = a.every(Effect.Call.class).getLast();
       assertEquals("c", call.peer());
-      assertEquals(Optional.of(a.configuration()), BootstrapRules.configurationIn(call.request()));
+      assertEquals(Optional.of(a.configuration()), Configurations.shownIn(call.request()));
       a.step(new Input.PeerReconnected("stranger"));
       assertEquals(List.of(), a.every(Effect.Call.class));
     }

@@ -8,158 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
-import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
-import io.github.election4j.wire.ConfigurationMember;
-import io.github.election4j.wire.Sender;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Design, section 8. Each letter is an address, and the policy is that of {@code a}. */
+/** Design, section 8 rules 2 to 5. */
 @DisplayName("The policy of a replica")
-class ReplicaPolicyTest {
-
-  private static final long SECOND = 1_000_000_000;
-  private static final long STEP = SECOND / 10;
-  private static final long STALENESS = 10 * SECOND;
-  private static final MachineSettings SETTINGS =
-      MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ZERO);
-
-  private final ReplicaPolicy policy =
-      new ReplicaPolicy(member('a'), "the list", STALENESS, SETTINGS);
-
-  /** What the process at an address reports. The others refuse the connection. */
-  private final Map<Character, Report> reports = new HashMap<>();
-
-  private final List<Decision.Action> actions = new ArrayList<>();
-  private String listed = "";
-  private String progress = "";
-  private long now;
-
-  private static Member member(int letter) {
-    return Member.of(Character.toString(letter), Character.toString(letter));
-  }
-
-  private static Sender sender(int letter) {
-    return new Sender(Character.toString(letter), 1, -letter);
-  }
-
-  private void reports(char letter, Report.State state, Optional<Member> leader) {
-    reports.put(letter, new Report(-letter, state, true, 0, Configuration.UNKNOWN_ORIGIN, leader));
-  }
-
-  /** Members in lower case vote, and those in upper case observe. */
-  private static Configuration cluster(String members) {
-    return new Configuration(
-        new ConfigurationId(5, 5),
-        -7,
-        members
-            .chars()
-            .mapToObj(
-                letter -> {
-                  String id = Character.toString(Character.toLowerCase(letter));
-                  return new ConfigurationMember(
-                      id, id, 1, Character.isLowerCase(letter), -id.charAt(0));
-                })
-            .toList());
-  }
-
-  private static NodeStatus without(Configuration configuration) {
-    return new NodeStatus(
-        sender('a'),
-        5,
-        configuration,
-        Optional.empty(),
-        true,
-        false,
-        SETTINGS.timing(),
-        Optional.empty());
-  }
-
-  private static NodeStatus leading(String members, String answering, long nowNanos) {
-    Map<String, NodeStatus.Follower> followers = new HashMap<>();
-    answering
-        .chars()
-        .forEach(
-            letter ->
-                followers.put(Character.toString(letter), new NodeStatus.Follower(nowNanos, true)));
-    return new NodeStatus(
-        sender('a'),
-        5,
-        cluster(members),
-        Optional.of(new Leader("a", "a", 5)),
-        true,
-        false,
-        SETTINGS.timing(),
-        Optional.of(new NodeStatus.Leading(followers, false, false, true, false)));
-  }
-
-  private void pass(long seconds, Function<Long, NodeStatus> status) {
-    for (long end = now + seconds * SECOND; now < end; now += STEP) {
-      review(status.apply(now));
-    }
-  }
-
-  private void review(NodeStatus status) {
-    Decision decision = policy.review(status, false, now);
-    progress = decision.progress();
-    actions.addAll(decision.actions());
-    for (Decision.Action action : decision.actions()) {
-      if (action instanceof Decision.LookUp) {
-        policy.onListed(listed.chars().mapToObj(ReplicaPolicyTest::member).toList(), now + 1);
-      } else if (action instanceof Decision.Ask ask) {
-        char letter = ask.peer().id().charAt(0);
-        policy.onResult(
-            ask.peer(),
-            Optional.ofNullable(reports.get(letter))
-                .map(report -> report.encode(sender(letter), 0)),
-            now + 1);
-      }
-    }
-  }
-
-  private void search(long seconds) {
-    pass(seconds, time -> without(Configuration.NONE));
-  }
-
-  /**
-   * The members that it has last asked for, written as for {@link #cluster}; empty text for none.
-   */
-  private String wanted() {
-    List<ConfigurationMember> members = List.of();
-    for (Decision.Action action : actions) {
-      if (action instanceof Decision.Submit(Input.FoundersChosen chosen)) {
-        members = chosen.founders();
-      } else if (action instanceof Decision.Submit(Input.MembersChosen chosen)) {
-        members = chosen.members();
-      }
-    }
-    StringBuilder text = new StringBuilder();
-    members.forEach(
-        each ->
-            text.append(
-                each.voter() ? each.id().charAt(0) : Character.toUpperCase(each.id().charAt(0))));
-    return text.toString();
-  }
-
-  private long count(Class<? extends Decision.Action> type) {
-    return actions.stream().filter(type::isInstance).count();
-  }
+class ReplicaPolicyTest extends PlayedReplicas {
 
   @Test
   @DisplayName("bootstraps a cluster with all listed processes, and only after the staleness")
@@ -193,7 +57,7 @@ class ReplicaPolicyTest {
   @ParameterizedTest
   @CsvSource({
     "b, until the list names its own address",
-    "abc, for a reply from c",
+    "abc, for a reply from c (connection refused)",
     "'', it is empty"
   })
   @DisplayName("bootstraps none unless it is listed and all answer, and says what it waits for")
@@ -205,6 +69,130 @@ class ReplicaPolicyTest {
 
     assertEquals("", wanted());
     assertTrue(progress.contains(reason), progress);
+  }
+
+  @Test
+  @DisplayName("waits for its own staleness, although a founder with a shorter one is empty")
+  void waitsForAll() {
+    listed = "ab";
+    search(30);
+    long started = now;
+    reports(
+        'b',
+        Report.State.EMPTY,
+        Configuration.UNKNOWN_ORIGIN,
+        Optional.empty(),
+        () -> details(started, false));
+    search(10);
+    assertEquals("", wanted());
+    search(2);
+    assertEquals("aB", wanted());
+  }
+
+  @Test
+  @DisplayName("times a founder itself that reports no uptime")
+  void timesReleasedFounder() {
+    listed = "ab";
+    search(30);
+    reports(
+        'b', Report.State.EMPTY, Configuration.UNKNOWN_ORIGIN, Optional.empty(), Optional::empty);
+    search(10);
+    assertEquals("", wanted());
+    search(3);
+    assertEquals("aB", wanted());
+  }
+
+  @Test
+  @DisplayName("neither proposes nor takes fewer founders than its minimum")
+  void needsFounders() {
+    policy = policy(ReplicaSettings.Source.DNS_NAME, 3);
+    listed = "ab";
+    reports('b', Report.State.EMPTY, Optional.empty());
+    search(30);
+    assertEquals("", wanted());
+    assertTrue(progress.contains("minimumFounders"), progress);
+    assertFalse(
+        policy.accepts(
+            cluster("aB").withId(ConfigurationId.FIRST), "b", without(Configuration.NONE)));
+
+    listed = "abc";
+    reports('c', Report.State.EMPTY, Optional.empty());
+    search(2);
+    assertEquals("abc", wanted());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DNS_NAME, a, true", "DNS_NAME, ab, false", "FIXED_LIST, a, false"})
+  @DisplayName("warns of a cluster of one from a name")
+  void warnsOfClusterOfOne(ReplicaSettings.Source source, String list, boolean warns) {
+    policy = policy(source, 1);
+    listed = list;
+    reports('b', Report.State.EMPTY, Optional.empty());
+    search(13);
+    assertEquals(list.length(), wanted().length());
+    assertEquals(warns, count(Decision.Warn.class) > 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // hours by which the clocks of b and c are ahead of a's, founders, hours of the result
+    "1, 0, abc, 0",
+    "-1, 0, abc, 0",
+    "1, 1, abc, 1",
+    "-1, -1, abc, -1",
+    "1, 0, aB, 0",
+    "-1, 0, aB, -1"
+  })
+  @DisplayName("takes the first term from the median of the founders' clocks, and warns")
+  void takesMedianClock(long ofB, long ofC, String founders, long median) {
+    listed = "abc";
+    long hourMillis = 3_600_000;
+    Map.of('b', ofB, 'c', ofC)
+        .forEach(
+            (letter, hours) ->
+                reports(
+                    letter,
+                    Report.State.STARTING,
+                    Configuration.UNKNOWN_ORIGIN,
+                    Optional.empty(),
+                    () ->
+                        Optional.of(
+                            new ReportDetails(0, 0, wallMillis() + hours * hourMillis, false))));
+    search(1);
+    assertEquals(
+        wallMillis() + median * hourMillis,
+        policy.firstTermMillis(cluster(founders), wallMillis(), now),
+        1);
+    assertEquals(
+        List.of(Caution.Kind.CLOCKS_DIFFER), cautions.stream().map(Caution::kind).toList());
+  }
+
+  @Test
+  @DisplayName("takes a proposal only when it knows the clocks of two other founders")
+  void needsClocks() {
+    listed = "abc";
+    Configuration proposal = cluster("abc").withId(ConfigurationId.FIRST);
+    reports('b', Report.State.EMPTY, Optional.empty());
+    search(1);
+    assertFalse(policy.accepts(proposal, "b", without(Configuration.NONE)));
+    reports('c', Report.State.EMPTY, Optional.empty());
+    search(1);
+    assertTrue(policy.accepts(proposal, "b", without(Configuration.NONE)));
+    assertEquals(List.of(), cautions);
+  }
+
+  @Test
+  @DisplayName("bootstraps with the processes of all partial answers")
+  void bootstrapsFromPartialAnswers() {
+    reports('b', Report.State.EMPTY, Optional.empty());
+    reports('c', Report.State.EMPTY, Optional.empty());
+    for (int round = 0; round < 2; round++) {
+      listed = "ac";
+      search(4);
+      listed = "ab";
+      search(4);
+    }
+    assertEquals("abc", wanted());
   }
 
   @Test
@@ -316,25 +304,15 @@ class ReplicaPolicyTest {
     listed = "ab";
     policy.leave();
 
-    assertFalse(policy.review(without(cluster("aB")), false, now).left());
-    assertTrue(policy.review(without(cluster("aB")), false, now + 4 * SECOND).left());
+    assertFalse(policy.review(without(cluster("aB")), false, 0, now).left());
+    assertTrue(policy.review(without(cluster("aB")), false, 0, now + 4 * SECOND).left());
   }
 
   @Test
   @DisplayName("does nothing while it follows a leader")
   void isIdle() {
-    NodeStatus following =
-        new NodeStatus(
-            sender('a'),
-            5,
-            cluster("abc"),
-            Optional.of(new Leader("b", "b", 5)),
-            true,
-            false,
-            SETTINGS.timing(),
-            Optional.empty());
-
-    Decision decision = policy.review(following, false, now);
+    NodeStatus following = following('b', "abc");
+    Decision decision = policy.review(following, false, 0, now);
 
     assertEquals(List.of(), decision.actions());
     assertFalse(decision.delayNanos().isPresent());

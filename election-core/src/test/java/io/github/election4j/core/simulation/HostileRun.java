@@ -5,6 +5,7 @@
 package io.github.election4j.core.simulation;
 
 import io.github.election4j.Member;
+import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Recovery;
 import io.github.election4j.core.simulation.Attack.Intruder;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
@@ -297,7 +298,7 @@ final class HostileRun extends PlayedCluster {
     void learn(PeerRequest request) {
       remember(requests, request);
       note(request.header().sender(), request.header().term(), request.header().round());
-      configurationIn(request).ifPresent(seen -> remember(configurations, seen));
+      Configurations.shownIn(request).ifPresent(seen -> remember(configurations, seen));
     }
 
     void learn(PeerReply reply) {
@@ -318,15 +319,6 @@ final class HostileRun extends PlayedCluster {
         all.removeFirst();
       }
       all.add(one);
-    }
-
-    private static Optional<Configuration> configurationIn(PeerRequest request) {
-      return switch (request) {
-        case PeerRequest.PreVoteRequest preVote -> Optional.of(preVote.configuration());
-        case PeerRequest.VoteRequest vote -> Optional.of(vote.configuration());
-        case PeerRequest.Heartbeat heartbeat -> heartbeat.configuration();
-        case PeerRequest.TimeoutNow ignored -> Optional.empty();
-      };
     }
 
     PeerRequest request(Sender self) {

@@ -88,6 +88,7 @@ public enum Invariant {
   COPY_ENDS(
       "Of two processes on copies of a state directory that members can tell apart, one ends"),
   LEADER_IN_TIME("When faults stop, all nodes follow one active leader within a bounded time"),
+  APPLICATIONS_STAY_APART("No replica takes the configuration of another application's cluster"),
   ACTIVE_TERMS_RISE(
       "Each active leader of replicas has a higher term than all before, also of earlier clusters"),
   ORDERLY_GAP_IS_SHORT(

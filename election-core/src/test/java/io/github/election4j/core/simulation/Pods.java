@@ -8,12 +8,12 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.core.simulation.ReplicaHosts.Replica;
+import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
 
 /**
  * The pods of a deployment, and its controller. A pod has an address, is listed from before its
@@ -27,6 +27,8 @@ final class Pods {
   private final Timeline timeline;
   private final RandomGenerator random;
   private final ReplicaHosts hosts;
+  private final Site site;
+  private final int application;
   private final StaleList list;
   private final BiConsumer<Pod, ElectionEvent> events;
   private final List<Pod> pods = new ArrayList<>();
@@ -38,10 +40,11 @@ final class Pods {
   final class Pod {
     final int host;
     final String id;
-    private final int ofRevision = revision;
+    private int ofRevision = revision;
     private Optional<Replica> process = Optional.empty();
     private boolean terminating;
     private boolean ready;
+    private boolean pinned;
 
     private Pod(int host) {
       this.host = host;
@@ -52,17 +55,38 @@ final class Pods {
       return process;
     }
 
+    /** Lets this pod count as one of the next rolling update, which then keeps it. */
+    void pin() {
+      pinned = true;
+    }
+
+    Configuration configuration() {
+      return process
+          .map(running -> running.view().cluster().configuration())
+          .orElse(Configuration.NONE);
+    }
+
     private void startAfter(long nanos) {
       timeline.after(
           nanos,
           () -> {
             if (!terminating && process.isEmpty()) {
-              hosts.trace(id, "starts");
-              process =
-                  Optional.of(
-                      hosts.start(host, list.newClient(host), event -> events.accept(this, event)));
+              hosts.trace(id, "starts in application " + application);
+              process = Optional.of(hosts.start(launch()));
             }
           });
+    }
+
+    private ReplicaHosts.Launch launch() {
+      boolean fresher = plan.has(ReplicaPlan.Quirk.MIXED_STALENESS) && random.nextBoolean();
+      long stalenessNanos = plan.stalenessNanos() / (fresher ? 5 : 1);
+      return new ReplicaHosts.Launch(
+          host,
+          application,
+          plan.settingsOf(hosts.memberAt(host), stalenessNanos),
+          site.wallOffsetNanos(host),
+          list.newClient(host, stalenessNanos),
+          event -> events.accept(this, event));
     }
 
     /** A process is ready from when it has first been a member with a leader. */
@@ -115,22 +139,19 @@ final class Pods {
       kill(false);
       if (pods.remove(this)) {
         hosts.trace(id, "is removed");
+        site.addresses().release(host);
         publish();
       }
     }
   }
 
-  Pods(
-      ReplicaPlan plan,
-      Timeline timeline,
-      RandomGenerator random,
-      ReplicaHosts hosts,
-      StaleList list,
-      BiConsumer<Pod, ElectionEvent> events) {
-    this.plan = plan;
-    this.timeline = timeline;
-    this.random = random;
-    this.hosts = hosts;
+  Pods(Site site, int application, StaleList list, BiConsumer<Pod, ElectionEvent> events) {
+    this.site = site;
+    this.application = application;
+    plan = site.plan();
+    timeline = site.timeline();
+    random = site.random();
+    hosts = site.hosts();
     this.list = list;
     this.events = events;
     timeline.after(0, this::reconcile);
@@ -146,13 +167,31 @@ final class Pods {
 
   void roll(int maxSurge) {
     revision++;
+    for (Pod pod : pods) {
+      pod.ofRevision = pod.pinned ? revision : pod.ofRevision;
+      pod.pinned = false;
+    }
     surge = maxSurge;
+  }
+
+  /** Removes all pods at once, and returns their hosts. */
+  List<Integer> removeAll() {
+    List<Integer> freed = pods.stream().map(pod -> pod.host).toList();
+    wanted = 0;
+    all()
+        .forEach(
+            pod -> {
+              pod.terminating = true;
+              pod.remove();
+            });
+    return freed;
   }
 
   /** Whether the wanted number of pods run, and no rolling update can go on. */
   boolean areSettled() {
     boolean rolls =
-        wanted < plan.hosts() && pods.stream().anyMatch(pod -> pod.ofRevision != revision);
+        !site.addresses().isExhausted()
+            && pods.stream().anyMatch(pod -> pod.ofRevision != revision);
     return !rolls
         && pods.size() == wanted
         && pods.stream().allMatch(pod -> pod.process.isPresent() && !pod.terminating);
@@ -164,7 +203,7 @@ final class Pods {
     List<Pod> live = pods.stream().filter(pod -> !pod.terminating).toList();
     List<Pod> current = live.stream().filter(pod -> pod.ofRevision == revision).toList();
     int room = Math.min(wanted - current.size(), wanted + surge - live.size());
-    for (int i = 0; i < room && pods.size() < plan.hosts(); i++) {
+    for (int i = 0; i < room; i++) {
       create();
     }
     List<Pod> ready = new ArrayList<>(live.stream().filter(Pod::isReady).toList());
@@ -187,28 +226,29 @@ final class Pods {
   }
 
   private void create() {
-    List<Integer> free =
-        IntStream.range(0, plan.hosts())
-            .filter(host -> pods.stream().noneMatch(pod -> pod.host == host))
-            .boxed()
-            .toList();
-    createAt(free.get(random.nextInt(free.size())));
-  }
-
-  /** Scales up by one pod at an address, if that is free. */
-  void addAt(int host) {
-    if (wanted < Math.min(plan.hosts(), ReplicaPlan.MAX_REPLICAS)
-        && pods.stream().noneMatch(pod -> pod.host == host)) {
-      wanted++;
-      createAt(host);
+    List<Integer> free = site.addresses().freeFor(application);
+    if (!free.isEmpty()) {
+      createAt(free.get(random.nextInt(free.size())));
     }
   }
 
-  private void createAt(int host) {
+  /** Scales up by one pod at an address, if that is free. */
+  Optional<Pod> addAt(int host) {
+    if (wanted >= ReplicaPlan.MAX_REPLICAS
+        || !site.addresses().freeFor(application).contains(host)) {
+      return Optional.empty();
+    }
+    wanted++;
+    return Optional.of(createAt(host));
+  }
+
+  private Pod createAt(int host) {
     Pod pod = new Pod(host);
     pods.add(pod);
+    site.addresses().take(host, application);
     publish();
     pod.startAfter(random.nextLong(1, 500) * MILLISECOND);
+    return pod;
   }
 
   private void publish() {

@@ -7,6 +7,7 @@ package io.github.election4j.core.simulation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.replicas.ReplicaSettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -14,7 +15,8 @@ import java.util.function.Supplier;
 
 /**
  * The machines under an {@link Orchestrator}: those of the simulation of messages, or of bytes.
- * They check that no two leases overlap. Each runs one process at a time, at one address.
+ * They check that no two leases of one application overlap. Each runs one process at a time, at one
+ * address.
  */
 public interface ReplicaHosts {
 
@@ -39,10 +41,22 @@ public interface ReplicaHosts {
     void kill(boolean powerLoss);
   }
 
+  /**
+   * What a process is started with.
+   *
+   * @param wallOffsetNanos how far its wall clock is ahead
+   */
+  record Launch(
+      int host,
+      int application,
+      ReplicaSettings settings,
+      long wallOffsetNanos,
+      Supplier<CompletableFuture<List<Member>>> lookup,
+      Consumer<ElectionEvent> events) {}
+
   Member memberAt(int host);
 
-  Replica start(
-      int host, Supplier<CompletableFuture<List<Member>>> lookup, Consumer<ElectionEvent> events);
+  Replica start(Launch launch);
 
   /** Lets nothing pass between two hosts. */
   void cut(int one, int other, long nanos);

@@ -12,24 +12,30 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.replicas.ReplicaPolicy;
+import io.github.election4j.core.replicas.ReplicaSettings;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
  * What a seed fixes before a run of replicas begins.
  *
  * @param hosts the number of addresses. With few of them, new processes reuse addresses at once
+ * @param applications how many share the addresses, all with the same group
  * @param source what kind of list the replicas have
+ * @param stalenessNanos the longest of any process
  * @param faults the kinds that may happen. A subset lets rare kinds meet more often
  */
 public record ReplicaPlan(
     int hosts,
+    int applications,
     Source source,
     long stalenessNanos,
+    Set<Quirk> quirks,
     List<Fault> faults,
     long maxFaultGapNanos,
     ElectionSettings settings,
@@ -51,6 +57,21 @@ public record ReplicaPlan(
     LYING
   }
 
+  /** What is so for a whole run. */
+  public enum Quirk {
+    /** Some processes have a fifth of the staleness, and lists that are so fresh. */
+    MIXED_STALENESS,
+
+    /** The wall clock of one host is wrong by an hour. */
+    WRONG_CLOCK,
+
+    /** A cluster needs two founders. */
+    TWO_FOUNDERS,
+
+    /** Addresses pass to the other application and back at once, which breaks an assumption. */
+    ADDRESSES_RETURN
+  }
+
   /** What the platform, or chance, does to the pods. */
   public enum Fault {
     SCALE,
@@ -61,6 +82,12 @@ public record ReplicaPlan(
      * those.
      */
     REUSE_ADDRESSES,
+    /** The same, while the lowest address has a pod that has been cut off since its start. */
+    STRAND,
+
+    /** Lets the pods of two applications take each other's addresses, twice. */
+    SWAP_ADDRESSES,
+
     SCALE_TO_ZERO,
     /** Kills a process, which starts again at its address. */
     KILL,
@@ -73,7 +100,10 @@ public record ReplicaPlan(
     PAUSE,
     INELIGIBLE,
     /** Lookups fail, or return nothing. */
-    BREAK_LOOKUPS
+    BREAK_LOOKUPS,
+
+    /** The name answers with the caller alone. Only with {@link Quirk#TWO_FOUNDERS}. */
+    LIST_CALLER_ALONE
   }
 
   private static final List<Fault> ORDERLY = List.of(Fault.SCALE, Fault.ROLL);
@@ -87,24 +117,38 @@ public record ReplicaPlan(
         faults.add(fault);
       }
     }
-    int[] hosts = {4, 7, MAX_REPLICAS + 4};
+    int applications = fixed || random.nextBoolean() ? 1 : 2;
+    Set<Quirk> quirks = EnumSet.noneOf(Quirk.class);
+    for (Quirk quirk : Quirk.values()) {
+      if (random.nextInt(4) == 0 && (quirk == Quirk.WRONG_CLOCK || !(fixed || orderly))) {
+        quirks.add(quirk);
+      }
+    }
+    if (applications == 1) {
+      quirks.remove(Quirk.ADDRESSES_RETURN);
+    }
+    int[] hosts = {4 + applications - 1, 7, MAX_REPLICAS + 4};
     return new ReplicaPlan(
         fixed ? random.nextInt(1, 7) : hosts[random.nextInt(hosts.length)],
+        applications,
         fixed ? Source.FIXED : Source.NAME,
         fixed ? 0 : random.nextLong(SECOND, 5 * SECOND),
+        quirks,
         List.copyOf(faults),
         random.nextLong(500, 8_000) * MILLISECOND,
         settings(!orderly && random.nextInt(4) == 0),
         Duration.ofMillis(random.nextBoolean() ? 150 : 1_200));
   }
 
-  /** Partitions that last, and a list that hides the other side. */
-  public static ReplicaPlan lying() {
+  /** One application with seven addresses, for tests that choose the rest. */
+  public static ReplicaPlan of(Source source, long stalenessNanos, Set<Quirk> quirks, Fault fault) {
     return new ReplicaPlan(
         7,
-        Source.LYING,
-        SECOND,
-        List.of(Fault.PARTITION),
+        1,
+        source,
+        stalenessNanos,
+        quirks,
+        List.of(fault),
         SECOND,
         settings(false),
         Duration.ofMillis(150));
@@ -127,7 +171,7 @@ public record ReplicaPlan(
 
   /** Whether nothing fails, so that the cluster must never be without a leader for long. */
   boolean isOrderly() {
-    return faults.equals(ORDERLY);
+    return ORDERLY.containsAll(faults);
   }
 
   public MachineSettings machineSettings() {
@@ -135,8 +179,29 @@ public record ReplicaPlan(
         settings, StartOptions.DEFAULTS.withStretchUpTo(stretchUpTo));
   }
 
-  public ReplicaPolicy newPolicy(Member self) {
-    return new ReplicaPolicy(self, "the list", stalenessNanos, machineSettings());
+  boolean has(Quirk quirk) {
+    return quirks.contains(quirk);
+  }
+
+  /** A process in the other application's cluster may lead it, beside the leader of its own. */
+  public boolean demandsExclusivity() {
+    return !has(Quirk.ADDRESSES_RETURN);
+  }
+
+  int minimumFounders() {
+    return has(Quirk.TWO_FOUNDERS) ? 2 : 1;
+  }
+
+  ReplicaSettings settingsOf(Member self, long ownStalenessNanos) {
+    return new ReplicaSettings(
+        self,
+        source == Source.FIXED
+            ? ReplicaSettings.Source.FIXED_LIST
+            : ReplicaSettings.Source.DNS_NAME,
+        "the list",
+        ownStalenessNanos,
+        minimumFounders(),
+        machineSettings());
   }
 
   /** A clock at the bound of the drift, which may overflow during the run. */
@@ -148,11 +213,13 @@ public record ReplicaPlan(
 
   @Override
   public String toString() {
-    return "%d hosts, %s list, staleness %d ms, refusedMeansDead %s, stretch up to %s, faults %s"
+    return "%d hosts, %d applications, %s list, staleness %d ms, %s, refusedMeansDead %s, stretch up to %s, faults %s"
         .formatted(
             hosts,
+            applications,
             source,
             stalenessNanos / MILLISECOND,
+            quirks,
             settings.lease().refusedMeansDead(),
             stretchUpTo,
             faults);

@@ -6,7 +6,6 @@ package io.github.election4j.core.simulation;
 
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
-import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.spi.ReplicaList;
@@ -33,7 +32,9 @@ final class ReplicaRun implements Run, ReplicaHosts {
   final ReplicaPlan plan;
   final SplittableRandom random;
   final List<NodeClock> clocks;
-  final Exclusivity exclusivity;
+
+  /** One for each application. */
+  final List<Exclusivity> exclusivities;
 
   private final Timeline timeline = new Timeline();
   private final Roster roster;
@@ -55,7 +56,10 @@ final class ReplicaRun implements Run, ReplicaHosts {
     random = new SplittableRandom(seed).split();
     clocks = Stream.generate(() -> ReplicaPlan.newClock(random)).limit(plan.hosts()).toList();
     roster = new Roster(IntStream.range(0, plan.hosts()).mapToObj(this::memberAt).toList());
-    exclusivity = new Exclusivity(roster, timeline, clocks, true);
+    exclusivities =
+        Stream.generate(() -> new Exclusivity(roster, timeline, clocks, plan.demandsExclusivity()))
+            .limit(plan.applications())
+            .toList();
     clocks.forEach(clock -> processes.add(Optional.empty()));
     cutUntil = new long[plan.hosts()][plan.hosts()];
     lossOdds = plan.isOrderly() || random.nextBoolean() ? Integer.MAX_VALUE : 30;
@@ -64,12 +68,21 @@ final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public void run() {
+    runSilently(orchestrator::run);
+  }
+
+  /** Lets a script act on the first application, in place of the random faults. */
+  void play(Consumer<Application> script) {
+    runSilently(() -> script.accept(orchestrator.firstApplication()));
+  }
+
+  private static void runSilently(Runnable steps) {
     // On a thread of its own, because nothing ends the silence of a thread.
     CompletableFuture<Void> done =
         CompletableFuture.runAsync(
             () -> {
               MemberLog.silenceCurrentThread();
-              orchestrator.run();
+              steps.run();
             },
             task -> Thread.ofPlatform().start(task));
     try {
@@ -106,10 +119,9 @@ final class ReplicaRun implements Run, ReplicaHosts {
   }
 
   @Override
-  public Replica start(
-      int host, Supplier<CompletableFuture<List<Member>>> lookup, Consumer<ElectionEvent> events) {
-    SimulatedReplica replica = new SimulatedReplica(this, host, lookup, events);
-    processes.set(host, Optional.of(replica));
+  public Replica start(Launch launch) {
+    SimulatedReplica replica = new SimulatedReplica(this, launch);
+    processes.set(launch.host(), Optional.of(replica));
     replica.start();
     return replica;
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -47,11 +48,42 @@ class ReplicaSimulationTest {
   }
 
   @Test
+  @DisplayName("are admitted at once in a rolling update, however stale their lists are")
+  void rollQuickly() {
+    ReplicaPlan plan =
+        ReplicaPlan.of(
+            ReplicaPlan.Source.NAME, 70 * Nanos.SECOND, Set.of(), ReplicaPlan.Fault.ROLL);
+    for (long seed = 1; seed <= 3; seed++) {
+      ReplicaRun run = new ReplicaRun(plan, seed);
+      run.play(
+          application -> {
+            application.pods.scale(3);
+            run.timeline().runUntil(160 * Nanos.SECOND);
+            assertTrue(application.areMembersRight(), run::report);
+            application.watchGaps();
+            application.pods.roll(1);
+            // Each pod takes up to half a second to start, and as long to close.
+            run.timeline().runUntil(run.timeline().now() + 4 * Nanos.SECOND);
+            assertTrue(application.areMembersRight(), run::report);
+          });
+    }
+  }
+
+  @Test
   @DisplayName("have two leaders if the list hides the other side of a partition")
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)
-            .mapToObj(seed -> new ReplicaRun(ReplicaPlan.lying(), seed).violation())
+            .mapToObj(
+                seed ->
+                    new ReplicaRun(
+                            ReplicaPlan.of(
+                                ReplicaPlan.Source.LYING,
+                                Nanos.SECOND,
+                                Set.of(),
+                                ReplicaPlan.Fault.PARTITION),
+                            seed)
+                        .violation())
             .anyMatch(
                 found ->
                     found

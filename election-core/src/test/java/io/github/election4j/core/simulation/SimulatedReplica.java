@@ -26,6 +26,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.LeaseMargin;
 import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.runtime.ReplicaDriver;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
@@ -39,18 +40,17 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** One process of a {@link ReplicaRun}: the real machine, driver, policy and close. */
 final class SimulatedReplica implements ReplicaHosts.Replica {
 
   private final ReplicaRun run;
   private final int host;
+  private final Exclusivity exclusivity;
   private final SimulatedPlatform platform;
   private final MachineSettings settings;
   private final PublishedView view;
@@ -62,15 +62,13 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   private boolean listening = true;
 
-  SimulatedReplica(
-      ReplicaRun run,
-      int host,
-      Supplier<CompletableFuture<List<Member>>> lookup,
-      Consumer<ElectionEvent> events) {
+  SimulatedReplica(ReplicaRun run, ReplicaHosts.Launch launch) {
     this.run = run;
-    this.host = host;
+    host = launch.host();
+    exclusivity = run.exclusivities.get(launch.application());
     Member self = run.memberAt(host);
     platform = new SimulatedPlatform(run.timeline(), run.clocks.get(host), run.random.split());
+    platform.jumpWallClock(launch.wallOffsetNanos());
     settings = run.plan.machineSettings();
     NodeIdentity identity =
         NodeIdentity.ofReplica(self, platform.wallTime().toEpochMilli(), platform.nextSecret());
@@ -94,7 +92,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
             wire,
             record -> CompletableFuture.completedFuture(0L),
             (task, leadership, onEnd) -> new Task(onEnd),
-            (at, event, beforeListener) -> onEvent(event, events),
+            (at, event, beforeListener) -> onEvent(event, launch.events()),
             monitor,
             () -> {});
     Environment environment = Environment.start(platform);
@@ -102,9 +100,9 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     handler = new PeerHandler(driver, run.plan.settings(), monitor, log);
     replica =
         new ReplicaDriver(
-            run.plan.newPolicy(self),
+            new ReplicaPolicy(launch.settings()),
             environment,
-            new ReplicaDriver.Parts(driver, view, wire, log, lookup));
+            new ReplicaDriver.Parts(driver, view, wire, log, launch.lookup()));
     driver.setSteering(replica);
     monitor.setReplica(replica::progress);
   }
@@ -142,8 +140,8 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   private void check() {
     NodeView now = view.current();
     try {
-      run.exclusivity.leaseEnds().shows(host, now.term(), now.lease(), settings);
-      run.exclusivity.shows(host, new Exclusivity.Shown(now.term(), true, now.lease()));
+      exclusivity.leaseEnds().shows(host, now.term(), now.lease(), settings);
+      exclusivity.shows(host, new Exclusivity.Shown(now.term(), true, now.lease()));
     } catch (Violation overlap) {
       run.timeline().fail(overlap);
     }
@@ -204,7 +202,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   public void kill(boolean powerLoss) {
     listening = false;
     platform.kill();
-    run.exclusivity.crashed(host);
+    exclusivity.crashed(host);
   }
 
   /** A task that takes a moment to end. */
@@ -248,7 +246,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     @SuppressWarnings("FutureReturnValueIgnored") // The receiver takes the failure.
     public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
       if (request instanceof PeerRequest.TimeoutNow handOver) {
-        run.exclusivity.leaseEnds().released(host, handOver.release().term());
+        exclusivity.leaseEnds().released(host, handOver.release().term());
       }
       CompletableFuture<Runnable> result = new CompletableFuture<>();
       result.thenAccept(platform::run);

@@ -29,13 +29,14 @@ final class StaleList {
   private final NavigableMap<Long, List<Integer>> history = new TreeMap<>();
 
   private long brokenUntil;
+  private long callerAloneUntil;
   private Set<Integer> cutOff = Set.of();
 
-  StaleList(ReplicaPlan plan, Timeline timeline, RandomGenerator random, ReplicaHosts hosts) {
-    this.plan = plan;
-    this.timeline = timeline;
-    this.random = random;
-    this.hosts = hosts;
+  StaleList(Site site) {
+    plan = site.plan();
+    timeline = site.timeline();
+    random = site.random();
+    hosts = site.hosts();
     history.put(Long.MIN_VALUE, List.of());
   }
 
@@ -47,6 +48,10 @@ final class StaleList {
     brokenUntil = Math.max(brokenUntil, timeline.now() + nanos);
   }
 
+  void listCallerAloneFor(long nanos) {
+    callerAloneUntil = Math.max(callerAloneUntil, timeline.now() + nanos);
+  }
+
   /** Only a list that lies depends on partitions. */
   void onPartition(Set<Integer> inside) {
     cutOff = inside;
@@ -55,11 +60,10 @@ final class StaleList {
   /**
    * The lookups of one process, whose cache is current, as old as it may be, or anything between.
    */
-  Supplier<CompletableFuture<List<Member>>> newClient(int host) {
+  Supplier<CompletableFuture<List<Member>>> newClient(int host, long stalenessNanos) {
     int cache = random.nextInt(3);
     return () -> {
-      long age =
-          cache == 2 ? random.nextLong(plan.stalenessNanos() + 1) : cache * plan.stalenessNanos();
+      long age = cache == 2 ? random.nextLong(stalenessNanos + 1) : cache * stalenessNanos;
       List<Member> answer =
           listedAt(timeline.now() - age, host).stream().map(hosts::memberAt).toList();
       CompletableFuture<List<Member>> result = new CompletableFuture<>();
@@ -81,6 +85,9 @@ final class StaleList {
   }
 
   private List<Integer> listedAt(long time, int caller) {
+    if (timeline.now() < callerAloneUntil) {
+      return List.of(caller);
+    }
     List<Integer> listed = history.floorEntry(time).getValue();
     return switch (plan.source()) {
       case NAME -> listed;

@@ -1,0 +1,29 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+/** A danger that a replica with a cluster knows of. It is reported for as long as it lasts. */
+public record Caution(Kind kind, String message) {
+
+  /** A replica has at most one caution of each kind at a time. */
+  public enum Kind {
+    /** The leader's list has omitted a member for the staleness. */
+    UNLISTED_MEMBER("unlisted-member"),
+
+    /** The wall clock of another replica differs from this one's. */
+    CLOCKS_DIFFER("clocks-differ");
+
+    private final String key;
+
+    Kind(String key) {
+      this.key = key;
+    }
+
+    /** The name in reports to operators. Scripts depend on it. */
+    public String key() {
+      return key;
+    }
+  }
+}

@@ -1,0 +1,54 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import io.github.election4j.wire.ReplyHeader.LeaderHint;
+import io.github.election4j.wire.WireLimits;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The part of a {@link Report} by which the caller checks its assumptions. The released reply has
+ * no field for it, so it travels as text in the leader hint, which a report does not otherwise use.
+ *
+ * @param uptimeNanos how long the replica has been at its address, by its own clock
+ * @param identityNanos how long it has had its present identity
+ * @param wallMillis its wall clock
+ * @param listsBoth whether its latest lookup names both it and the caller
+ */
+record ReportDetails(long uptimeNanos, long identityNanos, long wallMillis, boolean listsBoth) {
+
+  private static final long MILLISECOND = 1_000_000;
+
+  /** Twelve digits of milliseconds are 31 years, and cannot overflow as nanoseconds. */
+  private static final Pattern TEXT =
+      Pattern.compile("(\\d{1,12})\\.(\\d{1,12})\\.(\\d{1,9})(\\..*)?");
+
+  private static final int LISTS_BOTH = 1;
+
+  LeaderHint encode() {
+    return new LeaderHint(
+        Math.clamp(wallMillis, 0, WireLimits.MAX_TERM),
+        uptimeNanos / MILLISECOND
+            + "."
+            + identityNanos / MILLISECOND
+            + "."
+            + (listsBoth ? LISTS_BOTH : 0));
+  }
+
+  /** Ignores further fields and flags, which a later release may send. */
+  static Optional<ReportDetails> decode(LeaderHint hint) {
+    Matcher fields = TEXT.matcher(hint.id());
+    return fields.matches()
+        ? Optional.of(
+            new ReportDetails(
+                Long.parseLong(fields.group(1)) * MILLISECOND,
+                Long.parseLong(fields.group(2)) * MILLISECOND,
+                hint.term(),
+                (Integer.parseInt(fields.group(3)) & LISTS_BOTH) != 0))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,119 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.List;
+import java.util.Optional;
+
+/** What a replica does while it follows no leader: it looks for one, or bootstraps a cluster. */
+final class Search {
+
+  /** A list of founders that has not elected by then is dropped. One of them has probably ended. */
+  private static final long MAX_PROPOSAL_NANOS = 10_000_000_000L;
+
+  private final ReplicaSettings settings;
+  private final ReplicaState state;
+  private final AddressBook book;
+  private final Lookups lookups;
+  private final Inquiries inquiries;
+  private final OwnClusters clusters;
+  private final ReplicaBootstrap bootstrap;
+
+  Search(
+      ReplicaSettings settings,
+      ReplicaState state,
+      AddressBook book,
+      Lookups lookups,
+      Inquiries inquiries,
+      OwnClusters clusters) {
+    this.settings = settings;
+    this.state = state;
+    this.book = book;
+    this.lookups = lookups;
+    this.inquiries = inquiries;
+    this.clusters = clusters;
+    bootstrap = new ReplicaBootstrap(book, settings);
+  }
+
+  void review(Review review) {
+    NodeStatus status = review.status;
+    Optional<Address> leader = clusters.leader(review);
+    inquiries.ask(leader.or(() -> clusters.listedLeader(review)).stream().toList(), review);
+    boolean leaderless = status.hasCluster() && status.leader().isEmpty();
+    if (leaderless && !state.isLeaving() && !state.isLeaderlessForLong(review)) {
+      return;
+    }
+    boolean proposer = !status.hasCluster() && !state.isLeaving() && bootstrap.isProposer();
+    lookups.lookUpEvery(
+        proposer && bootstrap.needsLookup(review.nowNanos)
+            ? Lookups.URGENT_INTERVAL_NANOS
+            : Lookups.INTERVAL_NANOS,
+        review);
+    if (leaderless) {
+      inquiries.ask(LostMajority.needed(status).stream().map(book::of).toList(), review);
+    }
+    if (leader.isEmpty() && proposer) {
+      inquiries.ask(book.listed(), review);
+    } else if (leader.isEmpty()) {
+      inquiries.search(review);
+    }
+    if (!status.hasCluster()) {
+      propose(proposer, review);
+    }
+  }
+
+  private void propose(boolean proposer, Review review) {
+    List<ConfigurationMember> founders = proposer ? bootstrap.founders(review.nowNanos) : List.of();
+    if (!founders.isEmpty()) {
+      review.submit(new Input.FoundersChosen(founders));
+    } else if (review.status.isBootstrapping()
+        && review.nowNanos - state.originSinceNanos() > MAX_PROPOSAL_NANOS) {
+      review.submit(new Input.FoundersChosen(List.of()));
+    }
+    if (founders.size() == 1
+        && !review.status.isBootstrapping()
+        && settings.source() == ReplicaSettings.Source.DNS_NAME) {
+      review.add(
+          new Decision.Warn(
+              "cluster of one",
+              "This replica bootstraps a cluster of one, because %s has no other address. If other replicas run, the name hides them, and each will lead. Set minimumFounders (--minimum-founders) to 2 unless one replica is intended."
+                  .formatted(settings.listName())));
+    }
+  }
+
+  /** Whether a replica without a cluster may take a configuration that records its identity. */
+  boolean accepts(Configuration shown, String sender, NodeStatus status) {
+    return shown.origin() == status.configuration().origin()
+        || clusters.accepts(shown.origin(), status)
+        || (shown.id().version() == ConfigurationId.FIRST.version()
+            && bootstrap.accepts(shown, sender));
+  }
+
+  /** What a replica that is no member waits for. */
+  String progress(Review review) {
+    Optional<Address> leader = clusters.leader(review);
+    if (leader.isPresent()) {
+      String name = leader.get().member.address();
+      return leader.get().report().filter(report -> report.state() == Report.State.FULL).isPresent()
+          ? "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
+              .formatted(name, MemberChoice.MAX_MEMBERS)
+          : "This replica waits to be admitted by the leader at %s, whose list must name %s."
+              .formatted(name, book.self().member.address());
+    }
+    if (lookups.failure().isPresent()) {
+      return "This replica has found no cluster, and cannot use %s: %s."
+          .formatted(settings.listName(), lookups.failure().get());
+    }
+    return "This replica has found no leader among the addresses of %s. To bootstrap a cluster it waits %s."
+        .formatted(
+            settings.listName(),
+            bootstrap.obstacle(review.nowNanos).orElse("for the first election"));
+  }
+}

@@ -1,0 +1,197 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Design, section 8 rule 7. */
+@DisplayName("Beside another application, a replica")
+class ApplicationsTest extends PlayedReplicas {
+
+  private static final long OTHER = -8;
+
+  private void leads(char letter, long origin, Supplier<Optional<ReportDetails>> details) {
+    reports(letter, Report.State.IN_CLUSTER, origin, Optional.of(member(letter)), details);
+  }
+
+  /** Whether it has asked to join, which must agree with whether it would take a configuration. */
+  private boolean joins(char leader) {
+    boolean asks = sentTo(leader).stream().anyMatch(Inquiry::wantsMembership);
+    assertEquals(
+        asks, policy.accepts(cluster("A" + leader), "" + leader, without(Configuration.NONE)));
+    return asks;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // list, uptime of the leader b in seconds, whether b's list names both, result
+    "b, 60, false, true",
+    "ab, 1, true, true",
+    "ab, 1, false, false",
+    "b, 1, true, false",
+    "ac, 60, true, false"
+  })
+  @DisplayName("joins by a listed process that has run for the staleness, or whose list agrees")
+  void joinsOnEvidence(String list, long uptime, boolean listsBoth, boolean joins) {
+    listed = list;
+    leads('b', ORIGIN, () -> details(-uptime * SECOND, listsBoth));
+    calls('b', true, false, without(Configuration.NONE));
+    search(1);
+    assertEquals(joins, joins('b'));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, true", "1, false"})
+  @DisplayName("follows only a process of its own application to a leader that its list lacks")
+  void followsOwnMember(long uptime, boolean joins) {
+    listed = "b";
+    reports(
+        'b',
+        Report.State.IN_CLUSTER,
+        ORIGIN,
+        Optional.of(member('z')),
+        () -> details(-uptime * SECOND, false));
+    leads('z', ORIGIN, () -> details(-HOUR, true));
+    search(1);
+    assertEquals(joins, joins('z'));
+  }
+
+  @Test
+  @DisplayName("joins at once by a listed process that reports no uptime")
+  void joinsReleasedCluster() {
+    listed = "b";
+    leads('b', ORIGIN, Optional::empty);
+    search(1);
+    assertTrue(joins('b'));
+  }
+
+  @Test
+  @DisplayName("takes no proposal from a process that its list does not name")
+  void refusesUnlistedProposer() {
+    listed = "ab";
+    reports('b', Report.State.EMPTY, Optional.empty());
+    search(1);
+    Configuration proposal = cluster("aB").withId(ConfigurationId.FIRST);
+    assertTrue(policy.accepts(proposal, "b", without(Configuration.NONE)));
+    assertFalse(policy.accepts(proposal, "z", without(Configuration.NONE)));
+  }
+
+  @Test
+  @DisplayName("makes no founder of a process at an address that its list has dropped")
+  void foundsWithoutDroppedAddress() {
+    listed = "ab";
+    search(20);
+    long started = now;
+    reports(
+        'b',
+        Report.State.EMPTY,
+        Configuration.UNKNOWN_ORIGIN,
+        Optional.empty(),
+        () -> details(started, false));
+    search(9);
+    listed = "a";
+    search(9);
+    assertEquals("", wanted());
+    search(4);
+    assertEquals("a", wanted());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // list, uptime of c in seconds, whether it asks to join, wanted
+    "abc, 60, true, aBC",
+    "abc, 60, false, ''",
+    "ab, 1, true, aBC",
+    "ab, 60, true, ''"
+  })
+  @DisplayName("admits a process that asks to join, and that its list names or cannot name yet")
+  void admits(String list, long uptime, boolean asks, String wanted) {
+    listed = list;
+    reports(
+        'c',
+        Report.State.STARTING,
+        Configuration.UNKNOWN_ORIGIN,
+        Optional.empty(),
+        () -> details(-uptime * SECOND, false));
+    pass(1, time -> leading("aB", "", time));
+    calls('c', asks, false, leading("aB", "", now));
+    pass(1, time -> leading("aB", "", time));
+    assertEquals(wanted, wanted());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abcz, true", "abc, false"})
+  @DisplayName("gives its cluster up only for one at an address that its list still names")
+  void yieldsToOwnCluster(String later, boolean resigns) {
+    listed = "abcz";
+    pass(2, time -> leading("abc", "bc", time));
+    long started = now;
+    leads('z', OTHER, () -> details(started, false));
+    pass(9, time -> leading("abc", "bc", time));
+    Decision.Action resign = new Decision.Submit(new Input.ResignRequested(Optional.empty()));
+    assertFalse(actions.contains(resign));
+
+    listed = later;
+    pass(20, time -> leading("abc", "bc", time));
+    assertEquals(resigns, actions.contains(resign));
+  }
+
+  @Test
+  @DisplayName("does not ask the addresses of its start when it becomes the leader")
+  void forgetsFirstList() {
+    listed = "abcz";
+    search(1);
+    pass(60, time -> following('b', "abc"));
+    actions.clear();
+    listed = "abc";
+    pass(5, time -> leading("abc", "bc", time));
+    assertEquals(List.of(), sentTo('z'));
+  }
+
+  @Test
+  @DisplayName("tells the members that its list omits, and reports them")
+  void tellsUnlistedMembers() {
+    listed = "ay";
+    pass(9, time -> leading("abc", "bc", time));
+    assertEquals(List.of(), cautions);
+    pass(3, time -> leading("abc", "bc", time));
+    assertTrue(sentTo('b').getLast().calleeUnlisted());
+    assertEquals(Caution.Kind.UNLISTED_MEMBER, cautions.getFirst().kind());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // list, whether the leader's list omits it, result
+    "ay, true, true",
+    "ay, false, false",
+    "abc, true, false",
+    "y, true, false",
+    "a, true, false"
+  })
+  @DisplayName("leaves a cluster if both lists show that it is another's, and says so")
+  void leavesOtherCluster(String list, boolean unlisted, boolean leaves) {
+    listed = list;
+    leads('b', ORIGIN, () -> details(-HOUR, false));
+    for (int second = 0; second < 3; second++) {
+      calls('b', true, unlisted, following('b', "abc"));
+      pass(1, time -> following('b', "abc"));
+    }
+    assertEquals(leaves, count(Decision.Restart.class) > 0);
+    assertEquals(unlisted, !cautions.isEmpty());
+  }
+}

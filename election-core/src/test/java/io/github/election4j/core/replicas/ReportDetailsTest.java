@@ -1,0 +1,33 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.wire.ReplyHeader.LeaderHint;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("The details of a report")
+class ReportDetailsTest {
+
+  @ParameterizedTest
+  @ValueSource(strings = {"9000.80.1", "9000.80.65", "9000.80.1.more.fields"})
+  @DisplayName("are read as protocol.md says, also with fields and flags of a later release")
+  void areRead(String text) {
+    ReportDetails details = new ReportDetails(9_000_000_000L, 80_000_000, 1_234, true);
+    assertEquals(Optional.of(details), ReportDetails.decode(new LeaderHint(1_234, text)));
+    assertEquals(new LeaderHint(1_234, "9000.80.1"), details.encode());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "1.2", "1.-2.0", "9999999999999.0.0"})
+  @DisplayName("are absent if the text is another")
+  void areAbsent(String text) {
+    assertEquals(Optional.empty(), ReportDetails.decode(new LeaderHint(1, text)));
+  }
+}

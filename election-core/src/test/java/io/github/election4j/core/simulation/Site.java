@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** What the applications of one run share. */
+record Site(
+    ReplicaPlan plan,
+    Timeline timeline,
+    RandomGenerator random,
+    ReplicaHosts hosts,
+    AddressPool addresses,
+    Optional<WrongClock> wrongClock) {
+
+  record WrongClock(int host, long offsetNanos) {}
+
+  static Site of(ReplicaPlan plan, Timeline timeline, RandomGenerator random, ReplicaHosts hosts) {
+    Optional<WrongClock> wrongClock =
+        plan.has(ReplicaPlan.Quirk.WRONG_CLOCK)
+            ? Optional.of(
+                new WrongClock(
+                    random.nextInt(plan.hosts()),
+                    (random.nextBoolean() ? 3_600 : -3_600) * Nanos.SECOND))
+            : Optional.empty();
+    return new Site(plan, timeline, random, hosts, new AddressPool(plan, timeline), wrongClock);
+  }
+
+  long wallOffsetNanos(int host) {
+    return wrongClock.filter(clock -> clock.host() == host).map(WrongClock::offsetNanos).orElse(0L);
+  }
+}
