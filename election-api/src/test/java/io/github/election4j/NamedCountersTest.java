@@ -153,28 +153,40 @@ class NamedCountersTest {
   }
 
   @Test
-  @DisplayName("travel with times and eligibility under the released keys, and come apart again")
+  @DisplayName(
+      "travel with times, eligibility and cautions under the released keys, and come apart again")
   void report() {
     Map<String, Long> sent =
-        new MemberReport(Map.of("writes", 1L), Optional.of(TIMES), List.of("task-hangs")).encode();
+        new MemberReport(
+                Map.of("writes", 1L),
+                Optional.of(TIMES),
+                List.of("task-hangs"),
+                List.of("minority-bootstrap"))
+            .encode();
     assertEquals(
         "writes 1, heartbeat-interval-micros 150000, election-timeout-min-micros 500000,"
             + " election-timeout-max-micros 1000000, rpc-timeout-micros 500000,"
-            + " lease-promise-micros 26, not-eligible-task-hangs 1",
+            + " lease-promise-micros 26, not-eligible-task-hangs 1, caution-minority-bootstrap 1",
         text(sent));
     MemberReport received = MemberReport.decode(sent);
     assertEquals(Map.of("writes", 1L), received.counters());
     assertEquals(Optional.of(TIMES), received.times());
     assertEquals(List.of("task-hangs"), received.ineligibility());
+    assertEquals(List.of("minority-bootstrap"), received.cautions());
     assertEquals(Optional.empty(), MemberReport.decode(Map.of("writes", 1L)).times());
   }
 
   @Test
-  @DisplayName("cannot make a member look ineligible")
+  @DisplayName("cannot make a member look ineligible, or report a caution")
   void forged() {
     assertEquals(
         Map.of(),
-        new MemberReport(Map.of("not-eligible-x", 1L), Optional.empty(), List.of()).encode());
+        new MemberReport(
+                Map.of("not-eligible-x", 1L, "caution-x", 1L),
+                Optional.empty(),
+                List.of(),
+                List.of())
+            .encode());
   }
 
   private static <K extends Enum<K>> Map<K, Long> all(Class<K> type) {
@@ -203,10 +215,12 @@ class NamedCountersTest {
             some.writes(),
             some.events());
     Map<String, Long> sent =
-        new MemberReport(named(counters).byName(), Optional.of(TIMES), List.of("task-hangs"))
+        new MemberReport(
+                named(counters).byName(), Optional.of(TIMES), List.of("task-hangs"), List.of("x"))
             .encode();
     assertEquals(WireLimits.MAX_COUNTERS, sent.size());
     assertTrue(sent.containsKey("of-transport-20"), sent::toString);
     assertEquals(List.of("task-hangs"), MemberReport.decode(sent).ineligibility());
+    assertEquals(List.of("x"), MemberReport.decode(sent).cautions());
   }
 }

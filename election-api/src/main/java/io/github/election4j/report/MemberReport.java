@@ -8,7 +8,6 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The counters, times and eligibility of a member. The released {@code PeersReply} has only a map
- * of numbers for them, so {@link #encode} and {@link #decode} convert at the wire, and no other
- * code knows the keys of times and eligibility. Immutable.
+ * The counters, times, eligibility and cautions of a member. The released {@code PeersReply} has
+ * only a map of numbers for them, so {@link #encode} and {@link #decode} convert at the wire, and
+ * no other code knows the keys of times, eligibility and cautions. Immutable.
  */
 public final class MemberReport {
 
@@ -33,6 +32,9 @@ public final class MemberReport {
 
   /** Followed by the reason. The value is 1. */
   private static final String NOT_ELIGIBLE = "not-eligible-";
+
+  /** Followed by the name of the caution. The value is 1. */
+  private static final String CAUTION = "caution-";
 
   /** The times in force. Not a {@link Timing}, whose checks a peer's numbers need not pass. */
   public record Times(
@@ -56,24 +58,29 @@ public final class MemberReport {
   private final Map<String, Long> counters = new LinkedHashMap<>();
   private final Optional<Times> times;
   private final List<String> ineligibility;
+  private final List<String> cautions;
 
-  /** Leaves out any counter with a key of the times or of eligibility, such as a transport's. */
+  /**
+   * Leaves out any counter with a key of the times, eligibility or cautions, such as a transport's.
+   */
   public MemberReport(
-      Map<String, Long> counters, Optional<Times> times, List<String> ineligibility) {
+      Map<String, Long> counters,
+      Optional<Times> times,
+      List<String> ineligibility,
+      List<String> cautions) {
     this.counters.putAll(counters);
-    this.counters.keySet().removeIf(key -> TIME_KEYS.contains(key) || key.startsWith(NOT_ELIGIBLE));
+    this.counters
+        .keySet()
+        .removeIf(
+            key ->
+                TIME_KEYS.contains(key) || key.startsWith(NOT_ELIGIBLE) || key.startsWith(CAUTION));
     this.times = times;
     this.ineligibility = List.copyOf(ineligibility);
+    this.cautions = List.copyOf(cautions);
   }
 
   /** Reads the numbers of a {@code PeersReply}, also of a member that reports only counters. */
   public static MemberReport decode(Map<String, Long> numbers) {
-    List<String> reasons = new ArrayList<>();
-    for (String key : numbers.keySet()) {
-      if (key.startsWith(NOT_ELIGIBLE)) {
-        reasons.add(key.substring(NOT_ELIGIBLE.length()));
-      }
-    }
     Optional<Times> times =
         numbers.keySet().containsAll(TIME_KEYS)
             ? Optional.of(
@@ -84,7 +91,14 @@ public final class MemberReport {
                     time(numbers, RPC_TIMEOUT),
                     time(numbers, PROMISE)))
             : Optional.empty();
-    return new MemberReport(numbers, times, reasons);
+    return new MemberReport(numbers, times, names(numbers, NOT_ELIGIBLE), names(numbers, CAUTION));
+  }
+
+  private static List<String> names(Map<String, Long> numbers, String prefix) {
+    return numbers.keySet().stream()
+        .filter(key -> key.startsWith(prefix))
+        .map(key -> key.substring(prefix.length()))
+        .toList();
   }
 
   private static Duration time(Map<String, Long> numbers, String key) {
@@ -105,6 +119,7 @@ public final class MemberReport {
           state.put(PROMISE, TimeUnit.MICROSECONDS.convert(known.promise()));
         });
     ineligibility.forEach(reason -> state.put(NOT_ELIGIBLE + reason, 1L));
+    cautions.forEach(name -> state.put(CAUTION + name, 1L));
     Map<String, Long> numbers = new LinkedHashMap<>();
     counters.entrySet().stream()
         .limit(WireLimits.MAX_COUNTERS - state.size())
@@ -128,5 +143,13 @@ public final class MemberReport {
    */
   public List<String> ineligibility() {
     return ineligibility;
+  }
+
+  /**
+   * The risks that the member sees although it works, such as {@code minority-bootstrap}. A newer
+   * member may have other names.
+   */
+  public List<String> cautions() {
+    return cautions;
   }
 }

@@ -22,6 +22,7 @@ import io.github.election4j.core.driver.PeerListener;
 import io.github.election4j.core.driver.PublishedView;
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.BootstrapOptions;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Delay;
@@ -32,6 +33,7 @@ import io.github.election4j.core.platform.Clock;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
@@ -85,6 +87,7 @@ public final class Monitor implements GroupListener {
   private volatile MessageSink warnings = (topic, message) -> {};
   private volatile Supplier<TaskStatus> tasks = () -> TaskStatus.NONE;
   private volatile LongSupplier runsCutShort = () -> 0;
+  private volatile Optional<BootstrapWarnings> bootstrapWarnings = Optional.empty();
 
   /** When the write in flight began. */
   private volatile OptionalLong writingSince = OptionalLong.empty();
@@ -139,6 +142,14 @@ public final class Monitor implements GroupListener {
   public void readTasksFrom(Supplier<TaskStatus> status, LongSupplier cutShort) {
     tasks = status;
     runsCutShort = cutShort;
+  }
+
+  /**
+   * Called once, before the driver starts, for a member that would bootstrap without its record.
+   * The warnings are no events, because only the log merges those of many groups.
+   */
+  public void setBootstrapOptions(BootstrapOptions options) {
+    bootstrapWarnings = Optional.of(new BootstrapWarnings(options, log::warning, log::info));
   }
 
   private void warn(String topic, String message) {
@@ -197,6 +208,14 @@ public final class Monitor implements GroupListener {
 
   public ElectionHealth health() {
     return HealthCheck.withTasks(health.health(sources.view().current()), tasks.get());
+  }
+
+  /** The cautions that hold now. They do not affect {@link #health}. */
+  public List<Caution> cautions() {
+    Configuration current = sources.view().current().cluster().configuration();
+    return bootstrapWarnings.filter(bootstrap -> bootstrap.appliesTo(current)).isPresent()
+        ? List.of(Caution.MINORITY_BOOTSTRAP)
+        : List.of();
   }
 
   /** Why no leader is known, or why the known leader does not reach this member. */
@@ -319,7 +338,11 @@ public final class Monitor implements GroupListener {
   @Override
   public void onTick() {
     long now = clock.nanoTime();
-    silenceWarnings.check(sources.view().current(), now);
+    NodeView view = sources.view().current();
+    silenceWarnings.check(view, now);
+    if (bootstrapWarnings.isPresent()) {
+      bootstrapWarnings.get().check(view.cluster().configuration(), now);
+    }
     OptionalLong since = writingSince;
     if (since.isPresent()) {
       latency.onWritePending(now - since.getAsLong());

@@ -11,6 +11,7 @@ import io.github.election4j.PeerStatus;
 import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.BootstrapOptions;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.NodeView;
@@ -159,6 +160,19 @@ public final class OperatorMessages {
                 format(Configurations.of(onRecord), " "),
                 set(onRecord, given),
                 recovery));
+  }
+
+  static String minorityBootstrap(BootstrapOptions options, Configuration current) {
+    String given =
+        switch (options) {
+          case BootstrapOptions.Listed listed ->
+              "initial members (%s)".formatted(format(Configurations.of(listed.founders()), " "));
+          case BootstrapOptions.Discovered discovered ->
+              "expected number of members (%d)".formatted(discovered.count());
+        };
+    List<Member> voters = Configurations.of(current).stream().filter(Member::voter).toList();
+    return "If this member loses its state, the %s in its options can cause it to bootstrap a second cluster without a majority of the current voters (%s), and two leaders could be active. Restart it with --joining and only itself in --member, without --expect and --discover; in a program, with joining(address). If it must bootstrap new groups, give it the current members or their number instead."
+        .formatted(given, format(voters, " "));
   }
 
   static String joiner(Member self) {

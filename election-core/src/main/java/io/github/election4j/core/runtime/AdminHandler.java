@@ -17,6 +17,7 @@ import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.monitor.Caution;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.report.MemberReport;
 import io.github.election4j.spi.RequestHandler.Answer;
@@ -112,7 +113,8 @@ final class AdminHandler {
     return new MemberReport(
         election.namedCounters().byName(),
         Optional.of(MemberReport.Times.of(times.timing(), Duration.ofNanos(times.promiseNanos()))),
-        parts.driver().ineligibility().stream().sorted().map(Eligibility.Reason::key).toList());
+        parts.driver().ineligibility().stream().sorted().map(Eligibility.Reason::key).toList(),
+        parts.monitor().cautions().stream().map(Caution::key).toList());
   }
 
   private static PeerReport report(PeerStatus peer) {

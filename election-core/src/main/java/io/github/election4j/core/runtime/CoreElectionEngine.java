@@ -8,6 +8,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
 import io.github.election4j.Recovered;
 import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.machine.BootstrapOptions;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.NodeIdentity;
@@ -103,6 +104,7 @@ public final class CoreElectionEngine implements ElectionEngine {
     String transport = plan.seams().transport().description();
     parts.log().info("start", () -> OperatorMessages.start(plan, options, onRecord, transport));
     Optional<String> otherMembers = OperatorMessages.givenMembers(plan, onRecord);
+    bootstrapOptions(plan).ifPresent(parts.monitor()::setBootstrapOptions);
     // The hook and the observers come first, because the member may lead before its start returns.
     if (plan.settings().handOver().onShutdown()) {
       election.shutdown().installHook();
@@ -198,6 +200,20 @@ public final class CoreElectionEngine implements ElectionEngine {
         loaded,
         Configurations.bootstrap(plan.founders()),
         platform.newRandom());
+  }
+
+  /** Empty for a joining member and for a replica, whose plans name no founders and expect none. */
+  private static Optional<BootstrapOptions> bootstrapOptions(ElectionPlan plan) {
+    if (plan.founders().isEmpty()) {
+      return plan.users()
+          .expected()
+          .map(expected -> new BootstrapOptions.Discovered(expected.count()));
+    }
+    return Optional.of(
+        new BootstrapOptions.Listed(
+            plan.self().id(),
+            Configurations.bootstrap(plan.founders()),
+            plan.settings().minimumQuorum()));
   }
 
   private static String describe(Storage storage) {

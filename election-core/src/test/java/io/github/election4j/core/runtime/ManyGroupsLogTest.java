@@ -10,13 +10,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
 import java.io.BufferedReader;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +53,59 @@ class ManyGroupsLogTest {
       }
     } finally {
       process.destroyForcibly();
+    }
+  }
+
+  @Test
+  @DisplayName("merges the warnings of a founder that all groups have outgrown")
+  void outgrownFounder() throws Exception {
+    Process process = OtherJvm.start(OutgrownGroups.class, List.of());
+    try (BufferedReader output = process.inputReader()) {
+      List<String> lines = new ArrayList<>();
+      for (String line = output.readLine(); line != null; line = output.readLine()) {
+        if (line.contains("bootstrap a second cluster")) {
+          lines.add(line);
+          if (line.contains("more in other groups")) {
+            break;
+          }
+        }
+      }
+      assertTrue(lines.size() < GROUPS / 10, lines::toString);
+      assertTrue(String.join("", lines).contains("more in other groups"), lines::toString);
+      assertTrue(lines.stream().allMatch(line -> line.contains("member=a ")), lines::toString);
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /** Adds a voter to each group of a sole founder, and runs for a minute unless it is killed. */
+  static final class OutgrownGroups {
+
+    private OutgrownGroups() {}
+
+    public static void main(String[] arguments) throws Exception {
+      try (InMemoryNetwork network = new InMemoryNetwork()) {
+        Map<String, Election> founders = new LinkedHashMap<>();
+        for (int index = 0; index < GROUPS; index++) {
+          String group = "g" + index;
+          founders.put(group, ManyGroups.member(network, group).start());
+          Election.builder("b")
+              .settings(Clusters.settings(100, 400, 500, 400))
+              .group(group)
+              .joining("b-" + group)
+              .transport(network.transport())
+              .volatileVotes()
+              .rehearse(false)
+              .start();
+        }
+        founders.forEach(
+            (group, founder) ->
+                founder.syncMembers(
+                    () -> List.of(Member.of("a", group), Member.of("b", "b-" + group)),
+                    Duration.ofMillis(200)));
+        new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+      }
+      System.exit(1);
     }
   }
 

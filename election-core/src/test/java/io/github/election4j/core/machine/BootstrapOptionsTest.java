@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.wire.Configuration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The options of founder a allow a bootstrap without a majority of the voters")
+class BootstrapOptionsTest {
+
+  private static final String IDS = "abcdef";
+
+  /** One letter for each member; a capital is an observer. */
+  private static Configuration of(String letters) {
+    return Configurations.bootstrap(
+        letters
+            .chars()
+            .mapToObj(
+                letter -> {
+                  String id = Character.toString(Character.toLowerCase(letter));
+                  return Character.isLowerCase(letter)
+                      ? Member.of(id, id)
+                      : new Member(id, id, 0, false);
+                })
+            .toList());
+  }
+
+  private static BootstrapOptions listed(String founders) {
+    return new BootstrapOptions.Listed("a", of(founders), 1);
+  }
+
+  private static boolean allows(String founders, String current) {
+    return listed(founders).allowMinorityBootstrap(of(current));
+  }
+
+  @Test
+  @DisplayName("not while the voters are the founders, whatever the observers")
+  void unchanged() {
+    for (String founders : List.of("a", "ab", "abc", "abcd", "abcde")) {
+      assertFalse(allows(founders, founders), founders);
+      assertFalse(allows(founders, founders + "XYZ"), founders);
+    }
+  }
+
+  @Test
+  @DisplayName("once a quorum of the founders is no majority of the grown cluster")
+  void grown() {
+    assertTrue(allows("a", "ab"));
+    assertTrue(allows("a", "abc"));
+    assertFalse(allows("ab", "abc"));
+    assertTrue(allows("abc", "abcd"));
+    assertFalse(allows("abcd", "abcde"));
+  }
+
+  @Test
+  @DisplayName("if a founder that no longer votes completes a quorum")
+  void replaced() {
+    assertTrue(allows("abc", "acd"));
+    assertTrue(allows("abc", "aBcd"));
+    assertTrue(allows("abc", "bcd"));
+    assertFalse(allows("abc", "a"));
+  }
+
+  @Test
+  @DisplayName("if another founder has moved, but not if only the spelling or a itself has")
+  void moved() {
+    assertTrue(listed("abc").allowMinorityBootstrap(at("a", "elsewhere")));
+    assertFalse(listed("abc").allowMinorityBootstrap(at("elsewhere", "b")));
+    BootstrapOptions spelled = new BootstrapOptions.Listed("a", at("a", "Host:7400"), 1);
+    assertFalse(spelled.allowMinorityBootstrap(at("a", "host:7400")));
+  }
+
+  private static Configuration at(String ofA, String ofB) {
+    return Configurations.bootstrap(
+        List.of(Member.of("a", ofA), Member.of("b", ofB), Member.of("c", "c")));
+  }
+
+  @Test
+  @DisplayName("not if a is listed as an observer, or knows no cluster")
+  void takesNoPart() {
+    assertFalse(allows("Ab", "abcde"));
+    assertFalse(allows("a", ""));
+  }
+
+  @Test
+  @DisplayName("exactly if some quorum with a is no majority, for any lists and minimum quorum")
+  void allQuorums() {
+    List<String> subsets = IntStream.range(1, 1 << IDS.length()).mapToObj(this::subset).toList();
+    List<Set<String>> withA =
+        subsets.stream().filter(ids -> ids.contains("a")).map(ids -> of(ids).voters()).toList();
+    List<Configuration> lists = subsets.stream().map(BootstrapOptionsTest::of).toList();
+    for (int minimum = 1; minimum <= 4; minimum++) {
+      int least = minimum;
+      for (Configuration founders : lists) {
+        List<Set<String>> quorums =
+            withA.stream()
+                .filter(founders.voters()::containsAll)
+                .filter(ids -> Quorum.isReached(founders, least, ids))
+                .toList();
+        for (Configuration current : lists) {
+          assertEquals(
+              !quorums.stream().allMatch(current::isQuorum),
+              new BootstrapOptions.Listed("a", founders, least).allowMinorityBootstrap(current),
+              () -> founders.voters() + " " + current.voters() + " " + least);
+        }
+      }
+    }
+  }
+
+  private String subset(int bits) {
+    return IntStream.range(0, IDS.length())
+        .filter(index -> (bits >> index & 1) == 1)
+        .mapToObj(index -> IDS.substring(index, index + 1))
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  @DisplayName("if a expects fewer members than a majority")
+  void discovered() {
+    BootstrapOptions three = new BootstrapOptions.Discovered(3);
+    assertFalse(three.allowMinorityBootstrap(Configuration.NONE));
+    assertFalse(three.allowMinorityBootstrap(of("xyz")));
+    assertFalse(three.allowMinorityBootstrap(of("abcde")));
+    assertTrue(three.allowMinorityBootstrap(of("abcdef")));
+  }
+
+  @Test
+  @DisplayName("perhaps only for a moment, if just one founder is missing")
+  void replacing() {
+    assertTrue(listed("abc").mayBeReplacingFounder(of("ab")));
+    assertTrue(listed("abc").mayBeReplacingFounder(of("abC")));
+    assertFalse(listed("abc").mayBeReplacingFounder(of("ad")));
+    assertFalse(listed("abcde").mayBeReplacingFounder(of("abc")));
+  }
+}
