@@ -203,6 +203,11 @@ record ClusterReport(List<MemberAnswer> answers) {
     return needing;
   }
 
+  /** The cautions that the members report. They hold with or without a leader. */
+  List<String> memberCautions() {
+    return answers.stream().flatMap(answer -> answer.cautions().stream()).toList();
+  }
+
   boolean isOfReplicas() {
     return answers.stream().anyMatch(MemberAnswer::replica);
   }

@@ -30,7 +30,8 @@ final class GroupsReport {
       Optional<Leader> leader,
       Map<Member, Column> columns,
       List<String> missing,
-      List<String> cautions) {}
+      List<String> cautions,
+      List<String> memberCautions) {}
 
   private enum Column {
     LEADS,
@@ -83,7 +84,8 @@ final class GroupsReport {
         leader.map(claim -> new Leader(claim.sender().id(), claim.term())),
         columns,
         all ? VoterCheck.missing(report, given) : List.of(),
-        all ? VoterCheck.cautions(report) : List.of());
+        all ? VoterCheck.cautions(report) : List.of(),
+        report.memberCautions());
   }
 
   boolean isHealthy() {
@@ -111,7 +113,10 @@ final class GroupsReport {
     }
     String text = table + "\n" + Table.fit(conclusion());
     return all
-        ? text + "\n" + VoterCheck.verdict(merged(Group::missing), merged(Group::cautions))
+        ? text
+            + "\n"
+            + VoterCheck.cautionLines(merged(Group::memberCautions))
+            + VoterCheck.verdict(merged(Group::missing), merged(Group::cautions))
         : text;
   }
 
@@ -172,7 +177,7 @@ final class GroupsReport {
   private Json json(String name, Group group) {
     Json json = new Json().put("group", name).put("leader", group.leader().map(Leader::id));
     group.leader().ifPresent(leader -> json.put("term", leader.term()));
-    return all ? json.put("missing", group.missing()) : json;
+    return all ? VoterCheck.addTo(json, group.missing(), group.memberCautions()) : json;
   }
 
   private Json json(Member member) {

@@ -238,6 +238,22 @@ record MemberAnswer(
     };
   }
 
+  /** A sentence for each caution of the member. Empty also if it reports nothing to this client. */
+  List<String> cautions() {
+    return report().cautions().stream()
+        .map(name -> "'%s' %s".formatted(nameOf(member.id()), explainCaution(name)))
+        .toList();
+  }
+
+  private static String explainCaution(String name) {
+    return switch (name) {
+      case "minority-bootstrap" ->
+          "could bootstrap a second cluster without a majority of the voters if it loses its state;"
+              + " restart it with --joining, or joining(address) in a program";
+      default -> "reports the caution '%s'; see its log".formatted(name);
+    };
+  }
+
   /** The same reasons are counted for requests and for replies. */
   private String explainRefusal(String counter) {
     return switch (counter.replaceFirst(REFUSED + "(replies-)?", "")) {
@@ -339,6 +355,9 @@ record MemberAnswer(
       peers.get().counters().forEach(counters::put);
       if (isIneligible()) {
         json.put("notEligible", ineligible());
+      }
+      if (!report().cautions().isEmpty()) {
+        json.put("cautions", report().cautions());
       }
       json.put("diagnosis", peers.get().diagnosis());
       json.put("peers", reports().stream().map(MemberAnswer::json).toList());

@@ -98,8 +98,11 @@ public final class StatusSubcommand extends Subcommand {
     List<String> missing = VoterCheck.missing(report, client.members());
     terminal.print(
         arguments.has("json")
-            ? report.json().put("missing", missing).toString()
-            : report.toText() + "\n" + VoterCheck.verdict(missing, VoterCheck.cautions(report)));
+            ? VoterCheck.addTo(report.json(), missing, report.memberCautions()).toString()
+            : report.toText()
+                + "\n"
+                + VoterCheck.cautionLines(report.memberCautions())
+                + VoterCheck.verdict(missing, VoterCheck.cautions(report)));
     return missing.isEmpty() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 

@@ -5,6 +5,7 @@
 package io.github.election4j.cli.operator;
 
 import io.github.election4j.Member;
+import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.wire.Configuration;
@@ -158,13 +159,23 @@ final class VoterCheck {
     return cautions;
   }
 
+  /** Adds the result to the JSON of one group. */
+  static Json addTo(Json group, List<String> missing, List<String> memberCautions) {
+    group.put("missing", missing);
+    return memberCautions.isEmpty() ? group : group.put("cautions", memberCautions);
+  }
+
+  /** Each line ends with a line break, so that the {@link #verdict} can follow. */
+  static String cautionLines(List<String> cautions) {
+    return cautions.stream()
+        .map(line -> Table.fit("Caution: " + line, 2) + "\n")
+        .collect(Collectors.joining());
+  }
+
   /** The last lines of the output. */
   static String verdict(List<String> missing, List<String> cautions) {
     return missing.isEmpty()
-        ? cautions.stream()
-                .map(line -> Table.fit("Caution: " + line, 2) + "\n")
-                .collect(Collectors.joining())
-            + "Every voter is reachable, and its vote counts"
+        ? cautionLines(cautions) + "Every voter is reachable, and its vote counts"
         : missing.stream()
             .map(line -> Table.fit("- " + line, 2))
             .collect(Collectors.joining("\n", "Do not stop a member now:\n", ""));

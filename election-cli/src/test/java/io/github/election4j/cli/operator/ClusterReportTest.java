@@ -177,8 +177,18 @@ class ClusterReportTest {
     MemberReport.Times times =
         new MemberReport.Times(
             Duration.ofMillis(50), promise, promise.multipliedBy(2), promise, promise);
-    Map<String, Long> counters = new MemberReport(Map.of(), Optional.of(times), List.of()).encode();
+    Map<String, Long> counters =
+        new MemberReport(Map.of(), Optional.of(times), List.of(), List.of()).encode();
     return answer.with(new PeersReply(answer.member().id(), Optional.empty(), List.of(), counters));
+  }
+
+  @Test
+  @DisplayName("has the cautions of members without a leader, also one that it does not know")
+  void unknownCaution() {
+    PeersReply peers = new PeersReply("b", Optional.empty(), List.of(), Map.of("caution-new", 1L));
+    ClusterReport report = new ClusterReport(List.of(Answers.follower("b", 4, "a").with(peers)));
+
+    assertWording("status: an unknown caution", VoterCheck.cautionLines(report.memberCautions()));
   }
 
   @Test

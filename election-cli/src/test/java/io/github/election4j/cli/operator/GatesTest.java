@@ -75,16 +75,19 @@ class GatesTest {
   }
 
   private ElectionBuilder builder(String id, String group, String disk) {
-    ElectionBuilder builder =
-        Election.builder(id)
-            .group(group)
-            .transport("socket")
-            .stateDirectory(folder.resolve(disk))
-            .priority(PRIORITY)
-            .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
-            .lease(Duration.ofMillis(800));
+    ElectionBuilder builder = withoutMembers(id, group, disk);
     addresses.forEach(builder::member);
     return builder;
+  }
+
+  private ElectionBuilder withoutMembers(String id, String group, String disk) {
+    return Election.builder(id)
+        .group(group)
+        .transport("socket")
+        .stateDirectory(folder.resolve(disk))
+        .priority(PRIORITY)
+        .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
+        .lease(Duration.ofMillis(800));
   }
 
   private void startAll() throws Exception {
@@ -108,6 +111,40 @@ class GatesTest {
     await(1, "a", "status --all --group g --json");
     assertTrue(text().contains("\"missing\":[\"'c' "), this::text);
     assertEquals(1, run("c", "health" + ALL), this::text);
+  }
+
+  @Test
+  @DisplayName("--all cautions against an outgrown founder until it is restarted as joining")
+  void outgrownFounder() throws Exception {
+    for (String group : GROUPS) {
+      members.put(
+          "a" + group, withoutMembers("a", group, "a").member("a", addresses.get("a")).start());
+      for (String id : List.of("b", "c")) {
+        members.put(id + group, withoutMembers(id, group, id).joining(addresses.get(id)).start());
+      }
+    }
+    await(0, "a", "status --all --json" + ALL);
+    assertFalse(text().contains("caution"), this::text);
+
+    for (String id : List.of("b", "c")) {
+      await(0, "a", "members add " + id + "=" + addresses.get(id) + ALL);
+    }
+    await(0, "a", "status --all" + ALL, "outgrown founder in groups");
+    await(0, "a", "status --all --group g", "outgrown founder");
+    await(0, "a", "status --all --json" + ALL);
+    assertTrue(text().contains("\"missing\":[],\"cautions\":[\"'a' "), this::text);
+    await(0, "a", "status --all --json --group g");
+    assertTrue(text().contains("\"missing\":[],\"cautions\":[\"'a' "), this::text);
+    assertTrue(text().contains("\"cautions\":[\"minority-bootstrap\"]"), this::text);
+
+    members.get("cg").close();
+    await(1, "a", "status --all --group g");
+    assertTrue(text().contains("Caution: 'a' "), this::text);
+
+    members.get("ah").close();
+    members.put("ah", withoutMembers("a", "h", "a").joining(addresses.get("a")).start());
+    await(0, "a", "status --all --json --group h");
+    assertFalse(text().contains("caution"), this::text);
   }
 
   @Test
