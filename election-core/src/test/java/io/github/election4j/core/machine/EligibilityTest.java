@@ -12,8 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
 import io.github.election4j.Role;
-import io.github.election4j.wire.PeerReply.HeartbeatReply;
-import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.PeerRequest.TimeoutNow;
 import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.ReplyHeader.Hints;
@@ -30,16 +28,6 @@ class EligibilityTest {
   private static MachineDriver eligible(MachineDriver node, boolean eligible) {
     node.step(new Input.EligibilityChanged(eligible));
     return node;
-  }
-
-  /** A peer grants its latest heartbeat, and says that it is not eligible. */
-  private static void decline(MachineDriver a, String peer) {
-    Heartbeat request = a.lastCall(peer, Heartbeat.class);
-    Hints hints =
-        new Hints(Optional.of(new LeaderHint(a.term(), "a")), Optional.empty(), Optional.empty());
-    ReplyHeader header =
-        new ReplyHeader(a.peer(peer), a.term(), request.header().round(), Verdict.GRANTED, hints);
-    a.reply(request, new HeartbeatReply(header, request.configurationId()));
   }
 
   @Test
@@ -79,7 +67,7 @@ class EligibilityTest {
   @DisplayName("A hand-over passes a preferred member by that is not eligible")
   void handOverPassesItBy() {
     MachineDriver a = MachineDriver.confirmed("a", "b:5", "c").pass(HEARTBEAT);
-    decline(a, "b");
+    a.decline("b");
     a.step(new Input.ResignRequested(Optional.of("b")));
     assertTrue(a.isActive());
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -97,7 +85,7 @@ class EligibilityTest {
                 Optional.empty())
             .elect("b", "c");
     for (int round = 0; round < 100; round++) {
-      decline(a.pass(HEARTBEAT), "b");
+      a.pass(HEARTBEAT).decline("b");
     }
     int rounds = 0;
     for (; a.isActive() && rounds < 100; rounds++) {

@@ -12,10 +12,12 @@ import io.github.election4j.Role;
 import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.ReplyHeader;
 import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.ReplyHeader.LeaderHint;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
@@ -58,15 +60,29 @@ final class MachineDriver {
       Configuration first,
       MachineSettings settings,
       Optional<VoteRecord> loaded) {
+    this(new NodeIdentity(members.getFirst(), 7, 99), members, first, settings, loaded);
+  }
+
+  private MachineDriver(
+      NodeIdentity identity,
+      List<Member> members,
+      Configuration first,
+      MachineSettings settings,
+      Optional<VoteRecord> loaded) {
     this.members = members;
-    this.machine =
-        new ElectionMachine(
-            new NodeIdentity(members.getFirst(), 7, 99),
-            settings,
-            loaded,
-            first,
-            new SplittableRandom(1));
+    this.machine = new ElectionMachine(identity, settings, loaded, first, new SplittableRandom(1));
     step(new Input.Started());
+  }
+
+  /** A started replica without a configuration, named by the first id. The others are its peers. */
+  static MachineDriver replica(String... ids) {
+    List<Member> members = membersOf(ids);
+    return new MachineDriver(
+        NodeIdentity.ofReplica(members.getFirst(), 7, 99),
+        members,
+        Configuration.NONE,
+        settings(Activation.WHEN_EXCLUSIVE, 1),
+        Optional.empty());
   }
 
   /** A started machine named by the first id, in a cluster of all ids, on its first start. */
@@ -108,13 +124,7 @@ final class MachineDriver {
 
   /** Likewise, once all others have confirmed the configuration. */
   static MachineDriver confirmed(String... ids) {
-    MachineDriver driver = leading(ids);
-    ConfigurationId before;
-    do {
-      before = driver.configurationId();
-      driver.others().forEach(driver::acknowledge);
-    } while (!driver.configurationId().equals(before));
-    return driver;
+    return leading(ids).untilConfirmed();
   }
 
   /** Likewise, and it has been asked to hand over. */
@@ -281,6 +291,21 @@ final class MachineDriver {
     return new RequestHeader(peer(from), term, ++rounds);
   }
 
+  /** The members in {@linkplain #membersOf words}, each with its present identity. */
+  List<ConfigurationMember> withIdentities(String... words) {
+    return withIdentities(membersOf(words));
+  }
+
+  private List<ConfigurationMember> withIdentities(List<Member> named) {
+    return named.stream()
+        .map(member -> Configurations.founder(member).withIdentity(identityOf(member.id())))
+        .toList();
+  }
+
+  private long identityOf(String id) {
+    return (id.equals(machine.sender().id()) ? machine.sender() : peer(id)).identity();
+  }
+
   /** A member of the cluster passes on which identities the members are known by. */
   MachineDriver identified(String... ids) {
     Configuration known =
@@ -289,10 +314,7 @@ final class MachineDriver {
             .mapMembers(
                 member ->
                     List.of(ids).contains(member.id())
-                        ? member.withIdentity(
-                            member.id().equals(machine.sender().id())
-                                ? machine.sender().identity()
-                                : peer(member.id()).identity())
+                        ? member.withIdentity(identityOf(member.id()))
                         : member);
     String bringer = others().getLast();
     request(new PeerRequest.PreVoteRequest(header(bringer, term()), term() + 1, known));
@@ -391,6 +413,48 @@ final class MachineDriver {
             answerHeader(from, request, Verdict.GRANTED), request.configurationId()));
   }
 
+  /** A peer grants its latest heartbeat, and says that it is not eligible. */
+  void decline(String from) {
+    PeerRequest.Heartbeat request = lastCall(from, PeerRequest.Heartbeat.class);
+    LeaderHint leader = new LeaderHint(term(), machine.sender().id());
+    Hints hints = new Hints(Optional.of(leader), Optional.empty(), Optional.empty());
+    refuse(from, request, Verdict.GRANTED, term(), hints);
+  }
+
+  /** All peers acknowledge heartbeats until this leader writes no further configuration. */
+  MachineDriver untilConfirmed() {
+    ConfigurationId before;
+    do {
+      before = configurationId();
+      others().forEach(this::acknowledge);
+    } while (!configurationId().equals(before));
+    return this;
+  }
+
+  /** This replica proposes itself and all its peers. */
+  MachineDriver propose() {
+    step(new Input.FoundersChosen(withIdentities(members)));
+    return this;
+  }
+
+  /** Wins the first election of replicas, for which the observers must answer too. */
+  MachineDriver electByAllFounders() {
+    untilPreCandidate();
+    for (String peer : others()) {
+      if (configuration().isVoter(peer)) {
+        grantPreVote(peer);
+      } else {
+        refuse(peer, lastCall(peer, PeerRequest.PreVoteRequest.class), Verdict.NOT_A_VOTER, 0);
+      }
+    }
+    for (String peer : others()) {
+      if (role() == Role.CANDIDATE && configuration().isVoter(peer)) {
+        grantVote(peer, 0);
+      }
+    }
+    return this;
+  }
+
   /** Passes time until the machine asks for pre-votes. */
   MachineDriver untilPreCandidate() {
     for (long waited = 0; role() != Role.PRE_CANDIDATE && waited < 20 * MAX_ELECTION; waited++) {
@@ -431,6 +495,10 @@ final class MachineDriver {
 
   NodeView view() {
     return machine.view();
+  }
+
+  NodeStatus status() {
+    return machine.status(nowNanos);
   }
 
   Configuration configuration() {

@@ -1,0 +1,369 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import static io.github.election4j.core.machine.MachineDriver.MAX_ELECTION;
+import static io.github.election4j.core.machine.MachineDriver.MILLISECOND;
+import static io.github.election4j.core.machine.MachineDriver.PROMISE;
+import static io.github.election4j.core.machine.MachineDriver.replica;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Role;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.PeerRequest.Heartbeat;
+import io.github.election4j.wire.PeerRequest.PreVoteRequest;
+import io.github.election4j.wire.ReplyHeader;
+import io.github.election4j.wire.ReplyHeader.Hints;
+import io.github.election4j.wire.RequestHeader;
+import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.Verdict;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** How replicas get a cluster and leave it: design, section 8 rules 1, 4, 5 and 6. */
+class ReplicaRulesTest {
+
+  private static final long OTHER_IDENTITY = NodeIdentity.identityOf(1234);
+  private static final long TERM = 5;
+
+  private static Configuration proposal(MachineDriver node, String... words) {
+    return Configurations.ofReplicas(node.withIdentities(words));
+  }
+
+  /** The same list, but with another process at the address of one member. */
+  private static Configuration withOtherProcess(Configuration list, String id) {
+    return Configurations.ofReplicas(
+        list.mapMembers(each -> each.id().equals(id) ? each.withIdentity(OTHER_IDENTITY) : each)
+            .members());
+  }
+
+  private static Verdict poll(MachineDriver node, String from, long term, Configuration list) {
+    return node.request(new PreVoteRequest(node.header(from, term), term, list)).header().verdict();
+  }
+
+  /** A heartbeat of the leader of {@link #TERM}, with this version of a list. */
+  private static PeerReply heartbeat(
+      MachineDriver node, String from, Configuration list, long version) {
+    Configuration sent = list.withId(new ConfigurationId(TERM, version));
+    return node.request(
+        new Heartbeat(
+            node.header(from, TERM), PROMISE * MILLISECOND, sent.id(), Optional.of(sent)));
+  }
+
+  /** The replica c, which a's first heartbeat has bound to the founders a, c and d. */
+  private static MachineDriver bound() {
+    MachineDriver c = replica("c", "a", "d");
+    heartbeat(c, "a", proposal(c, "a", "c", "d"), 1);
+    return c;
+  }
+
+  // ---- proposals
+
+  @Test
+  @DisplayName("A replica without a proposal asks nobody, and never campaigns")
+  void waitsForAProposal() {
+    MachineDriver a = replica("a", "b").pass(10 * MAX_ELECTION);
+    assertEquals(Role.OBSERVER, a.role());
+    assertEquals(List.of(), a.effects(Effect.Call.class));
+    assertFalse(a.status().isMember());
+  }
+
+  @Test
+  @DisplayName("The proposer shows its list to all founders at once, and has no cluster yet")
+  void spreadsItsProposal() {
+    MachineDriver a = replica("a", "b", "c", "d:observer").propose();
+    assertEquals(List.of("b", "c", "d"), a.asked(PreVoteRequest.class));
+    assertEquals(
+        proposal(a, "a", "b", "c", "d:observer"),
+        a.lastCall("d", PreVoteRequest.class).configuration());
+    assertTrue(a.status().isMember());
+    assertTrue(a.status().isBootstrapping());
+    assertFalse(a.status().hasCluster());
+  }
+
+  @Test
+  @DisplayName("Another founder polls the voters only, and asks the observers when it campaigns")
+  void othersSpareTheObservers() {
+    MachineDriver b = replica("b", "a", "c", "d:observer");
+    b.step(new Input.EligibilityChanged(false));
+    poll(b, "a", 0, proposal(b, "a", "b", "c", "d:observer"));
+    b.pass(MAX_ELECTION);
+    assertEquals(
+        List.of("a", "c"),
+        b.effects(Effect.Call.class).stream().map(Effect.Call::peer).distinct().toList());
+
+    b.step(new Input.EligibilityChanged(true));
+    assertEquals(List.of("a", "c", "d"), b.untilPreCandidate().asked(PreVoteRequest.class));
+  }
+
+  @Test
+  @DisplayName("The proposer may replace its list, and drop it even as a candidate")
+  void replacesAndDropsItsProposal() {
+    MachineDriver a = replica("a", "b", "c").propose();
+    a.step(new Input.FoundersChosen(a.withIdentities("a", "b")));
+    assertEquals(proposal(a, "a", "b"), a.configuration());
+    a.untilPreCandidate().grantPreVote("b");
+    assertEquals(Role.CANDIDATE, a.role());
+
+    a.step(new Input.FoundersChosen(List.of()));
+    assertEquals(List.of(), a.asked(PreVoteRequest.class));
+    a.grantVote("b", 0);
+    assertEquals(Configuration.NONE, a.configuration());
+    assertEquals(Role.OBSERVER, a.role());
+  }
+
+  @Test
+  @DisplayName("A proposal is taken from its first member only")
+  void takesAProposalFromTheProposer() {
+    MachineDriver c = replica("c", "a", "b");
+    Configuration list = proposal(c, "a", "b", "c");
+    assertEquals(Verdict.NOT_A_VOTER, poll(c, "b", 0, list));
+    assertEquals(Configuration.NONE, c.configuration());
+
+    poll(c, "a", 0, list);
+    assertEquals(list, c.configuration());
+    assertEquals(Role.FOLLOWER, c.role());
+  }
+
+  @Test
+  @DisplayName("A list with another process at its address is not taken, from whomever it comes")
+  void needsItsOwnIdentity() {
+    MachineDriver c = replica("c", "a", "b");
+    Configuration earlier = withOtherProcess(proposal(c, "a", "b", "c"), "c");
+    assertEquals(Verdict.NOT_A_VOTER, poll(c, "a", 0, earlier));
+    c.step(new Input.FoundersChosen(earlier.members()));
+    assertFalse(heartbeat(c, "a", earlier, 1).granted());
+    assertFalse(heartbeat(c, "a", earlier, 2).granted());
+
+    assertEquals(Configuration.NONE, c.configuration());
+    assertEquals(List.of(), c.effects(Effect.Call.class));
+  }
+
+  @Test
+  @DisplayName("Other processes at the same addresses are another cluster")
+  void originCoversTheIdentities() {
+    MachineDriver c = bound();
+    Configuration later = withOtherProcess(proposal(c, "a", "c", "d"), "d");
+    assertNotEquals(c.configuration().origin(), later.origin());
+    assertEquals(Verdict.FOUNDERS_DIFFER, heartbeat(c, "a", later, 2).header().verdict());
+  }
+
+  @Test
+  @DisplayName("A founder that is not bound takes a later proposal, also after it has voted")
+  void replacesAProposal() {
+    MachineDriver c = replica("c", "a", "b", "d");
+    poll(c, "a", 0, proposal(c, "a", "c", "d"));
+    assertTrue(c.askVote("a", 1).granted());
+
+    poll(c, "b", 0, proposal(c, "b", "c", "d"));
+    assertEquals(proposal(c, "b", "c", "d"), c.configuration());
+    assertFalse(c.askVote("b", 1).granted());
+  }
+
+  @Test
+  @DisplayName("A bound founder keeps its list against every proposal, and every other winner")
+  void staysBound() {
+    MachineDriver c = bound();
+    Configuration before = c.configuration();
+    assertTrue(c.status().hasCluster());
+    assertTrue(c.status().isBootstrapping());
+    c.pass(10 * MAX_ELECTION);
+
+    assertEquals(Verdict.FOUNDERS_DIFFER, poll(c, "b", 0, proposal(c, "b", "c", "d")));
+    assertFalse(heartbeat(c, "b", proposal(c, "b", "c", "d"), 1).granted());
+    c.step(new Input.FoundersChosen(c.withIdentities("c")));
+    assertEquals(List.of(), c.asked(PreVoteRequest.class));
+    c.step(new Input.FoundersChosen(List.of()));
+
+    assertEquals(before, c.configuration());
+    assertEquals(List.of(), c.events(ElectionEvent.Warning.class));
+  }
+
+  @Test
+  @DisplayName("A member with a disk takes no proposal of replicas")
+  void onlyReplicasTakeProposals() {
+    MachineDriver c =
+        new MachineDriver(
+            MachineDriver.membersOf("c", "a"),
+            Configuration.NONE,
+            replica("c").machine().settings(),
+            Optional.empty());
+    poll(c, "a", 0, proposal(c, "a", "c"));
+    assertEquals(Configuration.NONE, c.configuration());
+  }
+
+  // ---- the first leader
+
+  @Test
+  @DisplayName("No term begins before every founder has agreed, though a quorum would vote")
+  void campaignNeedsAll() {
+    MachineDriver a = replica("a", "b", "c").propose().untilPreCandidate();
+    a.grantPreVote("b");
+    assertEquals(Role.PRE_CANDIDATE, a.role());
+    a.grantPreVote("c");
+    assertEquals(Role.CANDIDATE, a.role());
+  }
+
+  @Test
+  @DisplayName("The winner is active only when all founders are bound, the observers too")
+  void activeWhenAllAreBound() {
+    MachineDriver a = replica("a", "b", "c", "d:observer").propose().electByAllFounders();
+    a.acknowledge("b");
+    a.acknowledge("c");
+    assertEquals(Role.LEADER, a.role());
+    assertFalse(a.isActive());
+    assertTrue(a.status().isBootstrapping());
+
+    a.acknowledge("d");
+    assertTrue(a.isActive());
+    assertFalse(a.status().isBootstrapping());
+  }
+
+  @Test
+  @DisplayName("Another process at a founder's address does not bind it, and causes no warning")
+  void onlyTheFounderBindsItself() {
+    MachineDriver a = replica("a", "b:observer").propose().electByAllFounders();
+    Heartbeat sent = a.lastCall("b", Heartbeat.class);
+    Sender other = new Sender("b", 2, OTHER_IDENTITY);
+    ReplyHeader header =
+        new ReplyHeader(other, a.term(), sent.header().round(), Verdict.GRANTED, Hints.NONE);
+    a.reply(sent, new PeerReply.HeartbeatReply(header, sent.configurationId()));
+    a.request(new PreVoteRequest(new RequestHeader(other, 0, 1), 0, a.configuration()));
+
+    assertEquals(Role.LEADER, a.pass(10 * MAX_ELECTION).role());
+    assertEquals(List.of(), a.events(ElectionEvent.LeadershipGained.class));
+    assertEquals(List.of(), a.events(ElectionEvent.Warning.class));
+  }
+
+  @Test
+  @DisplayName("The first term is above the wall clock, which no later term needs")
+  void firstTermIsAboveTheClock() {
+    MachineDriver a = replica("a", "b", "c").propose();
+    assertTrue(a.machine().needsWallClock());
+    a.step(new Input.WallClockRead(70_000));
+    assertEquals(7_001, a.electByAllFounders().term());
+    assertFalse(a.machine().needsWallClock());
+  }
+
+  @Test
+  @DisplayName("The first term is above that of a founder, whether it answers or asks")
+  void firstTermIsAboveTheFounders() {
+    MachineDriver answered = replica("a", "b:observer").propose().untilPreCandidate();
+    answered.refuse("b", answered.lastCall("b", PreVoteRequest.class), Verdict.NOT_A_VOTER, 9_000);
+    assertEquals(9_001, answered.pass(2 * MAX_ELECTION).term());
+
+    MachineDriver asked = replica("a", "b:observer").propose();
+    poll(asked, "b", 9_000, asked.configuration());
+    assertEquals(9_001, asked.pass(MAX_ELECTION).term());
+  }
+
+  // ---- members
+
+  @Test
+  @DisplayName("A replica joins by a configuration with its identity, and then learns of a removal")
+  void joinsAndIsRemoved() {
+    MachineDriver c = replica("c", "a");
+    Configuration joined = proposal(c, "a", "c:observer");
+    assertTrue(heartbeat(c, "a", joined, 7).granted());
+    assertTrue(c.status().isMember());
+    assertEquals(Optional.of("a"), c.status().leader().map(leader -> leader.id()));
+
+    heartbeat(c, "a", joined.withMembers(joined.id(), c.withIdentities("a")), 8);
+    assertFalse(c.status().isMember());
+    assertTrue(c.status().hasCluster());
+  }
+
+  @Test
+  @DisplayName("A replica whose address another process has as a voter observes, without a warning")
+  void isReplacedAtItsAddress() {
+    MachineDriver c = bound();
+    Configuration ours = c.configuration();
+    heartbeat(c, "a", ours.withMembers(ours.id(), withOtherProcess(ours, "c").members()), 4);
+    assertEquals(Role.OBSERVER, c.role());
+    assertFalse(c.status().isMember());
+    assertEquals(List.of(), c.events(ElectionEvent.Warning.class));
+  }
+
+  @Test
+  @DisplayName("A leader records a chosen member with its identity before that has answered")
+  void recordsChosenIdentities() {
+    MachineDriver a = replica("a", "b:observer").propose().electByAllFounders().untilConfirmed();
+    List<ConfigurationMember> chosen = a.withIdentities("a", "b:observer", "c:observer");
+    a.step(new Input.MembersChosen(chosen));
+    assertEquals(chosen, a.configuration().members());
+  }
+
+  @Test
+  @DisplayName("A follower refuses chosen members")
+  void onlyLeadersChangeMembers() {
+    MachineDriver c = bound();
+    c.step(new Input.MembersChosen(c.withIdentities("c")));
+    assertEquals(Effect.MembersOutcome.NOT_LEADER, c.only(Effect.MembersProgress.class).outcome());
+  }
+
+  // ---- starting again
+
+  @Test
+  @DisplayName("A restart drops identity, configuration and leader, and keeps the term")
+  void restarts() {
+    MachineDriver c = bound();
+    c.step(new Input.Restarted(OTHER_IDENTITY));
+    assertEquals(OTHER_IDENTITY, c.status().sender().identity());
+    assertEquals(Configuration.NONE, c.configuration());
+    assertEquals(Optional.empty(), c.view().leader());
+    assertEquals(Role.OBSERVER, c.role());
+    assertEquals(TERM, c.term());
+
+    c.step(new Input.FoundersChosen(c.withIdentities("c")));
+    assertTrue(c.pass(MAX_ELECTION).isActive());
+    assertEquals(TERM + 1, c.term());
+  }
+
+  @Test
+  @DisplayName("After a restart the old configuration is refused, until one has the new identity")
+  void refusesItsOldCluster() {
+    MachineDriver c = bound();
+    Configuration old = c.configuration();
+    c.step(new Input.Restarted(OTHER_IDENTITY));
+    assertFalse(heartbeat(c, "a", old, 2).granted());
+    assertEquals(Configuration.NONE, c.configuration());
+
+    Configuration admitted = old.withMembers(old.id(), c.withIdentities("a", "c:observer", "d"));
+    assertTrue(heartbeat(c, "a", admitted, 4).granted());
+    assertTrue(c.status().isMember());
+  }
+
+  @Test
+  @DisplayName("A candidate that restarts counts no vote for the member that it was")
+  void restartEndsACandidacy() {
+    MachineDriver a = replica("a", "b").propose().untilPreCandidate();
+    a.grantPreVote("b");
+    assertEquals(Role.CANDIDATE, a.role());
+    a.step(new Input.Restarted(OTHER_IDENTITY));
+    a.grantVote("b", 0);
+    assertEquals(Role.OBSERVER, a.role());
+  }
+
+  @Test
+  @DisplayName("A leader ignores a restart, active or not, and so does a member with a disk")
+  void ignoresARestart() {
+    MachineDriver elected = replica("a", "b", "c").propose().electByAllFounders();
+    MachineDriver active = replica("a", "b", "c").propose().electByAllFounders().untilConfirmed();
+    for (MachineDriver node : List.of(elected, active, MachineDriver.following(1, "a", "b"))) {
+      NodeStatus before = node.status();
+      node.step(new Input.Restarted(OTHER_IDENTITY));
+      assertEquals(before, node.status());
+    }
+  }
+}
