@@ -193,6 +193,12 @@ public final class VirtualCluster {
     member(member.id()).start(true);
   }
 
+  /** Starts replicas. No policy runs, so the test chooses founders, members and caretakers. */
+  public void startReplicas(List<Member> replicas) {
+    replicas.forEach(each -> members.put(each.id(), VirtualMember.replica(this, each)));
+    startAll();
+  }
+
   /** Ends a process. The calls that wait for its replies fail. */
   public void crash(String id) {
     member(id).platform.kill();

@@ -50,8 +50,10 @@ public final class VirtualMember {
   private final VirtualCluster cluster;
   private final Member self;
   private final Configuration founders;
+  private final boolean replica;
   private final RandomGenerator random;
   private final VirtualTasks tasks;
+  private ElectionMachine machine;
   private PeerHandler handler;
   private Optional<VoteRecord> disk = Optional.empty();
   private long disks = 1;
@@ -59,6 +61,17 @@ public final class VirtualMember {
 
   /** The process exists, but takes no part before {@link #start}. */
   VirtualMember(VirtualCluster cluster, Member self, Configuration founders) {
+    this(cluster, self, founders, false);
+  }
+
+  /** Likewise. Each process of a replica has a new identity and no record. */
+  static VirtualMember replica(VirtualCluster cluster, Member self) {
+    return new VirtualMember(cluster, self, Configuration.NONE, true);
+  }
+
+  private VirtualMember(
+      VirtualCluster cluster, Member self, Configuration founders, boolean replica) {
+    this.replica = replica;
     this.cluster = cluster;
     this.self = self;
     this.founders = founders;
@@ -74,10 +87,11 @@ public final class VirtualMember {
     platform =
         new SimulatedPlatform(cluster.timeline(), cluster.newClock(), new SplittableRandom(disks));
     NodeIdentity identity =
-        new NodeIdentity(self, 0, 100 * disks + id().hashCode())
-            .withFirstTermFromClock(setup.firstTermFromClock());
-    ElectionMachine machine =
-        new ElectionMachine(identity, setup.machine(), disk, founders, random);
+        replica
+            ? NodeIdentity.ofReplica(self, platform.wallTime().toEpochMilli(), secret())
+            : new NodeIdentity(self, 0, secret())
+                .withFirstTermFromClock(setup.firstTermFromClock());
+    machine = new ElectionMachine(identity, setup.machine(), disk, founders, random);
     LeaseMargin margin = new LeaseMargin();
     view = new PublishedView(machine.view(), platform, margin);
     MemberLog log = MemberLog.beforeStart(settings.group(), id());
@@ -105,6 +119,10 @@ public final class VirtualMember {
     handler = new PeerHandler(driver, settings, monitor, log);
   }
 
+  private long secret() {
+    return 100 * disks + id().hashCode();
+  }
+
   /** A listener that passes all calls on, and also shows each effect and step to the cluster. */
   private GroupListener reportingToCluster(GroupListener listener) {
     return (GroupListener)
@@ -125,6 +143,14 @@ public final class VirtualMember {
     return self.id();
   }
 
+  public boolean isReplica() {
+    return replica;
+  }
+
+  public long identity() {
+    return machine.sender().identity();
+  }
+
   // ---- process
 
   @SuppressWarnings("FutureReturnValueIgnored") // The view shows the outcome.
@@ -136,8 +162,17 @@ public final class VirtualMember {
   /** Starts another process on the disk. Messages of the earlier one stay under way. */
   public void restart() {
     platform.kill();
+    if (replica) {
+      wipe();
+    }
     newProcess();
     start(true);
+  }
+
+  /** The process of a replica leaves its cluster, and goes on with a new identity. */
+  public void startAgain() {
+    disks++;
+    submit(new Input.Restarted(NodeIdentity.identityOf(secret())));
   }
 
   /** Takes an input now, and all that it causes without a delay. */

@@ -11,6 +11,7 @@ import io.github.election4j.core.driver.VirtualCluster;
 import io.github.election4j.core.driver.VirtualCluster.Link;
 import io.github.election4j.core.driver.VirtualCluster.Message;
 import io.github.election4j.core.driver.VirtualMember;
+import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,6 +42,9 @@ import java.util.function.BiConsumer;
  *       resume a}, {@code close a}, {@code fill-disk a}, {@code clock-jump a 5000}.
  *   <li>{@code resign a}, {@code resign a to b}, {@code hold-tasks a}, {@code tasks-overran a},
  *       {@code reset a}, {@code evidence a about b}, {@code members a = a b c}.
+ *   <li>{@code replicas a b c} starts replicas instead of a cluster. The script then decides in
+ *       place of {@code core.replicas}: {@code founders a = a b c:observer}, {@code ineligible a},
+ *       {@code caretaker a} (is wanted), {@code start-again a}, {@code members} and {@code resign}.
  *   <li>{@code status} shows how each node sees itself.
  * </ul>
  */
@@ -74,6 +78,10 @@ final class ScenarioCommands {
         narrator.beBrief(false);
       }
       case "meet" -> begin(rest, VirtualCluster::meet);
+      case "replicas" -> {
+        begin(rest, VirtualCluster::startReplicas);
+        narrator.take();
+      }
       case "status" -> cluster().members().forEach(node -> shown.add(status(node)));
       default -> {
         if (!runOnTime(words.getFirst(), rest)
@@ -274,6 +282,7 @@ final class ScenarioCommands {
       case "join" -> cluster().join(MachineDriver.membersOf(rest.getFirst()).getFirst());
       case "crash" -> cluster().crash(rest.getFirst());
       case "restart" -> cluster().member(rest.getFirst()).restart();
+      case "start-again" -> cluster().member(rest.getFirst()).startAgain();
       case "wipe" -> cluster().member(rest.getFirst()).wipe();
       case "pause" -> cluster().member(rest.getFirst()).pause();
       case "resume" -> cluster().member(rest.getFirst()).resume();
@@ -305,12 +314,31 @@ final class ScenarioCommands {
               case "clock-jump" ->
                   new Input.ClockJumped(Long.parseLong(rest.get(1)) * MachineDriver.MILLISECOND);
               case "members" ->
-                  new Input.MembersProposed(
-                      MachineDriver.membersOf(rest.subList(2, rest.size()).toArray(String[]::new)));
+                  cluster().member(rest.getFirst()).isReplica()
+                      ? new Input.MembersChosen(withIdentities(listIn(rest)))
+                      : new Input.MembersProposed(listIn(rest));
+              case "founders" -> new Input.FoundersChosen(withIdentities(listIn(rest)));
+              case "ineligible" -> new Input.EligibilityChanged(false);
+              case "caretaker" -> new Input.CaretakerWanted(true);
               default -> null;
             });
     input.ifPresent(given -> cluster().member(rest.getFirst()).submit(given));
     return input.isPresent();
+  }
+
+  /** The members after the equals sign in {@code a = a b c}. */
+  private static List<Member> listIn(List<String> words) {
+    return MachineDriver.membersOf(words.subList(2, words.size()).toArray(String[]::new));
+  }
+
+  private List<ConfigurationMember> withIdentities(List<Member> members) {
+    return members.stream()
+        .map(each -> Configurations.founder(each).withIdentity(identityOf(each.id())))
+        .toList();
+  }
+
+  private long identityOf(String id) {
+    return cluster().member(id).identity();
   }
 
   private long termOf(String id) {
