@@ -35,7 +35,13 @@ enum Event {
   /** The delays of a process call for the configured promise (0), or for the longest (1). */
   DELAYS(12),
   /** A node that is eligible ceases to be, or the reverse. */
-  ELIGIBILITY(13);
+  ELIGIBILITY(13),
+  /** A replica proposes one of the lists of founders that begin with it. */
+  FOUNDERS(14),
+  /** A replica is told to start again as a new member, once. It counts as a crash. */
+  RESTART(15),
+  /** An ineligible replica is wanted as a caretaker, or one that was wanted is no longer. */
+  CARETAKER(16);
 
   private static final List<Event> ALL = List.of(values());
 

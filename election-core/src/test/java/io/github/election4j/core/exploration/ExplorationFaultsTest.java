@@ -72,7 +72,8 @@ class ExplorationFaultsTest {
 
   /** Each row has a fault, the invariant that it breaks, and the plan that shows it. */
   private static List<Object[]> rows() {
-    return Stream.of(ofElections(), ofLeases(), ofStretching(), ofMembers(), ofEligibility())
+    return Stream.of(
+            ofElections(), ofLeases(), ofStretching(), ofMembers(), ofEligibility(), ofReplicas())
         .flatMap(rows -> rows.map(Arguments::get))
         .toList();
   }
@@ -169,5 +170,25 @@ class ExplorationFaultsTest {
             "hands over to a member that is not eligible",
             Invariant.INELIGIBLE_IS_PASSED_BY,
             plan.withPromptDisks()));
+  }
+
+  static Stream<Arguments> ofReplicas() {
+    ExplorationPlan proposals =
+        Plans.competingProposals(new Bounds(new NodeBounds(2, 5, 2), 2, Faults.NONE));
+    ExplorationPlan caretakers =
+        Plans.caretakers(new Bounds(new NodeBounds(2, 6, 3), 2, Faults.NONE));
+    return Stream.of(
+        arguments(
+            "is active before all keep a list that was gathered",
+            Invariant.FOUNDERS_ARE_BOUND,
+            proposals),
+        arguments(
+            "takes the configuration of the member that it was before its restart",
+            Invariant.FOUNDERS_ARE_BOUND,
+            Plans.restartingFounders(new Bounds(new NodeBounds(2, 5, 2), 2, new Faults(0, 0, 1)))),
+        arguments(
+            "becomes active as a caretaker when it is no longer wanted as one",
+            Invariant.INELIGIBLE_HANDS_OVER,
+            caretakers));
   }
 }

@@ -70,7 +70,7 @@ record ExplorationPlan(String name, Cast cast, TimeModel time, Bounds bounds, Be
   ExplorationPlan stretching(Integer... fixed) {
     MachineSettings doubling =
         settings().stretchingUpTo(2 * settings().timing().minElectionNanos());
-    Cast mixed = new Cast(cast.priorities(), cast.voters(), doubling, Set.of(fixed));
+    Cast mixed = cast.withTimes(doubling, Set.of(fixed));
     String times = fixed.length == 0 ? ", times stretching" : ", some times stretching";
     return new ExplorationPlan(name + times, mixed, time, bounds, behaviour);
   }

@@ -16,12 +16,18 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Dexploration.states=N} sets how many distinct states each search meets at most. */
+/**
+ * {@code -Dexploration.states=N} sets how many distinct states each search meets at most. Those of
+ * replicas meet a tenth.
+ */
 @DisplayName("In every state of a small cluster that can be reached")
 @Tag("proof")
 class ExplorationTest {
 
   private static final long STATES = Long.getLong("exploration.states", 4_000);
+
+  /** Few states of replicas share the state of a node, so each costs more steps of the machine. */
+  private static final long REPLICA_STATES = Math.max(2_000, STATES / 10);
 
   private static final NodeBounds THREE_TERMS = new NodeBounds(3, 6, 1);
   private static final NodeBounds TWO_TERMS = new NodeBounds(2, 6, 1);
@@ -123,6 +129,38 @@ class ExplorationTest {
   void stretchedLeasesAndMembers() {
     Bounds bounds = new Bounds(new NodeBounds(2, 14, 5), 5, new Faults(0, 1, 1));
     explore(Plans.leasesAndMembers(bounds).stretching(Plans.C).from(ELECTED.withLongPromises()));
+  }
+
+  @Test
+  @DisplayName("of two proposals that share a replica, only one gets an active leader")
+  void competingProposals() {
+    ExplorationPlan plan =
+        Plans.competingProposals(new Bounds(new NodeBounds(2, 5, 2), 2, Faults.NONE));
+    explore(plan, REPLICA_STATES);
+    explore(plan.from(Opening.elected(Plans.A, Plans.C).withFounders(0)), REPLICA_STATES);
+  }
+
+  @Test
+  @DisplayName("a replica that starts again is not taken for the founder that it was")
+  void restartingFounders() {
+    Bounds bounds = new Bounds(new NodeBounds(2, 5, 2), 2, new Faults(0, 0, 1));
+    explore(Plans.restartingFounders(bounds), REPLICA_STATES);
+  }
+
+  @Test
+  @DisplayName("a caretaker is never active, and costs no safety by its changes and its hand-over")
+  void caretakers() {
+    ExplorationPlan plan = Plans.caretakers(new Bounds(new NodeBounds(2, 6, 3), 2, Faults.NONE));
+    explore(plan, REPLICA_STATES);
+    explore(plan.from(plan.behaviour().opening().withMembers(Plans.ADD_B)), REPLICA_STATES);
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("nor does an active replica that becomes ineligible, whichever successors refuse")
+  void ineligibleReplicas() {
+    Bounds bounds = new Bounds(new NodeBounds(2, 6, 2), 4, new Faults(0, 1, 0));
+    explore(Plans.ineligibleReplicas(bounds), REPLICA_STATES);
   }
 
   private static void explore(ExplorationPlan plan) {

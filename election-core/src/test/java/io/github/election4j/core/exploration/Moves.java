@@ -91,8 +91,11 @@ final class Moves {
     for (Event event : plan.events()) {
       happens(event, node, 0);
     }
-    if (plan.events().contains(Event.ELIGIBILITY)) {
+    if (plan.events().contains(Event.ELIGIBILITY) && plan.events().contains(Event.START)) {
       happens(Event.START, node, 1);
+    }
+    for (int i = 0; i < plan.cast().founders().size(); i++) {
+      happens(Event.FOUNDERS, node, i);
     }
     for (int i = 0; i < plan.behaviour().proposals().size(); i++) {
       happens(Event.PROPOSAL, node, i);
@@ -207,7 +210,10 @@ final class Moves {
           WRITTEN,
           PROOF,
           DELAYS,
-          ELIGIBILITY -> {
+          ELIGIBILITY,
+          FOUNDERS,
+          RESTART,
+          CARETAKER -> {
         int node = Action.node(taken);
         takeOutcome(
             cluster,
@@ -329,7 +335,7 @@ final class Moves {
       return switch (Action.event(action)) {
         case DUPLICATION -> count + 1;
         case LOSS -> count + (1 << BITS);
-        case CRASH -> count + (1 << (2 * BITS));
+        case CRASH, RESTART -> count + (1 << (2 * BITS));
         case DELIVERY,
             WRITTEN,
             TICK,
@@ -340,7 +346,9 @@ final class Moves {
             PROPOSAL,
             PROOF,
             DELAYS,
-            ELIGIBILITY ->
+            ELIGIBILITY,
+            FOUNDERS,
+            CARETAKER ->
             count;
       };
     }

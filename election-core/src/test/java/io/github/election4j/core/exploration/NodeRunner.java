@@ -39,6 +39,7 @@ final class NodeRunner {
   private final int armed;
   private final int lastRound;
   private final int eligible;
+  private final int caretakerWanted;
   private final int ineligiblePeers;
 
   NodeRunner(ExplorationPlan plan) {
@@ -49,6 +50,7 @@ final class NodeRunner {
     this.armed = fields.slot("armedNanos");
     this.lastRound = fields.slot("lastRound");
     this.eligible = fields.slot("eligible");
+    this.caretakerWanted = fields.slot("caretakerWanted");
     this.ineligiblePeers = fields.slot("ineligiblePeers");
   }
 
@@ -169,6 +171,10 @@ final class NodeRunner {
 
   boolean isEligible(NodeState state) {
     return (Boolean) values.value(state.image(eligible));
+  }
+
+  boolean isCaretakerWanted(NodeState state) {
+    return (Boolean) values.value(state.image(caretakerWanted));
   }
 
   boolean knowsAsIneligible(NodeState state, String peer) {

@@ -9,36 +9,66 @@ import java.util.OptionalInt;
 
 /** Where a search begins, so that it need not spend its depth on the way there. */
 record Opening(
-    int leader, List<Integer> followers, int late, int proposal, int restarted, boolean stretched) {
+    int leader,
+    List<Integer> followers,
+    int late,
+    int proposal,
+    int restarted,
+    boolean stretched,
+    boolean caretaker,
+    int founders) {
 
   private static final int NOBODY = -1;
 
-  static final Opening NONE = new Opening(NOBODY, List.of(), NOBODY, NOBODY, NOBODY, false);
+  static final Opening NONE =
+      new Opening(NOBODY, List.of(), NOBODY, NOBODY, NOBODY, false, false, NOBODY);
 
   static Opening elected(int leader, Integer... followers) {
-    return new Opening(leader, List.of(followers), NOBODY, NOBODY, NOBODY, false);
+    return new Opening(leader, List.of(followers), NOBODY, NOBODY, NOBODY, false, false, NOBODY);
   }
 
   Opening withLateAnswersOf(int follower) {
-    return new Opening(leader, followers, follower, proposal, restarted, stretched);
+    return new Opening(
+        leader, followers, follower, proposal, restarted, stretched, caretaker, founders);
   }
 
   Opening withMembers(int index) {
-    return new Opening(leader, followers, late, index, restarted, stretched);
+    return new Opening(leader, followers, late, index, restarted, stretched, caretaker, founders);
   }
 
   Opening withRestartOf(int node) {
-    return new Opening(leader, followers, late, proposal, node, stretched);
+    return new Opening(leader, followers, late, proposal, node, stretched, caretaker, founders);
   }
 
   /** The leader asks for the longest promises once it is elected. */
   Opening withLongPromises() {
-    return new Opening(leader, followers, late, proposal, restarted, true);
+    return new Opening(leader, followers, late, proposal, restarted, true, caretaker, founders);
+  }
+
+  /** The leader is elected while it is not eligible. */
+  Opening asCaretaker() {
+    return new Opening(leader, followers, late, proposal, restarted, stretched, true, founders);
+  }
+
+  /** The leader proposes a list of founders and wins. Its first heartbeats stay on their way. */
+  Opening withFounders(int index) {
+    return new Opening(leader, followers, late, proposal, restarted, stretched, caretaker, index);
   }
 
   void play(ClusterState cluster, Transitions transitions, Moves moves) {
     if (leader == NOBODY) {
       return;
+    }
+    if (founders != NOBODY) {
+      moves.take(Action.atNode(Event.FOUNDERS, leader, founders, 0), cluster);
+      while (!transitions.isLeader(cluster.node(leader))) {
+        moves.take(next(cluster, transitions).orElseThrow(), cluster);
+      }
+      return;
+    }
+    if (caretaker) {
+      moves.take(Action.atNode(Event.ELIGIBILITY, leader, 0, 0), cluster);
+      moves.take(Action.atNode(Event.CARETAKER, leader, 0, 0), cluster);
     }
     playUntilElected(cluster, transitions, moves);
     if (stretched) {

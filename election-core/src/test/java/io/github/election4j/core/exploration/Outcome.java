@@ -54,6 +54,23 @@ final class Outcome {
         return history;
       }
     }
+
+    /** A replica has stored a list of founders under the term of a leader. */
+    record Bound(int identity, int list) implements Fact {
+      @Override
+      public long addTo(long history) {
+        return History.bound(history, identity, list);
+      }
+    }
+
+    /** A leader has acted for a list of founders. */
+    record Founded(int list, List<Integer> identities) implements Fact {
+      @Override
+      public long addTo(long history) {
+        identities.forEach(identity -> History.requireBound(history, identity, list));
+        return history;
+      }
+    }
   }
 
   int state() {
@@ -84,12 +101,13 @@ final class Outcome {
 
   /**
    * Who voted for whom and who led, in each term, whatever the nodes still know of it: 15 bits a
-   * term, for up to four terms and four nodes. It is part of each state, so that what happened
-   * before is judged too.
+   * term, for up to three terms and four nodes. Above them is the list to which each of up to six
+   * identities of replicas was bound. It is part of each state, so that what happened before is
+   * judged too.
    */
   static final class History {
 
-    static final int MAX_TERMS = 4;
+    static final int MAX_TERMS = 3;
     static final int MAX_NODES = 4;
 
     private static final int FIELD_BITS = 3;
@@ -130,6 +148,27 @@ final class Outcome {
             "%s leads term %d with %d votes of %d that it needs"
                 .formatted(Cast.id(leader), term, votes, electorate.quorum()));
       }
+    }
+
+    static long bound(long history, int identity, int list) {
+      if (((history >>> offsetOfBinding(identity)) & FIELD) != 0) {
+        requireBound(history, identity, list);
+      }
+      return history | ((list + 1L) << offsetOfBinding(identity));
+    }
+
+    static void requireBound(long history, int identity, int list) {
+      long known = (history >>> offsetOfBinding(identity)) & FIELD;
+      if (known != list + 1) {
+        throw new Violation(
+            Invariant.FOUNDERS_ARE_BOUND,
+            "identity %d is bound to %s; expected list %d"
+                .formatted(identity, known == 0 ? "no list" : "list " + (known - 1), list));
+      }
+    }
+
+    private static int offsetOfBinding(int identity) {
+      return MAX_TERMS * TERM_BITS + identity * FIELD_BITS;
     }
 
     private static int offset(int term, int field) {

@@ -158,4 +158,65 @@ final class Plans {
         bounds,
         new Behaviour(Opening.elected(A, B, C), Behaviour.PLAIN.events(), proposals, false));
   }
+
+  // ---- replicas, whose records are in memory and so are written promptly
+
+  /**
+   * Begins with three replicas without a configuration. a and b may each propose itself and c at
+   * any time. Both lists need the vote of c, so a term has one leader even across them. c is a
+   * witness, so that the search comes further.
+   */
+  static ExplorationPlan competingProposals(Bounds bounds) {
+    Cast cast = new Cast(List.of(1, 1, 0), 3, coarse());
+    return bootstrap(
+        "competing proposals of replicas",
+        cast.proposing(List.of(List.of(A, C), List.of(B, C))),
+        bounds);
+  }
+
+  /** Two replicas, of which a proposes both, with either identity of b. */
+  static ExplorationPlan restartingFounders(Bounds bounds) {
+    Cast cast = new Cast(List.of(2, 1), 2, coarse());
+    return bootstrap(
+        "founders of replicas that start again",
+        cast.proposing(List.of(List.of(A, B), List.of(A, cast.restarted(B)))),
+        bounds);
+  }
+
+  private static ExplorationPlan bootstrap(String name, Cast cast, Bounds bounds) {
+    List<Event> events = List.of(Event.TIMER, Event.RESTART);
+    return new ExplorationPlan(
+        name, cast, TimeModel.NONE, bounds, new Behaviour(Opening.NONE, events, List.of(), true));
+  }
+
+  /** Which proposal makes the observer of a caretaker a voter. */
+  static final int ADD_B = 0;
+
+  /**
+   * Begins with a caretaker that is the only voter, and an observer. Either may change its
+   * eligibility and be wanted as a caretaker. A leader may be asked for both as voters, for b
+   * alone, and to resign.
+   */
+  static ExplorationPlan caretakers(Bounds bounds) {
+    List<Event> events =
+        List.of(Event.TIMER, Event.ELIGIBILITY, Event.CARETAKER, Event.RESIGN, Event.TASKS_END);
+    List<List<Integer>> proposals = List.of(List.of(A, B), List.of(B));
+    return new ExplorationPlan(
+        "caretakers of two replicas",
+        new Cast(List.of(1, 1), 1, tight()).asReplicas(),
+        new TimeModel(true, List.of(SLOW_TICK, FAST_TICK)),
+        bounds,
+        new Behaviour(Opening.elected(A, B).asCaretaker(), events, proposals, true));
+  }
+
+  /** The same events among three voters, whose leader is active and may be asked to remove c. */
+  static ExplorationPlan ineligibleReplicas(Bounds bounds) {
+    List<Event> events = caretakers(bounds).events();
+    return new ExplorationPlan(
+        "eligibility of three replicas",
+        new Cast(List.of(1, 1, 1), 3, tight()).asReplicas(),
+        new TimeModel(true, List.of(SLOW_TICK, FAST_TICK, FAST_TICK)),
+        bounds,
+        new Behaviour(Opening.elected(A, B, C), events, List.of(List.of(A, B)), true));
+  }
 }

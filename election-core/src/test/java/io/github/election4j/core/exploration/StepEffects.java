@@ -15,6 +15,7 @@ import io.github.election4j.core.simulation.Invariant;
 import io.github.election4j.core.simulation.NodeProgress;
 import io.github.election4j.core.simulation.SentRules;
 import io.github.election4j.core.simulation.Violation;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
@@ -49,6 +50,7 @@ final class StepEffects {
     if (step.view().role() == Role.LEADER && !wasLeading) {
       execution.beginsToLead(step.view());
     }
+    execution.noteFounding(step.view());
     int after = states.up(step.after(), step.view());
     return new Outcome(after, execution.sent, execution.facts);
   }
@@ -98,11 +100,16 @@ final class StepEffects {
     }
 
     private void stores(VoteRecord record) {
-      progress.stores(record.ballot().term(), record.configuration().id());
+      progress.stores(record.ballot().term(), toKeep(record.configuration()));
     }
 
     private void shows(NodeView view) {
-      progress.shows(view.term(), view.cluster().configuration().id());
+      progress.shows(view.term(), toKeep(view.cluster().configuration()));
+    }
+
+    /** A replica that starts again drops its configuration. Its term must still not go back. */
+    private ConfigurationId toKeep(Configuration configuration) {
+      return input instanceof Input.Restarted ? ConfigurationId.NONE : configuration.id();
     }
 
     private void write(VoteRecord record) {
@@ -115,6 +122,27 @@ final class StepEffects {
     private void isDurable(VoteRecord record) {
       stores(record);
       record.ballot().vote().ifPresent(vote -> noteVote(record.ballot().term(), Cast.index(vote)));
+      if (!plan.cast().founders().isEmpty() && record.configuration().id().term() > 0) {
+        noteBinding(Cast.numberOf(record.identity()), plan.cast().listOf(record.configuration()));
+      }
+    }
+
+    private void noteBinding(int identity, int list) {
+      if (!plan.cast().founders().get(list).contains(identity)) {
+        throw new Violation(
+            Invariant.FOUNDERS_ARE_BOUND,
+            "identity %d is bound to list %d, which does not have it".formatted(identity, list));
+      }
+      facts.add(new Fact.Bound(identity, list));
+    }
+
+    /** A lease needs all founders to be bound, and so does the second configuration. */
+    private void noteFounding(NodeView view) {
+      Configuration held = view.cluster().configuration();
+      if (!plan.cast().founders().isEmpty() && (view.lease().held() || held.id().version() > 1)) {
+        int list = plan.cast().listOf(held);
+        facts.add(new Fact.Founded(list, plan.cast().founders().get(list)));
+      }
     }
 
     private void carryOut(Effect effect) {
@@ -123,7 +151,10 @@ final class StepEffects {
         case Effect.Call call -> call(call);
         case Effect.Respond respond -> respond(respond);
         case Effect.Publish publish -> {
-          rules.shows(publish.view(), durable);
+          // Until its restart is written, a replica shows the configuration that it drops.
+          if (!(input instanceof Input.Restarted)) {
+            rules.shows(publish.view(), durable);
+          }
           shows(publish.view());
         }
         case Effect.ArmTimer ignored -> {}
@@ -150,13 +181,14 @@ final class StepEffects {
     }
 
     /**
-     * Who may not campaign asks for newer members alone. Where nobody changes them that is as good
-     * as lost, and without it the search comes further.
+     * Who may not campaign asks for newer members alone. Where nobody changes or proposes them that
+     * is as good as lost, and without it the search comes further.
      */
     private boolean asksForNewsInVain(PeerRequest request) {
       return request instanceof PeerRequest.PreVoteRequest preVote
           && preVote.proposedTerm() == preVote.header().term()
-          && plan.behaviour().proposals().isEmpty();
+          && plan.behaviour().proposals().isEmpty()
+          && plan.cast().founders().isEmpty();
     }
 
     /** A new leader writes the configuration again under its own term (design, section 5). */

@@ -33,7 +33,7 @@ import java.util.OptionalLong;
  */
 final class Transitions {
 
-  private static final int EVENT_BITS = 4;
+  private static final int EVENT_BITS = 5;
 
   private final ExplorationPlan plan;
   private final NodeRunner runner;
@@ -179,6 +179,9 @@ final class Transitions {
       case ELIGIBILITY ->
           outcomes(before, new Input.EligibilityChanged(!runner.isEligible(before)));
       case PROPOSAL -> isLeader(before) ? outcomes(before, proposal(argument)) : List.of();
+      case FOUNDERS -> founders(before, plan.cast().founders().get(argument));
+      case RESTART -> restart(before);
+      case CARETAKER -> caretaker(before);
     };
   }
 
@@ -187,7 +190,19 @@ final class Transitions {
       case START -> outcomes(before, new Input.Started(argument == 0));
       case DELIVERY, DUPLICATION -> List.of();
       case LOSS -> loss(before, messages.value(argument));
-      case TICK, TIMER, CRASH, RESIGN, TASKS_END, PROPOSAL, WRITTEN, PROOF, DELAYS, ELIGIBILITY ->
+      case TICK,
+          TIMER,
+          CRASH,
+          RESIGN,
+          TASKS_END,
+          PROPOSAL,
+          WRITTEN,
+          PROOF,
+          DELAYS,
+          ELIGIBILITY,
+          FOUNDERS,
+          RESTART,
+          CARETAKER ->
           List.of();
     };
   }
@@ -207,8 +222,10 @@ final class Transitions {
   }
 
   private Input proposal(int argument) {
-    return new Input.MembersProposed(
-        plan.behaviour().proposals().get(argument).stream().map(plan.cast()::member).toList());
+    List<Integer> voters = plan.behaviour().proposals().get(argument);
+    return plan.cast().replicas()
+        ? new Input.MembersChosen(plan.cast().votersWith(voters))
+        : new Input.MembersProposed(voters.stream().map(plan.cast()::member).toList());
   }
 
   /** Only whoever has asked for a hand-over minds that there will be no answer. */
@@ -217,6 +234,28 @@ final class Transitions {
     return minded
         ? outcomes(before, new Input.CallFailed(Cast.id(lost.asked()), lost.request()))
         : List.of(Outcome.silent(states.number(before)));
+  }
+
+  // ---- replicas
+
+  private List<Outcome> founders(NodeState before, List<Integer> list) {
+    return list.getFirst() == before.node()
+        ? outcomes(before, new Input.FoundersChosen(plan.cast().votersWith(list)))
+        : List.of();
+  }
+
+  private List<Outcome> restart(NodeState before) {
+    long identity = plan.cast().identityOf(plan.cast().restarted(before.node()));
+    return before.durable().orElseThrow().identity() == identity
+        ? List.of()
+        : outcomes(before, new Input.Restarted(identity));
+  }
+
+  private List<Outcome> caretaker(NodeState before) {
+    boolean wanted = runner.isCaretakerWanted(before);
+    return wanted || !runner.isEligible(before)
+        ? outcomes(before, new Input.CaretakerWanted(!wanted))
+        : List.of();
   }
 
   // ---- time
@@ -251,15 +290,19 @@ final class Transitions {
   private List<Outcome> outcomes(NodeState before, Input input) {
     Optional<NodeView> shown = before.isUp() ? Optional.of(runner.view(before)) : Optional.empty();
     NodeRunner.Step step = before.isUp() ? runner.step(before, input) : runner.start(before, input);
-    checkEligibility(input, step);
+    checkEligibility(input, step, shown);
     Outcome found = effects.outcome(before, input, step, shown);
     return isWithinBounds(step) ? List.of(found) : List.of();
   }
 
-  private void checkEligibility(Input input, NodeRunner.Step step) {
+  private void checkEligibility(Input input, NodeRunner.Step step, Optional<NodeView> shown) {
     String id = Cast.id(step.after().node());
     if (!runner.isEligible(step.after())) {
-      EligibilityRules.requireNoCandidate(id, step.view().role());
+      if (plan.cast().replicas()) {
+        checkIneligibleReplica(id, step, shown.orElseThrow());
+      } else {
+        EligibilityRules.requireNoCandidate(id, step.view().role());
+      }
     }
     // A call that has waited for the disk was decided in an earlier step.
     for (Effect effect :
@@ -270,6 +313,21 @@ final class Transitions {
         throw new Violation(
             Invariant.INELIGIBLE_IS_PASSED_BY, "%s hands over to %s".formatted(id, call.peer()));
       }
+    }
+  }
+
+  /**
+   * It may keep a lease or a campaign that it had. It begins a campaign only if it is wanted as a
+   * caretaker, and a caretaker is never active.
+   */
+  private void checkIneligibleReplica(String id, NodeRunner.Step step, NodeView before) {
+    boolean campaigned = before.role() == Role.PRE_CANDIDATE || before.role() == Role.CANDIDATE;
+    if (!campaigned && !runner.isCaretakerWanted(step.after())) {
+      EligibilityRules.requireNoCandidate(id, step.view().role());
+    }
+    if (step.view().lease().held() && !before.holdsLease(step.view().term())) {
+      throw new Violation(
+          Invariant.INELIGIBLE_HANDS_OVER, "%s becomes active as a caretaker".formatted(id));
     }
   }
 

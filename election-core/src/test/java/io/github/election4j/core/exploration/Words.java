@@ -45,6 +45,10 @@ final class Words {
                       : " wants long promises");
           case START -> node + (Action.argument(action) == 0 ? " starts" : " starts ineligible");
           case ELIGIBILITY -> node + " changes its eligibility";
+          case FOUNDERS ->
+              node + " proposes founders " + plan.cast().founders().get(Action.argument(action));
+          case RESTART -> node + " is told to start again";
+          case CARETAKER -> node + " is wanted as a caretaker, or no longer";
           case RESIGN -> node + " is asked to resign";
           case TASKS_END -> "the tasks of " + node + " have ended";
           case PROPOSAL ->
