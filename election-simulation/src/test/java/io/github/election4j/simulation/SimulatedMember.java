@@ -149,7 +149,7 @@ final class SimulatedMember {
             parts.environment(),
             new ReplicaDriver.Parts(driver, view, transport, log, lookup));
     driver.setSteering(steering);
-    monitor.setReplica(steering::progress);
+    monitor.setReplica(steering);
     replica = Optional.of(steering);
   }
 

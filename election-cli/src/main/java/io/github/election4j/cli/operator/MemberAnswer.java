@@ -250,6 +250,11 @@ record MemberAnswer(
       case "minority-bootstrap" ->
           "could bootstrap a second cluster without a majority of the voters if it loses its state;"
               + " restart it with --joining, or joining(address) in a program";
+      case "unlisted-member" ->
+          "is in a cluster with a member that the leader's list omits; check the list, and give"
+              + " each application its own group";
+      case "clocks-differ" ->
+          "has met a replica whose wall clock differs by more than 5 s; synchronize the clocks";
       default -> "reports the caution '%s'; see its log".formatted(name);
     };
   }

@@ -20,6 +20,9 @@ final class BootstrapWarnings {
   /** The time that {@code members replace} gets to add a founder again before it is missed. */
   static final long REPLACEMENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** The name of the caution in reports to operators. Scripts depend on it. */
+  static final String CAUTION = "minority-bootstrap";
+
   private static final String TOPIC = "minority bootstrap";
 
   private final BootstrapOptions options;

@@ -15,6 +15,7 @@ import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
+import io.github.election4j.core.replicas.Caution;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
@@ -45,6 +46,8 @@ final class HealthCheck {
    */
   private volatile boolean replica;
 
+  private volatile Supplier<List<Caution>> cautions = List::of;
+
   HealthCheck(
       Member self,
       long identity,
@@ -64,8 +67,22 @@ final class HealthCheck {
     founderSearch = Optional.of(progress);
   }
 
-  void setReplica() {
+  void setReplica(ReplicaCondition condition) {
     replica = true;
+    setFounderSearch(condition::progress);
+    cautions = condition::cautions;
+  }
+
+  List<Caution> cautions() {
+    return cautions.get();
+  }
+
+  /** A replica in another application's cluster looks well in every other respect. */
+  private String unlistedMember() {
+    return cautions().stream()
+        .filter(caution -> caution.kind() == Caution.Kind.UNLISTED_MEMBER)
+        .map(caution -> ". " + withoutPeriod(caution.message()))
+        .collect(Collectors.joining());
   }
 
   void setIneligible(Set<Eligibility.Reason> reasons) {
@@ -132,7 +149,7 @@ final class HealthCheck {
     return new ElectionHealth(
         condition,
         switch (condition) {
-          case WELL -> leads(view) + notEligible().map(". "::concat).orElse("");
+          case WELL -> leads(view) + unlistedMember() + notEligible().map(". "::concat).orElse("");
           case FAILED -> view.cluster().failure().orElse("it has failed");
           case CLOSED -> "it was closed";
           case LEADER_NOT_ACTIVE -> trouble(view).orElseGet(() -> whyNotActive(view));

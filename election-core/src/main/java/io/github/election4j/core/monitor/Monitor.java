@@ -164,9 +164,8 @@ public final class Monitor implements GroupListener {
   }
 
   /** As {@link #setFounderSearch}, for a replica. Its messages then give no advice about disks. */
-  public void setReplica(Supplier<String> progress) {
-    health.setFounderSearch(progress);
-    health.setReplica();
+  public void setReplica(ReplicaCondition replica) {
+    health.setReplica(replica);
   }
 
   // ---- for readers
@@ -210,12 +209,14 @@ public final class Monitor implements GroupListener {
     return HealthCheck.withTasks(health.health(sources.view().current()), tasks.get());
   }
 
-  /** The cautions that hold now. They do not affect {@link #health}. */
-  public List<Caution> cautions() {
+  /**
+   * The names of the cautions that hold now. They do not affect the condition of {@link #health}.
+   */
+  public List<String> cautions() {
     Configuration current = sources.view().current().cluster().configuration();
     return bootstrapWarnings.filter(bootstrap -> bootstrap.appliesTo(current)).isPresent()
-        ? List.of(Caution.MINORITY_BOOTSTRAP)
-        : List.of();
+        ? List.of(BootstrapWarnings.CAUTION)
+        : health.cautions().stream().map(caution -> caution.kind().key()).toList();
   }
 
   /** Why no leader is known, or why the known leader does not reach this member. */

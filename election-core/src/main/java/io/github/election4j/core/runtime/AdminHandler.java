@@ -17,7 +17,6 @@ import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.monitor.Caution;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.report.MemberReport;
 import io.github.election4j.spi.RequestHandler.Answer;
@@ -114,7 +113,7 @@ final class AdminHandler {
         election.namedCounters().byName(),
         Optional.of(MemberReport.Times.of(times.timing(), Duration.ofNanos(times.promiseNanos()))),
         parts.driver().ineligibility().stream().sorted().map(Eligibility.Reason::key).toList(),
-        parts.monitor().cautions().stream().map(Caution::key).toList());
+        parts.monitor().cautions());
   }
 
   private static PeerReport report(PeerStatus peer) {

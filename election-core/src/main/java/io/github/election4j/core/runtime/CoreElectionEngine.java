@@ -152,7 +152,7 @@ public final class CoreElectionEngine implements ElectionEngine {
             new ReplicaDriver.Parts(
                 parts.driver(), parts.view(), parts.transport(), parts.log(), lookups));
     parts.driver().setSteering(replica);
-    parts.monitor().setReplica(replica::progress);
+    parts.monitor().setReplica(replica);
     return () -> {
       lookups.start();
       replica.start();

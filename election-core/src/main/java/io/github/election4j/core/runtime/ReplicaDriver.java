@@ -16,6 +16,7 @@ import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.PeerTroubles;
+import io.github.election4j.core.monitor.ReplicaCondition;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.core.replicas.Caution;
@@ -41,7 +42,7 @@ import java.util.function.Supplier;
  * Runs the {@link ReplicaPolicy} of one election beside its {@link GroupDriver}, in the same
  * executor. It decides nothing and never blocks, so the simulations run it too.
  */
-public final class ReplicaDriver implements Steering {
+public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   /** Long enough for a first TLS handshake. A silent address delays only its own next inquiry. */
   private static final Duration INQUIRY_TIMEOUT = Duration.ofSeconds(2);
@@ -94,12 +95,12 @@ public final class ReplicaDriver implements Steering {
     scheduler.schedule(0, () -> update(() -> started = true));
   }
 
-  /** What a replica without a cluster waits for. For any thread. */
+  @Override
   public String progress() {
     return progress;
   }
 
-  /** The dangers that the latest review has found. For any thread. */
+  @Override
   public List<Caution> cautions() {
     return cautions;
   }

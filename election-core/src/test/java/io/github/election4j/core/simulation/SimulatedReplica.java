@@ -104,7 +104,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
             environment,
             new ReplicaDriver.Parts(driver, view, wire, log, launch.lookup()));
     driver.setSteering(replica);
-    monitor.setReplica(replica::progress);
+    monitor.setReplica(replica);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.

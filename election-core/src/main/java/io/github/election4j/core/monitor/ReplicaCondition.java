@@ -1,0 +1,18 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.monitor;
+
+import io.github.election4j.core.replicas.Caution;
+import java.util.List;
+
+/** What the monitor reads of a replica's policy. For any thread. */
+public interface ReplicaCondition {
+
+  /** What a replica without a cluster waits for. */
+  String progress();
+
+  /** The dangers that the latest review has found. */
+  List<Caution> cautions();
+}
