@@ -140,8 +140,13 @@ public record ReplicaPlan(
         Duration.ofMillis(random.nextBoolean() ? 150 : 1_200));
   }
 
+  /** Partitions that last, and a list that hides the other side. */
+  public static ReplicaPlan lying() {
+    return of(Source.LYING, SECOND, Set.of(), Fault.PARTITION);
+  }
+
   /** One application with seven addresses, for tests that choose the rest. */
-  public static ReplicaPlan of(Source source, long stalenessNanos, Set<Quirk> quirks, Fault fault) {
+  static ReplicaPlan of(Source source, long stalenessNanos, Set<Quirk> quirks, Fault fault) {
     return new ReplicaPlan(
         7,
         1,

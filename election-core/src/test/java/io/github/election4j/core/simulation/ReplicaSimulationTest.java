@@ -74,16 +74,7 @@ class ReplicaSimulationTest {
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)
-            .mapToObj(
-                seed ->
-                    new ReplicaRun(
-                            ReplicaPlan.of(
-                                ReplicaPlan.Source.LYING,
-                                Nanos.SECOND,
-                                Set.of(),
-                                ReplicaPlan.Fault.PARTITION),
-                            seed)
-                        .violation())
+            .mapToObj(seed -> new ReplicaRun(ReplicaPlan.lying(), seed).violation())
             .anyMatch(
                 found ->
                     found
