@@ -15,4 +15,7 @@ public interface ReplicaCondition {
 
   /** The dangers that the latest review has found. */
   List<Caution> cautions();
+
+  /** Whether the cluster is full, or the replica has had no leader for its bootstrap wait. */
+  boolean isStalled();
 }

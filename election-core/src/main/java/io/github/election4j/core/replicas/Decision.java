@@ -16,13 +16,15 @@ import java.util.OptionalLong;
  * @param delayNanos when to review again if nothing happens; empty for never
  * @param left whether a closing member is no longer needed
  * @param progress what a replica without a cluster waits for; otherwise empty text
+ * @param stalled whether waiting will not make it a member with a leader, unless other pods go
  */
 public record Decision(
     List<Action> actions,
     OptionalLong delayNanos,
     boolean left,
     String progress,
-    List<Caution> cautions) {
+    List<Caution> cautions,
+    boolean stalled) {
 
   /** Something for the caller to do. None blocks. */
   public sealed interface Action {}

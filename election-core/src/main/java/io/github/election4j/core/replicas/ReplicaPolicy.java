@@ -188,7 +188,8 @@ public final class ReplicaPolicy {
         delayNanos,
         state.isLeaving() && (hasLeft(status) || isAbandoned(review)),
         progress(review),
-        cautions);
+        cautions,
+        search.isStalled(review));
   }
 
   private LeaderPolicy leaderPolicyFor(long term) {

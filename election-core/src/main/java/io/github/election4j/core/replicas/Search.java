@@ -18,6 +18,9 @@ final class Search {
   /** A list of founders that has not elected by then is dropped. One of them has probably ended. */
   private static final long MAX_PROPOSAL_NANOS = 10_000_000_000L;
 
+  /** An admission or a bootstrap that needs the whole bootstrap wait is over within this time. */
+  private static final long STALL_MARGIN_NANOS = 5_000_000_000L;
+
   private final ReplicaSettings settings;
   private final ReplicaState state;
   private final AddressBook book;
@@ -101,7 +104,7 @@ final class Search {
     Optional<Address> leader = clusters.leader(review);
     if (leader.isPresent()) {
       String name = leader.get().member.address();
-      return leader.get().report().filter(report -> report.state() == Report.State.FULL).isPresent()
+      return isFull(leader.get())
           ? "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
               .formatted(name, MemberChoice.MAX_MEMBERS)
           : "This replica waits to be admitted by the leader at %s, whose list must name %s."
@@ -115,5 +118,17 @@ final class Search {
         .formatted(
             settings.listName(),
             bootstrap.obstacle(review.nowNanos).orElse("for the first election"));
+  }
+
+  /** Whether the cluster is full, or this replica has heard no leader for the bootstrap wait. */
+  boolean isStalled(Review review) {
+    return review.status.leader().isEmpty()
+        && (review.nowNanos - state.leaderSinceNanos()
+                > settings.bootstrapWaitNanos() + STALL_MARGIN_NANOS
+            || clusters.leader(review).filter(Search::isFull).isPresent());
+  }
+
+  private static boolean isFull(Address leader) {
+    return leader.report().filter(report -> report.state() == Report.State.FULL).isPresent();
   }
 }

@@ -79,6 +79,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   private volatile String progress = "This replica looks for the others.";
 
   private volatile List<Caution> cautions = List.of();
+  private volatile boolean stalled;
 
   /** Create it before the driver starts. */
   public ReplicaDriver(ReplicaPolicy policy, Environment environment, Parts parts) {
@@ -103,6 +104,11 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   @Override
   public List<Caution> cautions() {
     return cautions;
+  }
+
+  @Override
+  public boolean isStalled() {
+    return stalled;
   }
 
   @Override
@@ -189,6 +195,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
       decision.delayNanos().ifPresent(delay -> schedule(delay, now));
       report(decision.progress(), now);
       report(decision.cautions());
+      stalled = decision.stalled();
       if (decision.left()) {
         left.complete(null);
       }

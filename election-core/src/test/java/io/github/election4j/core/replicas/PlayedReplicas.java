@@ -45,6 +45,7 @@ abstract class PlayedReplicas {
   final List<Decision.Action> actions = new ArrayList<>();
   String listed = "";
   String progress = "";
+  boolean stalled;
   List<Caution> cautions = List.of();
   long now;
 
@@ -183,6 +184,7 @@ abstract class PlayedReplicas {
   void review(NodeStatus status) {
     Decision decision = policy.review(status, false, wallMillis(), now);
     cautions = decision.cautions();
+    stalled = decision.stalled();
     progress = decision.progress();
     actions.addAll(decision.actions());
     for (Decision.Action action : decision.actions()) {

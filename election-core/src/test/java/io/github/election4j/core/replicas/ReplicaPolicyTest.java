@@ -196,6 +196,23 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
+  @DisplayName(
+      "is stalled after the bootstrap wait without a leader, and at once by a full cluster")
+  void stalls() {
+    listed = "ab";
+    search(15);
+    assertFalse(stalled);
+    search(2);
+    assertTrue(stalled);
+    pass(1, time -> following('b', "abc"));
+    assertFalse(stalled);
+
+    reports('b', Report.State.FULL, Optional.of(member('b')));
+    search(2);
+    assertTrue(stalled);
+  }
+
+  @Test
   @DisplayName("counts an address that a partial answer has named for the staleness")
   void remembersPartialAnswers() {
     reports('b', Report.State.EMPTY, Optional.empty());
