@@ -247,6 +247,18 @@ public final class ElectionBuilder {
   }
 
   /**
+   * Sets the fewest replicas that may bootstrap a cluster. With 2, a process that finds only itself
+   * in a wrong list does not lead. A running cluster may shrink below this number.
+   *
+   * @param count 1 to 100, and at most the length of a fixed list; default 1. Only for replicas
+   * @return this builder
+   */
+  public ElectionBuilder minimumFounders(int count) {
+    replicas.minimumFounders = OptionalInt.of(count);
+    return this;
+  }
+
+  /**
    * Sets whether a new cluster begins at a term from the wall clock, in hundredths of a second
    * since 1970, instead of at 1. A cluster that is created again then has higher fencing tokens
    * than the one before. Such terms need 64 bits. Set it on all initial members or on none. It has
@@ -706,7 +718,10 @@ public final class ElectionBuilder {
     if (replica.isEmpty()) {
       return () -> chosen.orElseThrow().start(plan, options);
     }
-    StartOptions ofReplica = options.withReplicas(replica.get().list());
+    StartOptions ofReplica =
+        options
+            .withReplicas(replica.get().list())
+            .withMinimumFounders(replicas.minimumFounders.orElse(1));
     return () ->
         replica.get().start(self -> chosen.orElseThrow().start(planAt(self, plan), ofReplica));
   }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j;
 
+import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ReplicaList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -34,6 +36,7 @@ final class ReplicaChoice {
   Optional<Supplier<? extends Collection<String>>> supplier = Optional.empty();
   Optional<String> address = Optional.empty();
   Optional<Duration> staleness = Optional.empty();
+  OptionalInt minimumFounders = OptionalInt.empty();
 
   /** A valid list, and the addresses at which this process may be. */
   record Checked(ReplicaList list, List<Member> candidates) {
@@ -79,6 +82,7 @@ final class ReplicaChoice {
     String expected = "expected only together with {replicas}";
     address.ifPresent(given -> faults.add("replicaAddress", given, expected));
     staleness.ifPresent(given -> faults.add("replicaStaleness", given, expected));
+    minimumFounders.ifPresent(given -> faults.add("minimumFounders", given, expected));
   }
 
   /** Empty if there are errors. Blocks for a lookup, unless the address is given. */
@@ -86,10 +90,11 @@ final class ReplicaChoice {
     int before = faults.all().size();
     Optional<ReplicaList> list = list(faults);
     text.filter(given -> list.isPresent()).stream()
-        .flatMap(given -> List.of(list.orElseThrow().toString().split(",", -1)).stream())
+        .flatMap(given -> entries(list.orElseThrow()).stream())
         .forEach(
             entry ->
                 addressFault.apply(entry).ifPresent(fault -> faults.add("replicas", entry, fault)));
+    minimumFounders.ifPresent(count -> checkFounders(count, list, faults));
     if (faults.all().size() > before) {
       return Optional.empty();
     }
@@ -102,6 +107,25 @@ final class ReplicaChoice {
     return faults.all().size() > before
         ? Optional.empty()
         : Optional.of(new Checked(list.orElseThrow(), candidates));
+  }
+
+  private void checkFounders(int count, Optional<ReplicaList> list, Faults faults) {
+    int listed =
+        list.filter(given -> text.isPresent() && !given.isDnsName())
+            .map(fixed -> entries(fixed).size())
+            .orElse(count);
+    if (count < 1 || count > Settings.MAX_FOUNDERS) {
+      faults.add("minimumFounders", count, "expected 1 to " + Settings.MAX_FOUNDERS);
+    } else if (count > listed) {
+      faults.add(
+          "minimumFounders",
+          count,
+          "expected at most %d, the number of addresses in {replicas}".formatted(listed));
+    }
+  }
+
+  private static List<String> entries(ReplicaList parsed) {
+    return List.of(parsed.toString().split(",", -1));
   }
 
   private Optional<ReplicaList> list(Faults faults) {

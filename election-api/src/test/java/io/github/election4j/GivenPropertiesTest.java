@@ -353,6 +353,29 @@ class GivenPropertiesTest {
             .firstTermFromClock());
   }
 
+  @Test
+  @DisplayName("passes the least number of founders on, and refuses one that cannot be reached")
+  void minimumFounders() {
+    assertEquals(1, options(builder("replicas=127.0.0.1:1")).minimumFounders());
+    assertEquals(
+        2,
+        options(builder("replicas=127.0.0.1:1,127.0.0.1:2", "minimum-founders=2"))
+            .minimumFounders());
+    assertEquals(
+        100, options(builder("replicas=localhost:1", "minimum-founders=100")).minimumFounders());
+    assertEquals(
+        List.of("minimum-founders is 2; expected at most 1, the number of addresses in replicas"),
+        faults(builder("replicas=127.0.0.1:1", "minimum-founders=2")));
+    assertEquals(
+        List.of("minimum-founders is 1; expected only together with replicas"),
+        faults(builder("id=a", "state=s", "member=a=h:1", "minimum-founders=1")));
+    for (int count : List.of(0, 101)) {
+      assertEquals(
+          List.of("minimum-founders is %d; expected 1 to 100".formatted(count)),
+          faults(builder("replicas=localhost:1").minimumFounders(count)));
+    }
+  }
+
   private static StartOptions options(ElectionBuilder builder) {
     List<StartOptions> seen = new ArrayList<>();
     builder.engine(

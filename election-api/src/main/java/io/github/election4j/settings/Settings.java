@@ -25,6 +25,9 @@ import java.util.Optional;
  */
 public final class Settings {
 
+  /** A cluster of replicas has no more members than this. */
+  public static final int MAX_FOUNDERS = 100;
+
   public static final List<Setting> ALL =
       List.of(
           new Setting(IDENTITY, "id ID", "the id of this member").alsoNamed("memberId"),
@@ -74,6 +77,11 @@ public final class Settings {
                       + " time can make two leaders active")
               .reads(SettingValues::durationOrZero, ElectionBuilder::replicaStaleness)
               .byDefault("70s for a DNS name, 0ms for a list"),
+          new Setting(
+                  BEHAVIOUR, "minimum-founders N", "fewest replicas that can bootstrap a cluster")
+              .reads(PropertyValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)
+              .byDefault("1")
+              .variable("ELECTION_MINIMUM_FOUNDERS"),
           new Setting(TLS, "tls-cert FILE", "use TLS with this certificate, PEM or PKCS12")
               .alsoNamed(
                   "tlsCertificate", "tlsKeyStore", "tlsKeystore", "sslCert", "sslCertificate")

@@ -19,20 +19,23 @@ public final class StartOptions {
 
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */
   public static final StartOptions DEFAULTS =
-      new StartOptions(Duration.ZERO, Duration.ZERO, true, Optional.empty(), false);
+      new StartOptions(Duration.ZERO, Duration.ZERO, true, Optional.empty(), false, 1);
 
   private final Duration yieldAfter;
   private final Duration stretchUpTo;
   private final boolean eligible;
   private final Optional<ReplicaList> replicas;
   private final boolean firstTermFromClock;
+  private final int minimumFounders;
 
   private StartOptions(
       Duration yieldAfter,
       Duration stretchUpTo,
       boolean eligible,
       Optional<ReplicaList> replicas,
-      boolean firstTermFromClock) {
+      boolean firstTermFromClock,
+      int minimumFounders) {
+    this.minimumFounders = minimumFounders;
     this.replicas = replicas;
     this.firstTermFromClock = firstTermFromClock;
     this.eligible = eligible;
@@ -75,7 +78,8 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withEligible(boolean atStart) {
-    return new StartOptions(yieldAfter, stretchUpTo, atStart, replicas, firstTermFromClock);
+    return new StartOptions(
+        yieldAfter, stretchUpTo, atStart, replicas, firstTermFromClock, minimumFounders);
   }
 
   /**
@@ -85,7 +89,8 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withYieldAfter(Duration steady) {
-    return new StartOptions(steady, stretchUpTo, eligible, replicas, firstTermFromClock);
+    return new StartOptions(
+        steady, stretchUpTo, eligible, replicas, firstTermFromClock, minimumFounders);
   }
 
   /**
@@ -95,7 +100,8 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withStretchUpTo(Duration ceiling) {
-    return new StartOptions(yieldAfter, ceiling, eligible, replicas, firstTermFromClock);
+    return new StartOptions(
+        yieldAfter, ceiling, eligible, replicas, firstTermFromClock, minimumFounders);
   }
 
   /**
@@ -116,7 +122,7 @@ public final class StartOptions {
    */
   public StartOptions withReplicas(ReplicaList list) {
     return new StartOptions(
-        yieldAfter, stretchUpTo, eligible, Optional.of(list), firstTermFromClock);
+        yieldAfter, stretchUpTo, eligible, Optional.of(list), firstTermFromClock, minimumFounders);
   }
 
   /**
@@ -136,7 +142,26 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withFirstTermFromClock(boolean enabled) {
-    return new StartOptions(yieldAfter, stretchUpTo, eligible, replicas, enabled);
+    return new StartOptions(yieldAfter, stretchUpTo, eligible, replicas, enabled, minimumFounders);
+  }
+
+  /**
+   * Returns the value of {@link io.github.election4j.ElectionBuilder#minimumFounders}.
+   *
+   * @return the fewest replicas that may bootstrap a cluster; 1 by default
+   */
+  public int minimumFounders() {
+    return minimumFounders;
+  }
+
+  /**
+   * Returns a copy of these options with another {@link #minimumFounders}.
+   *
+   * @param count checked by the caller
+   * @return changed options
+   */
+  public StartOptions withMinimumFounders(int count) {
+    return new StartOptions(yieldAfter, stretchUpTo, eligible, replicas, firstTermFromClock, count);
   }
 
   @Override

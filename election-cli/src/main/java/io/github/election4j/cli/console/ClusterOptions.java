@@ -65,9 +65,9 @@ public final class ClusterOptions {
     } else if (!typed.test("replicas")
         && Stream.of("member", "discover", "state").anyMatch(typed)) {
       arguments.remove("replicas");
-      if (!typed.test("replica-address")) {
-        arguments.remove("replica-address");
-      }
+      Stream.of("replica-address", "minimum-founders")
+          .filter(typed.negate())
+          .forEach(arguments::remove);
     }
   }
 

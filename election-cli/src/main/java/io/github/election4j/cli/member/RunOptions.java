@@ -186,11 +186,13 @@ public final class RunOptions {
 
     private String address = "";
     private Optional<ReplicaList> replicas = Optional.empty();
+    private int minimumFounders;
 
     @Override
     public Election start(ElectionPlan plan, StartOptions options) {
       address = plan.self().address();
       replicas = options.replicas();
+      minimumFounders = options.minimumFounders();
       return start(plan);
     }
 
@@ -264,6 +266,7 @@ public final class RunOptions {
     if (engine.replicas.isPresent()) {
       values.put("replica-address", engine.address);
       values.put("replica-staleness", SettingValues.text(engine.replicas.get().staleness()));
+      values.put("minimum-founders", Integer.toString(engine.minimumFounders));
       values.remove("priority");
       values.remove("minimum-quorum");
     }
