@@ -41,7 +41,8 @@
  *
  * <p>{@link java.lang.System.Logger}, one logger for each module, with the module's name: INFO when
  * the leader changes, WARNING for problems that need an operator, DEBUG for everything else. The
- * library reads no system property and no environment variable.
+ * library reads no environment variable, and no system property but those of the JDK's address
+ * cache.
  *
  * @uses io.github.election4j.spi.ElectionEngine runs the elections; exactly one
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number

@@ -178,6 +178,11 @@ public final class ElectionBuilder {
    * process has answered, and has run for that long. The same holds after most voters have crashed
    * together.
    *
+   * <p>{@link #start()} refuses a list that cannot be right: a DNS name that is this machine's host
+   * name; one that resolves to a single loopback address, unless it is {@code localhost} or {@link
+   * #replicaAddress} is on loopback; and a fixed list that has one address in two spellings, or a
+   * name with several addresses.
+   *
    * @param addresses one {@code NAME:PORT}, which stands for all addresses of that DNS name, or a
    *     fixed list such as {@code 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}
    * @return this builder
@@ -238,7 +243,9 @@ public final class ElectionBuilder {
    * bootstrap of a cluster waits this long. A value that is too short can make two leaders active.
    *
    * @param longest by default 0 for a fixed list and 70 s for a supplier. For a DNS name it is 40 s
-   *     more than the JVM's address cache ({@code networkaddress.cache.ttl}), so usually 70 s too
+   *     more than the JVM's address cache ({@code networkaddress.cache.ttl}, counted as 30 s at
+   *     least), so usually 70 s too. A value below the cache time that the JVM's properties state
+   *     is raised to it, with a warning
    * @return this builder
    */
   public ElectionBuilder replicaStaleness(Duration longest) {

@@ -4,6 +4,8 @@
  */
 package io.github.election4j;
 
+import io.github.election4j.settings.AddressCache;
+import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ReplicaList;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -31,6 +34,9 @@ final class ReplicaChoice {
 
   private static final AtomicLong STARTS = new AtomicLong();
   private static final int MAX_REMEMBERED = 64;
+
+  /** The groups of one process have the same settings, and would each repeat the warning. */
+  private static final AtomicReference<String> LAST_WARNING = new AtomicReference<>("");
 
   Optional<String> text = Optional.empty();
   Optional<Supplier<? extends Collection<String>>> supplier = Optional.empty();
@@ -85,7 +91,7 @@ final class ReplicaChoice {
     minimumFounders.ifPresent(given -> faults.add("minimumFounders", given, expected));
   }
 
-  /** Empty if there are errors. Blocks for a lookup, unless the address is given. */
+  /** Empty if there are errors. Blocks for lookups; if the address is given, for 2 s at most. */
   Optional<Checked> check(Function<String, Optional<String>> addressFault, Faults faults) {
     int before = faults.all().size();
     Optional<ReplicaList> list = list(faults);
@@ -104,9 +110,40 @@ final class ReplicaChoice {
             addressFault
                 .apply(self.address())
                 .ifPresent(fault -> faults.add("replicaAddress", self.address(), fault)));
+    ReplicaList checked = applyRules(list.orElseThrow(), candidates, faults);
     return faults.all().size() > before
         ? Optional.empty()
-        : Optional.of(new Checked(list.orElseThrow(), candidates));
+        : Optional.of(new Checked(coverCache(checked), candidates));
+  }
+
+  /** Reports a list that cannot be right, and returns one whose lookups fail if it becomes so. */
+  private ReplicaList applyRules(ReplicaList list, List<Member> candidates, Faults faults) {
+    if (text.isEmpty()) {
+      return list;
+    }
+    boolean onLoopback =
+        (address.isPresent() || candidates.size() > 1)
+            && candidates.stream().map(Member::address).allMatch(ReplicaListRules::isLoopback);
+    ReplicaListRules rules = ReplicaListRules.of(list);
+    rules.fault(onLoopback).ifPresent(fault -> faults.add("replicas", list.toString(), fault));
+    return list.checkedBy(listed -> rules.laterFault(listed, onLoopback));
+  }
+
+  /** Raises a staleness that the JVM's cache alone exceeds. The answer for localhost is fixed. */
+  private static ReplicaList coverCache(ReplicaList list) {
+    Duration cache = AddressCache.ofThisJvm().stated().orElse(Duration.ZERO);
+    if (!list.isDnsName()
+        || ReplicaListRules.isLoopback(list.toString())
+        || list.staleness().compareTo(cache) >= 0) {
+      return list;
+    }
+    String warning =
+        "The staleness of %s is raised from %s to %s, because the JVM caches addresses for that long. Set replica-staleness to that time plus the lag of the name service, or shorten the cache by starting the JVM with -Dsun.net.inetaddr.ttl=1"
+            .formatted(list, Faults.show(list.staleness()), Faults.show(cache));
+    if (!warning.equals(LAST_WARNING.getAndSet(warning))) {
+      System.getLogger("io.github.election4j").log(System.Logger.Level.WARNING, warning);
+    }
+    return list.withStaleness(cache);
   }
 
   private void checkFounders(int count, Optional<ReplicaList> list, Faults faults) {

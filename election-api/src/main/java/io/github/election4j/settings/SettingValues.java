@@ -49,7 +49,7 @@ public final class SettingValues {
     return oneOf(text, words, "loopback, none or tls");
   }
 
-  static Duration durationOrZero(String text) {
+  public static Duration durationOrZero(String text) {
     return PropertyValues.duration(Duration.ZERO, Duration.ofHours(1), "0ms to 60m, such as 30s")
         .apply(text);
   }

@@ -76,7 +76,9 @@ public final class Settings {
                   "how far the list of replicas may lag behind the running processes; too short a"
                       + " time can make two leaders active")
               .reads(SettingValues::durationOrZero, ElectionBuilder::replicaStaleness)
-              .byDefault("70s for a DNS name, 0ms for a list"),
+              .byDefault(
+                  "0ms for a list; for a DNS name 40s more than the JVM caches addresses, so"
+                      + " usually 41s"),
           new Setting(
                   BEHAVIOUR, "minimum-founders N", "fewest replicas that can bootstrap a cluster")
               .reads(PropertyValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)

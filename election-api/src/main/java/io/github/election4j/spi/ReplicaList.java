@@ -7,15 +7,15 @@ package io.github.election4j.spi;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Member;
+import io.github.election4j.settings.AddressCache;
+import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.wire.WireLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
-import java.security.Security;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,12 +37,6 @@ import java.util.stream.Stream;
  * @since 0.1
  */
 public final class ReplicaList {
-
-  /** The cache of CoreDNS (30 s), and the time until a new pod is published. */
-  private static final Duration NAME_SERVICE_STALENESS = Duration.ofSeconds(40);
-
-  /** The JDK's default for {@code networkaddress.cache.ttl}. */
-  private static final long JDK_CACHE_SECONDS = 30;
 
   /** A host name, which is no IPv4 literal, and a port. */
   private static final Pattern NAME_AND_PORT = Pattern.compile("(?![\\d.]+:)([\\w.-]+):(\\d{1,5})");
@@ -113,11 +108,7 @@ public final class ReplicaList {
 
   private static List<String> resolve(String host, String port) {
     try {
-      List<InetAddress> all = List.of(InetAddress.getAllByName(host));
-      // A process with an address of each family would be listed twice, and answer as one only.
-      boolean hasIpv4 = all.stream().anyMatch(Inet4Address.class::isInstance);
-      return all.stream()
-          .filter(each -> !hasIpv4 || each instanceof Inet4Address)
+      return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(host))).stream()
           .map(each -> text(each, port))
           .toList();
     } catch (UnknownHostException unknown) {
@@ -153,7 +144,8 @@ public final class ReplicaList {
    * Looks the replicas up. Blocks for as long as the name service or the supplier does.
    *
    * @return each listed replica once, ordered by id
-   * @throws UncheckedIOException if the name cannot be resolved
+   * @throws UncheckedIOException if the name cannot be resolved, or the {@linkplain #checkedBy
+   *     check} fails
    */
   public List<Member> members() {
     Set<String> ids = new HashSet<>();
@@ -233,29 +225,47 @@ public final class ReplicaList {
   /**
    * Returns how far an answer may lag behind the running processes.
    *
-   * @return 0 for a fixed list; by default 40 s more than the JDK's address cache otherwise
+   * @return by default 0 for a fixed list, and 70 s for a supplier. For a DNS name it is 40 s more
+   *     than the JVM's address cache, which counts as 30 s at least
    * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses without an
    *     end
    */
   public Duration staleness() {
-    long cacheSeconds = isDnsName() ? jdkCacheSeconds() : JDK_CACHE_SECONDS;
-    if (cacheSeconds < 0) {
-      throw new IllegalStateException(
-          "the JVM caches addresses without an end, so it would never see a new replica; set the"
-              + " security property networkaddress.cache.ttl to 30 or less");
+    if (!isDnsName()) {
+      return staleness.orElse(
+          AddressCache.NAME_SERVICE_LAG.plusSeconds(AddressCache.DEFAULT_SECONDS));
     }
-    return staleness.orElse(NAME_SERVICE_STALENESS.plusSeconds(cacheSeconds));
+    AddressCache cache = AddressCache.ofThisJvm();
+    return cache
+        .stated()
+        .flatMap(
+            finite -> staleness.or(() -> cache.longest().map(AddressCache.NAME_SERVICE_LAG::plus)))
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "the JVM caches addresses without an end, so it would never see a new replica;"
+                        + " set the security property networkaddress.cache.ttl to 30 or less, and"
+                        + " remove a negative sun.net.inetaddr.ttl"));
   }
 
-  /** As the JDK reads it: the security property, then the system property. */
-  private static long jdkCacheSeconds() {
-    return Stream.of(
-            Security.getProperty("networkaddress.cache.ttl"),
-            System.getProperty("sun.net.inetaddr.ttl"))
-        .filter(value -> value != null && value.matches("-?\\d{1,9}"))
-        .mapToLong(Long::parseLong)
-        .findFirst()
-        .orElse(JDK_CACHE_SECONDS);
+  /**
+   * Returns a copy whose {@link #members} fails for an answer that cannot be right.
+   *
+   * @param check returns the fault of an answer, or empty if it has none; not null
+   * @return the changed source
+   */
+  public ReplicaList checkedBy(Function<List<Member>, Optional<String>> check) {
+    requireNonNull(check, "check");
+    Supplier<List<String>> checked =
+        () -> {
+          List<Member> listed = members();
+          Optional<String> fault = check.apply(listed);
+          if (fault.isPresent()) {
+            throw new UncheckedIOException(fault.get(), new IOException(fault.get()));
+          }
+          return listed.stream().map(Member::address).toList();
+        };
+    return new ReplicaList(description, checked, dnsPort, staleness);
   }
 
   /**

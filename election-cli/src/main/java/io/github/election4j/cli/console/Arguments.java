@@ -84,7 +84,7 @@ public final class Arguments {
   }
 
   /** Reports a valid value that is probably a mistake. */
-  void warn(String warning) {
+  public void warn(String warning) {
     if (warned.add(warning)) {
       warnings.accept(warning);
     }

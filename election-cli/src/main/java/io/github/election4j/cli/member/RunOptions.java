@@ -18,6 +18,7 @@ import io.github.election4j.cli.console.Options.Option;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.supervision.LeaderProgram;
+import io.github.election4j.settings.AddressCache;
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.SettingValues;
 import io.github.election4j.settings.Settings;
@@ -31,6 +32,7 @@ import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.StartOptions;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.transport.socket.SocketTransport;
+import io.github.election4j.wire.WireLimits;
 import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,12 +102,14 @@ public final class RunOptions {
         arguments.attempt(() -> ClusterOptions.groups(arguments)).orElse(List.of("default"));
     PropertySource properties = arguments.properties();
     TransportProvider port = new SocketTransport().withProperties(properties, groups);
+    Optional<Duration> staleness = defaultStaleness(arguments);
     Map<String, ElectionBuilder> members = new LinkedHashMap<>();
     for (String group : groups) {
       // Spreads the leaders of many groups over the members.
       UnaryOperator<List<Member>> rank =
           groups.size() == 1 ? UnaryOperator.identity() : all -> Member.rankedFor(group, all);
       ElectionBuilder builder = ElectionProperties.builder(properties, rank);
+      staleness.ifPresent(builder::replicaStaleness);
       if (lacksState(arguments)) {
         // The fault of --state is reported already, and the builder would report it again.
         builder.volatileVotes();
@@ -120,6 +124,30 @@ public final class RunOptions {
       nameExistingState(arguments);
     }
     return members;
+  }
+
+  /**
+   * The library must allow for cache properties that were set too late. Nothing sets them in this
+   * JVM after its start, so the stated cache is the one in force.
+   */
+  private static Optional<Duration> defaultStaleness(Arguments arguments) {
+    if (arguments.has("replica-staleness") || !hasDnsName(arguments)) {
+      return Optional.empty();
+    }
+    return AddressCache.ofThisJvm()
+        .stated()
+        .map(AddressCache.NAME_SERVICE_LAG::plus)
+        // The builder refuses a longer one, and its own default is not shorter.
+        .filter(staleness -> staleness.toNanos() <= WireLimits.MAX_PROMISE_NANOS);
+  }
+
+  private static boolean hasDnsName(Arguments arguments) {
+    try {
+      return ReplicaList.parse(String.join(",", arguments.properties().values("replicas")))
+          .isDnsName();
+    } catch (IllegalArgumentException reportedByBuilder) {
+      return false;
+    }
   }
 
   private static boolean lacksState(Arguments arguments) {
@@ -228,6 +256,9 @@ public final class RunOptions {
       if (arguments.has(name)) {
         Arguments.Source source = arguments.source(name);
         String value = option.takesValue() ? String.join(", ", arguments.values(name)) : "true";
+        if (name.equals("replica-staleness") && isRaised(arguments, engine)) {
+          value = inForce.getOrDefault(name, value);
+        }
         table.row(
             "  " + name,
             source.line() > 0 ? "line " + source.line() : source.name(),
@@ -248,6 +279,13 @@ public final class RunOptions {
             ? "A replica"
             : "Member '%s'".formatted(arguments.required("id", PropertyValues::name));
     return "%s of %s can be started with:\n%s".formatted(who, of, table);
+  }
+
+  /** The builder raises a staleness that is below the JVM's address cache. */
+  private static boolean isRaised(Arguments arguments, NoEngine engine) throws UsageException {
+    return !arguments
+        .optional("replica-staleness", SettingValues::durationOrZero)
+        .equals(engine.replicas.map(ReplicaList::staleness));
   }
 
   /** The values that apply to options which are not given, by the option's name. */

@@ -86,6 +86,9 @@ record Client(
   /** The default timeout is longer with TLS, whose first handshake may take long. */
   static Client of(Arguments arguments, int defaultSeconds, int tlsSeconds) throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
+    if (replicas.isPresent()) {
+      Replicas.check(replicas.get(), arguments);
+    }
     List<Member> members =
         replicas.isPresent() ? Replicas.lookUp(replicas.get()) : ClusterOptions.read(arguments);
     return of(members, arguments, defaultSeconds, tlsSeconds);

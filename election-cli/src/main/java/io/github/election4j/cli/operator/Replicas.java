@@ -9,6 +9,7 @@ import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.UsageException;
+import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.ConfigurationMember;
@@ -16,6 +17,7 @@ import io.github.election4j.wire.ControlReply.StatusReply;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -29,6 +31,23 @@ final class Replicas {
 
   static Options addTo(Options options) {
     return ClusterOptions.addReplicasTo(options, "the replicas, in place of --member");
+  }
+
+  /**
+   * Warns of a list that cannot be right, and refuses it for {@code status --all}, whose success
+   * would vouch for replicas that the list hides. A single loopback address is never refused,
+   * because a test may have chosen it.
+   */
+  static void check(ReplicaList list, Arguments arguments) throws UsageException {
+    ReplicaListRules rules = ReplicaListRules.of(list);
+    Optional<String> fault =
+        rules
+            .fault(false)
+            .map(rule -> "%s is '%s'; %s".formatted(arguments.source("replicas"), list, rule));
+    if (fault.isPresent() && arguments.has("all") && rules.fault(true).isPresent()) {
+      throw new UsageException(fault.get());
+    }
+    fault.ifPresent(arguments::warn);
   }
 
   /** A name without addresses stands for itself, and is reported like any unreachable member. */

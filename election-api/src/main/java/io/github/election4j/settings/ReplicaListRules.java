@@ -1,0 +1,226 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.settings;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.ReplicaList;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the faults by which a DNS name or a fixed list cannot name each replica exactly once. A
+ * name that does not resolve is no fault. Thread-safe.
+ */
+public final class ReplicaListRules {
+
+  /** How long {@link #fault} waits for the name service. */
+  private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+  private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+|\\[.+]):(\\d{1,5})");
+  private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
+
+  /** The JDK parses these without a lookup. */
+  private static final Pattern LITERAL =
+      Pattern.compile("(?:" + OCTET + "\\.){3}" + OCTET + "|\\[[^\\]]*:[^\\]]*]");
+
+  private static final Pattern LOCALHOST =
+      Pattern.compile("(?:.+\\.)?localhost|localhost\\.localdomain");
+
+  /** An address of the list. Other transports may have addresses without this form. */
+  private record Entry(String text, String host, int port) {
+
+    static Optional<Entry> parse(String text) {
+      Matcher parts = HOST_AND_PORT.matcher(text);
+      return parts.matches()
+          ? Optional.of(new Entry(text, parts.group(1), Integer.parseInt(parts.group(2))))
+          : Optional.empty();
+    }
+
+    boolean isLocalhost() {
+      return LOCALHOST.matcher(normalize(host)).matches();
+    }
+
+    /** The IP address, if it takes no lookup. */
+    Optional<InetAddress> literal() {
+      String literal = isLocalhost() ? "127.0.0.1" : host;
+      try {
+        return LITERAL.matcher(literal).matches()
+            ? Optional.of(InetAddress.getByName(literal))
+            : Optional.empty();
+      } catch (UnknownHostException malformed) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  /** An entry and its addresses, as far as they are known. */
+  private record Resolved(Entry entry, boolean isLiteral, List<InetAddress> addresses) {
+
+    /**
+     * Unrelated names may share an address for a while, when one machine has taken over the address
+     * of another and a cache is stale.
+     */
+    boolean isSpellingOf(Resolved other) {
+      if (entry.port() != other.entry.port()) {
+        return false;
+      }
+      return normalize(entry.host()).equals(normalize(other.entry.host()))
+          || ((isLiteral || other.isLiteral || isSameHost(entry.host(), other.entry.host()))
+              && addresses.stream().anyMatch(other.addresses::contains));
+    }
+  }
+
+  private final boolean isDnsName;
+  private final List<Entry> entries;
+  private final HostLookups lookups;
+  private final Supplier<String> hostName;
+
+  ReplicaListRules(ReplicaList list, HostLookups lookups, Supplier<String> hostName) {
+    this.isDnsName = list.isDnsName();
+    this.entries =
+        Stream.of(list.toString().split(",", -1))
+            .flatMap(text -> Entry.parse(text).stream())
+            .toList();
+    this.lookups = lookups;
+    this.hostName = hostName;
+  }
+
+  /** The list of a supplier has no faults. */
+  public static ReplicaListRules of(ReplicaList list) {
+    return new ReplicaListRules(list, HostLookups.SYSTEM, HostLookups::hostName);
+  }
+
+  /** Whether an address is {@code localhost} or a literal loopback address, with a port. */
+  public static boolean isLoopback(String address) {
+    return Entry.parse(address)
+        .flatMap(Entry::literal)
+        .filter(InetAddress::isLoopbackAddress)
+        .isPresent();
+  }
+
+  /**
+   * Says what was expected and what to do, if the list cannot be right. Blocks for lookups, for at
+   * most {@link #PATIENCE}.
+   *
+   * @param onLoopback whether the user runs the replicas on loopback on purpose
+   */
+  public Optional<String> fault(boolean onLoopback) {
+    if (!isDnsName) {
+      return faultOfFixedList(PATIENCE);
+    }
+    Optional<String> ownName = faultOfName();
+    if (ownName.isPresent() || onLoopback) {
+      return ownName;
+    }
+    return faultOfAnswer(resolve(PATIENCE).getFirst().addresses());
+  }
+
+  /**
+   * The same for a list that has passed {@link #fault}, and whose lookup has just returned {@code
+   * listed}. Does not block, so it sees a change of a name in a fixed list one call late.
+   */
+  public Optional<String> laterFault(List<Member> listed, boolean onLoopback) {
+    if (!isDnsName) {
+      return faultOfFixedList(Duration.ZERO);
+    }
+    return onLoopback
+        ? Optional.empty()
+        : faultOfAnswer(
+            listed.stream()
+                .flatMap(member -> Entry.parse(member.address()).flatMap(Entry::literal).stream())
+                .toList());
+  }
+
+  private Optional<String> faultOfName() {
+    Entry name = entries.getFirst();
+    if (name.isLocalhost() || !isSameHost(name.host(), hostName.get())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "expected a name for all replicas, but '%s' is the host name of this machine, so each replica would find only itself and lead. Give the machine another host name (in Compose, remove 'hostname:'), or list the IP addresses"
+            .formatted(name.host()));
+  }
+
+  private Optional<String> faultOfAnswer(List<InetAddress> addresses) {
+    Entry name = entries.getFirst();
+    if (name.isLocalhost() || addresses.size() != 1 || !addresses.getFirst().isLoopbackAddress()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "expected a name for all replicas, but '%s' resolves only to the loopback address %s, as behind a local proxy, so each replica would find only itself and lead. Use a name with the address of each replica, or a supplier. For a test on one machine, set replica-address to a loopback address"
+            .formatted(name.host(), addresses.getFirst().getHostAddress()));
+  }
+
+  private Optional<String> faultOfFixedList(Duration patience) {
+    List<Resolved> earlier = new ArrayList<>();
+    for (Resolved next : resolve(patience)) {
+      String host = next.entry().host();
+      // Many systems answer their own host name with the address of each interface.
+      if (next.addresses().size() > 1 && !isSameHost(host, hostName.get())) {
+        return Optional.of(
+            "expected one address for each name in a fixed list, but '%s' has %d, so several replicas would take it as their id. Use one DNS name for all replicas, a supplier, or the IP addresses"
+                .formatted(host, next.addresses().size()));
+      }
+      Optional<Resolved> same = earlier.stream().filter(next::isSpellingOf).findFirst();
+      if (same.isPresent()) {
+        return Optional.of(
+            "expected each address once, but %s and %s are the same. Remove one of them"
+                .formatted(same.get().entry().text(), next.entry().text()));
+      }
+      earlier.add(next);
+    }
+    return Optional.empty();
+  }
+
+  /** All lookups start before the first wait, so that the waits do not add up. */
+  private List<Resolved> resolve(Duration patience) {
+    entries.stream()
+        .filter(entry -> entry.literal().isEmpty())
+        .map(Entry::host)
+        .forEach(lookups::refresh);
+    return entries.stream()
+        .map(
+            entry ->
+                entry
+                    .literal()
+                    .map(address -> new Resolved(entry, true, List.of(address)))
+                    .orElseGet(
+                        () ->
+                            new Resolved(
+                                entry, false, ofOneFamily(lookups.latest(entry.host(), patience)))))
+        .toList();
+  }
+
+  /** A process with an address of each family would be listed twice, and answer as one only. */
+  public static List<InetAddress> ofOneFamily(List<InetAddress> all) {
+    boolean hasIpv4 = all.stream().anyMatch(Inet4Address.class::isInstance);
+    return all.stream()
+        .filter(each -> !hasIpv4 || each instanceof Inet4Address)
+        .distinct()
+        .toList();
+  }
+
+  /** Whether the names are equal, or one is the other with a domain. */
+  private static boolean isSameHost(String one, String other) {
+    String first = normalize(one) + ".";
+    String second = normalize(other) + ".";
+    return first.startsWith(second) || second.startsWith(first);
+  }
+
+  private static String normalize(String name) {
+    return (name.endsWith(".") ? name.substring(0, name.length() - 1) : name)
+        .toLowerCase(Locale.ROOT);
+  }
+}

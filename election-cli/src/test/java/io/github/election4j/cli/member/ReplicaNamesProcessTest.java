@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.member;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.cli.cluster.LoopbackPorts;
+import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.cli.testkit.ElectionImage.Result;
+import io.github.election4j.cli.testkit.Golden;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A JVM takes its hosts file and its cache times at its start, so each case is a process. */
+@DisplayName("The command with names in its list of replicas")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "reads the host name from /proc")
+@Tag("thorough")
+class ReplicaNamesProcessTest {
+
+  @TempDir Path folder;
+
+  private String hostName;
+
+  @BeforeEach
+  void writeHosts() throws IOException {
+    hostName = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+    Files.write(
+        folder.resolve("hosts"),
+        List.of(
+            "127.0.0.1 localhost " + hostName,
+            "127.255.0.1 proxy",
+            "127.0.0.1 east",
+            "127.0.0.2 east",
+            "127.0.0.3 west"));
+  }
+
+  private Result election(String javaOptions, String line) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder(ElectionImage.words(List.of(line.split(" "))));
+    builder
+        .environment()
+        .put(
+            "ELECTION_JAVA_OPTIONS",
+            "-Djdk.net.hosts.file=%s %s".formatted(folder.resolve("hosts"), javaOptions));
+    try (ElectionImage command = ElectionImage.start(builder)) {
+      return command.awaitEnd();
+    }
+  }
+
+  private static String staleness(Result checked) {
+    assertEquals(0, checked.status(), checked::toString);
+    return checked.output().stream()
+        .filter(line -> line.contains("replica-staleness"))
+        .map(line -> line.substring(line.lastIndexOf(' ') + 1))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "run --replicas proxy:1",
+        "run --replicas proxy:1 --replica-address 192.0.2.1 --check",
+        "run --replicas east:1,west:1",
+        "run --replicas localhost:1,127.0.0.1:1",
+        "status --all --replicas east:1,west:1"
+      })
+  @DisplayName("refuses a list that cannot be right")
+  void refuses(String line) throws Exception {
+    Result result = election("", line);
+
+    assertEquals(2, result.status(), result::toString);
+    Golden.assertWording(line, String.join("\n", result.notices()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"run --replica-address 127.0.0.1", "status --all"})
+  @DisplayName("refuses the machine's host name")
+  void ownHostName(String line) throws Exception {
+    Result result = election("", "%s --replicas %s.example:1".formatted(line, hostName));
+
+    assertEquals(2, result.status(), result::toString);
+    Golden.assertWording(
+        line + " with the host name",
+        String.join("\n", result.notices()).replace(hostName + ".example", "HOST"));
+  }
+
+  @Test
+  @DisplayName("warns an operator of a single loopback address")
+  void warns() throws Exception {
+    String list = "west:" + LoopbackPorts.find(1).getFirst();
+    Result result = election("", "status --all --replicas " + list);
+
+    assertEquals(1, result.status(), result::toString);
+    Golden.assertWording(
+        "status with a single loopback address", result.notices().getFirst().replace(list, "LIST"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', east:1, 41s",
+    "'', proxy:1 --replica-address 127.0.0.2, 41s",
+    "-Dsun.net.inetaddr.ttl=60, east:1, 41s",
+    "-Dsun.net.inetaddr.stale.ttl=10, east:1, 51s"
+  })
+  @DisplayName("accepts chosen loopback addresses, and counts the cache that is in force")
+  void defaultStaleness(String javaOptions, String replicas, String expected) throws Exception {
+    assertEquals(expected, staleness(election(javaOptions, "run --check --replicas " + replicas)));
+  }
+
+  @Test
+  @DisplayName("raises a staleness below the cache with a warning, except for localhost")
+  void raisedStaleness() throws Exception {
+    String line = "run --check --replica-staleness 0ms --replicas ";
+    Result raised = election("", line + "east:1");
+    Result kept = election("", line + "localhost:1");
+
+    assertEquals("1s", staleness(raised));
+    Golden.assertWording(
+        "a raised staleness", raised.messages().getFirst().replaceFirst(".*?WARNING ", ""));
+    assertEquals("0ms", staleness(kept));
+    assertTrue(kept.messages().isEmpty(), kept::toString);
+  }
+}
