@@ -71,7 +71,7 @@ class Cluster:
             deployment['spec']['replicas'] = 1
             [container] = template['spec']['containers']
             container['command'][2:2] = ['--id', name, '--bind', '0.0.0.0:7400', '--state', '/tmp/election']
-            container['env'] = [each for each in container['env'] if 'REPLICA' not in each['name']]
+            container['env'] = [each for each in container['env'] if 'REPLICA' not in each['name'] and 'FOUNDERS' not in each['name']]
             container['env'] += [{'name': 'ELECTION_ID', 'value': name}, {'name': 'ELECTION_MEMBERS', 'value': members}]
             self.api.kubectl('apply', '--filename=-', text=json.dumps(service) + json.dumps(deployment))
 

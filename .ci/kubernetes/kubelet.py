@@ -17,6 +17,11 @@ NODE = 'stand-in'
 RESTART_SECONDS = 1
 
 
+def expand(text, variables):
+    """Replaces each $(NAME) that is defined, and leaves the others, as Kubernetes does."""
+    return re.sub(r'\$\((\w+)\)', lambda found: variables.get(found[1], found[0]), text)
+
+
 class Kubelet:
 
     def __init__(self, api, runtime):
@@ -47,6 +52,7 @@ class Pod:
     def __init__(self, kubelet, pod):
         self.kubelet = kubelet
         self.name = pod['metadata']['name']
+        self.namespace = pod['metadata']['namespace']
         self.spec = pod['spec']
         [self.container_spec] = self.spec['containers']
         self.deleted = threading.Event()
@@ -83,11 +89,12 @@ class Pod:
         return {each['mountPath']: folders[each['name']] for each in self.container_spec.get('volumeMounts', []) if each['name'] in folders}
 
     def start_container(self):
-        fields = {'status.podIP': self.sandbox.address, 'metadata.name': self.name}
-        variables = {each['name']: each['value'] if 'value' in each else fields[each['valueFrom']['fieldRef']['fieldPath']]
-                     for each in self.container_spec.get('env', [])}
+        fields = {'status.podIP': self.sandbox.address, 'metadata.name': self.name, 'metadata.namespace': self.namespace}
+        variables = {}
+        for each in self.container_spec.get('env', []):
+            variables[each['name']] = expand(each['value'], variables) if 'value' in each else fields[each['valueFrom']['fieldRef']['fieldPath']]
         self.note('starts')
-        command = [re.sub(r'\$\((\w+)\)', lambda found: variables.get(found[1], found[0]), word) for word in self.container_spec['command']]
+        command = [expand(word, variables) for word in self.container_spec['command']]
         self.container = Container(self.sandbox, command, variables, self.spec['securityContext']['runAsUser'])
         self.publish(ready=False)
         in_background(self.start_probes, self.container)

@@ -42,6 +42,12 @@ spec:
           command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
             - {name: ELECTION_REPLICAS, value: "report-peers:7400"}
+            # Safety: a pod that finds only itself in the name does not lead. To start with one replica, remove this.
+            - {name: ELECTION_MINIMUM_FOUNDERS, value: "2"}
+            # Safety: pods of other applications and namespaces reuse these addresses. The probes read the group too.
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - {name: ELECTION_GROUP, value: "report.$(POD_NAMESPACE)"}
             # With its own address, a probe does not depend on DNS.
             - name: ELECTION_REPLICA_ADDRESS
               valueFrom: {fieldRef: {fieldPath: status.podIP}}
