@@ -266,6 +266,19 @@ public final class ElectionBuilder {
   }
 
   /**
+   * Names the failure domain of this replica, such as its zone or its node. The leader spreads the
+   * voters over the zones, so that the loss of one leaves a majority where that is possible.
+   * Without zones it spreads them over address ranges.
+   *
+   * @param zone not blank, and at most 253 characters; none by default. Only for replicas
+   * @return this builder
+   */
+  public ElectionBuilder replicaZone(String zone) {
+    replicas.zone = Optional.of(requireNonNull(zone, "zone"));
+    return this;
+  }
+
+  /**
    * Sets whether a new cluster begins at a term from the wall clock, in hundredths of a second
    * since 1970, instead of at 1. A cluster that is created again then has higher fencing tokens
    * than the one before. Such terms need 64 bits. Set it on all initial members or on none. It has
@@ -726,7 +739,10 @@ public final class ElectionBuilder {
       return () -> chosen.orElseThrow().start(plan, options);
     }
     StartOptions ofReplica =
-        options
+        replicas
+            .zone
+            .map(options::withReplicaZone)
+            .orElse(options)
             .withReplicas(replica.get().list())
             .withMinimumFounders(replicas.minimumFounders.orElse(1));
     return () ->

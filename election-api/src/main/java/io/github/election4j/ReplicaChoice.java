@@ -35,6 +35,9 @@ final class ReplicaChoice {
   private static final AtomicLong STARTS = new AtomicLong();
   private static final int MAX_REMEMBERED = 64;
 
+  /** The longest DNS name, so that the name of any node fits. */
+  private static final int MAX_ZONE_LENGTH = 253;
+
   /** The groups of one process have the same settings, and would each repeat the warning. */
   private static final AtomicReference<String> LAST_WARNING = new AtomicReference<>("");
 
@@ -43,6 +46,7 @@ final class ReplicaChoice {
   Optional<String> address = Optional.empty();
   Optional<Duration> staleness = Optional.empty();
   OptionalInt minimumFounders = OptionalInt.empty();
+  Optional<String> zone = Optional.empty();
 
   /** A valid list, and the addresses at which this process may be. */
   record Checked(ReplicaList list, List<Member> candidates) {
@@ -89,6 +93,7 @@ final class ReplicaChoice {
     address.ifPresent(given -> faults.add("replicaAddress", given, expected));
     staleness.ifPresent(given -> faults.add("replicaStaleness", given, expected));
     minimumFounders.ifPresent(given -> faults.add("minimumFounders", given, expected));
+    zone.ifPresent(given -> faults.add("replicaZone", given, expected));
   }
 
   /** Empty if there are errors. Blocks for lookups; if the address is given, for 2 s at most. */
@@ -101,6 +106,14 @@ final class ReplicaChoice {
             entry ->
                 addressFault.apply(entry).ifPresent(fault -> faults.add("replicas", entry, fault)));
     minimumFounders.ifPresent(count -> checkFounders(count, list, faults));
+    zone.filter(given -> given.isBlank() || given.length() > MAX_ZONE_LENGTH)
+        .ifPresent(
+            given ->
+                faults.add(
+                    "replicaZone",
+                    given,
+                    "expected a name that is not blank, of at most %d characters"
+                        .formatted(MAX_ZONE_LENGTH)));
     if (faults.all().size() > before) {
       return Optional.empty();
     }
@@ -148,9 +161,7 @@ final class ReplicaChoice {
 
   private void checkFounders(int count, Optional<ReplicaList> list, Faults faults) {
     int listed =
-        list.filter(given -> text.isPresent() && !given.isDnsName())
-            .map(fixed -> entries(fixed).size())
-            .orElse(count);
+        list.filter(ReplicaList::isFixed).map(fixed -> entries(fixed).size()).orElse(count);
     if (count < 1 || count > Settings.MAX_FOUNDERS) {
       faults.add("minimumFounders", count, "expected 1 to " + Settings.MAX_FOUNDERS);
     } else if (count > listed) {
@@ -205,7 +216,7 @@ final class ReplicaChoice {
   /** A list that changes need not name this process yet. */
   private List<Member> given(ReplicaList list, String own) {
     Member self = ReplicaList.memberAt(list.spell(own));
-    return text.isPresent() && !list.isDnsName()
+    return list.isFixed()
         ? list.members().stream().filter(member -> member.id().equals(self.id())).toList()
         : List.of(self);
   }

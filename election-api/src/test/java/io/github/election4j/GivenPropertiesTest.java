@@ -376,6 +376,25 @@ class GivenPropertiesTest {
     }
   }
 
+  @Test
+  @DisplayName("passes a replica's zone on, and refuses one that is blank or too long")
+  void replicaZone() {
+    assertEquals(Optional.empty(), options(builder("replicas=127.0.0.1:1")).replicaZone());
+    for (String zone : List.of("eu-west-1a", "Rack 7", "n".repeat(253))) {
+      assertEquals(
+          Optional.of(zone),
+          options(builder("replicas=127.0.0.1:1", "replica-zone=" + zone)).replicaZone());
+    }
+    assertEquals(
+        List.of("replica-zone is 'west'; expected only together with replicas"),
+        faults(builder("id=a", "state=s", "member=a=h:1", "replica-zone=west")));
+    for (String zone : List.of("", " ", "n".repeat(254))) {
+      String fault = faults(builder("replicas=localhost:1").replicaZone(zone)).getFirst();
+      assertTrue(fault.startsWith("replica-zone is "), fault);
+      assertTrue(fault.endsWith("not blank, of at most 253 characters"), fault);
+    }
+  }
+
   private static StartOptions options(ElectionBuilder builder) {
     List<StartOptions> seen = new ArrayList<>();
     builder.engine(

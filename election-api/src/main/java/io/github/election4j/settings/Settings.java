@@ -84,6 +84,12 @@ public final class Settings {
               .reads(PropertyValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)
               .byDefault("1")
               .variable("ELECTION_MINIMUM_FOUNDERS"),
+          new Setting(
+                  BEHAVIOUR,
+                  "replica-zone NAME",
+                  "the zone or node of this replica; voters are spread over zones")
+              .reads(text -> text, ElectionBuilder::replicaZone)
+              .variable("ELECTION_REPLICA_ZONE"),
           new Setting(TLS, "tls-cert FILE", "use TLS with this certificate, PEM or PKCS12")
               .alsoNamed(
                   "tlsCertificate", "tlsKeyStore", "tlsKeystore", "sslCert", "sslCertificate")

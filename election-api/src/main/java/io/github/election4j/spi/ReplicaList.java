@@ -43,16 +43,19 @@ public final class ReplicaList {
 
   private final String description;
   private final Supplier<? extends Collection<String>> addresses;
+  private final boolean fixed;
   private final Optional<String> dnsPort;
   private final Optional<Duration> staleness;
 
   private ReplicaList(
       String description,
       Supplier<? extends Collection<String>> addresses,
+      boolean fixed,
       Optional<String> dnsPort,
       Optional<Duration> staleness) {
     this.description = description;
     this.addresses = addresses;
+    this.fixed = fixed;
     this.dnsPort = dnsPort;
     this.staleness = staleness;
   }
@@ -84,12 +87,12 @@ public final class ReplicaList {
     Matcher name = NAME_AND_PORT.matcher(description);
     if (!name.matches()) {
       return new ReplicaList(
-          description, () -> entries, Optional.empty(), Optional.of(Duration.ZERO));
+          description, () -> entries, true, Optional.empty(), Optional.of(Duration.ZERO));
     }
     String host = name.group(1);
     String port = name.group(2);
     return new ReplicaList(
-        description, () -> resolve(host, port), Optional.of(port), Optional.empty());
+        description, () -> resolve(host, port), false, Optional.of(port), Optional.empty());
   }
 
   /**
@@ -102,6 +105,7 @@ public final class ReplicaList {
     return new ReplicaList(
         "the supplier of replicas",
         requireNonNull(supplier, "supplier"),
+        false,
         Optional.empty(),
         Optional.empty());
   }
@@ -223,6 +227,15 @@ public final class ReplicaList {
   }
 
   /**
+   * Returns whether the addresses are a fixed list, which also names processes that do not run.
+   *
+   * @return false for a DNS name and for a supplier
+   */
+  public boolean isFixed() {
+    return fixed;
+  }
+
+  /**
    * Returns how far an answer may lag behind the running processes.
    *
    * @return by default 0 for a fixed list, and 70 s for a supplier. For a DNS name it is 40 s more
@@ -265,7 +278,7 @@ public final class ReplicaList {
           }
           return listed.stream().map(Member::address).toList();
         };
-    return new ReplicaList(description, checked, dnsPort, staleness);
+    return new ReplicaList(description, checked, fixed, dnsPort, staleness);
   }
 
   /**
@@ -275,7 +288,7 @@ public final class ReplicaList {
    * @return the changed source
    */
   public ReplicaList withStaleness(Duration longest) {
-    return new ReplicaList(description, addresses, dnsPort, Optional.of(longest));
+    return new ReplicaList(description, addresses, fixed, dnsPort, Optional.of(longest));
   }
 
   /** Returns the name or the list, for messages. */

@@ -19,7 +19,8 @@ public final class StartOptions {
 
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */
   public static final StartOptions DEFAULTS =
-      new StartOptions(Duration.ZERO, Duration.ZERO, true, Optional.empty(), false, 1);
+      new StartOptions(
+          Duration.ZERO, Duration.ZERO, true, Optional.empty(), false, 1, Optional.empty());
 
   private final Duration yieldAfter;
   private final Duration stretchUpTo;
@@ -27,6 +28,7 @@ public final class StartOptions {
   private final Optional<ReplicaList> replicas;
   private final boolean firstTermFromClock;
   private final int minimumFounders;
+  private final Optional<String> replicaZone;
 
   private StartOptions(
       Duration yieldAfter,
@@ -34,7 +36,9 @@ public final class StartOptions {
       boolean eligible,
       Optional<ReplicaList> replicas,
       boolean firstTermFromClock,
-      int minimumFounders) {
+      int minimumFounders,
+      Optional<String> replicaZone) {
+    this.replicaZone = replicaZone;
     this.minimumFounders = minimumFounders;
     this.replicas = replicas;
     this.firstTermFromClock = firstTermFromClock;
@@ -79,7 +83,13 @@ public final class StartOptions {
    */
   public StartOptions withEligible(boolean atStart) {
     return new StartOptions(
-        yieldAfter, stretchUpTo, atStart, replicas, firstTermFromClock, minimumFounders);
+        yieldAfter,
+        stretchUpTo,
+        atStart,
+        replicas,
+        firstTermFromClock,
+        minimumFounders,
+        replicaZone);
   }
 
   /**
@@ -90,7 +100,7 @@ public final class StartOptions {
    */
   public StartOptions withYieldAfter(Duration steady) {
     return new StartOptions(
-        steady, stretchUpTo, eligible, replicas, firstTermFromClock, minimumFounders);
+        steady, stretchUpTo, eligible, replicas, firstTermFromClock, minimumFounders, replicaZone);
   }
 
   /**
@@ -101,7 +111,7 @@ public final class StartOptions {
    */
   public StartOptions withStretchUpTo(Duration ceiling) {
     return new StartOptions(
-        yieldAfter, ceiling, eligible, replicas, firstTermFromClock, minimumFounders);
+        yieldAfter, ceiling, eligible, replicas, firstTermFromClock, minimumFounders, replicaZone);
   }
 
   /**
@@ -122,7 +132,13 @@ public final class StartOptions {
    */
   public StartOptions withReplicas(ReplicaList list) {
     return new StartOptions(
-        yieldAfter, stretchUpTo, eligible, Optional.of(list), firstTermFromClock, minimumFounders);
+        yieldAfter,
+        stretchUpTo,
+        eligible,
+        Optional.of(list),
+        firstTermFromClock,
+        minimumFounders,
+        replicaZone);
   }
 
   /**
@@ -142,7 +158,8 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withFirstTermFromClock(boolean enabled) {
-    return new StartOptions(yieldAfter, stretchUpTo, eligible, replicas, enabled, minimumFounders);
+    return new StartOptions(
+        yieldAfter, stretchUpTo, eligible, replicas, enabled, minimumFounders, replicaZone);
   }
 
   /**
@@ -161,7 +178,34 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withMinimumFounders(int count) {
-    return new StartOptions(yieldAfter, stretchUpTo, eligible, replicas, firstTermFromClock, count);
+    return new StartOptions(
+        yieldAfter, stretchUpTo, eligible, replicas, firstTermFromClock, count, replicaZone);
+  }
+
+  /**
+   * Returns the value of {@link io.github.election4j.ElectionBuilder#replicaZone}.
+   *
+   * @return the failure domain of this replica; empty by default
+   */
+  public Optional<String> replicaZone() {
+    return replicaZone;
+  }
+
+  /**
+   * Returns a copy of these options with another {@link #replicaZone}.
+   *
+   * @param zone checked by the caller; not null
+   * @return changed options
+   */
+  public StartOptions withReplicaZone(String zone) {
+    return new StartOptions(
+        yieldAfter,
+        stretchUpTo,
+        eligible,
+        replicas,
+        firstTermFromClock,
+        minimumFounders,
+        Optional.of(zone));
   }
 
   @Override

@@ -33,6 +33,9 @@ class ReplicaListTest {
 
     assertEquals(List.of("a:1", "b:1"), addresses(list));
     assertEquals(Duration.ZERO, list.staleness());
+    assertTrue(list.withStaleness(Duration.ofSeconds(1)).isFixed());
+    assertFalse(ReplicaList.parse("a:1").isFixed());
+    assertFalse(ReplicaList.of(List::of).isFixed());
     assertFalse(ReplicaList.parse("10.0.0.1:7400").isDnsName());
     assertFalse(ReplicaList.parse("[::1]:7400").isDnsName());
   }

@@ -139,9 +139,9 @@ class GoldenTest {
       run --replicas 127.0.0.1:1,127.0.0.1:2 --bind 0.0.0.0:2
       run --replicas localhost:1 --replica-address 0.0.0.0
       run --id a --member a=h:1 --state s --replica-address h:1
-      ELECTION_REPLICAS=h:1,h:2 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 election run --check
+      ELECTION_REPLICAS=h:1,h:2 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 ELECTION_REPLICA_ZONE=west election run --check
       ELECTION_MEMBERS=a=h:1 election run --replicas 127.0.0.1:1 --check
-      ELECTION_REPLICAS=3 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 election run --id a --member a=h:1 --state /s --first-term-from-clock --check
+      ELECTION_REPLICAS=3 ELECTION_REPLICA_ADDRESS=h:2 ELECTION_MINIMUM_FOUNDERS=2 ELECTION_REPLICA_ZONE=west election run --id a --member a=h:1 --state /s --first-term-from-clock --check
       status --replicas 3
       status --replicas h:1 --member a=h:1
       health --replicas 127.0.0.1:1,127.0.0.1:2

@@ -65,7 +65,7 @@ public final class ClusterOptions {
     } else if (!typed.test("replicas")
         && Stream.of("member", "discover", "state").anyMatch(typed)) {
       arguments.remove("replicas");
-      Stream.of("replica-address", "minimum-founders")
+      Stream.of("replica-address", "minimum-founders", "replica-zone")
           .filter(typed.negate())
           .forEach(arguments::remove);
     }
