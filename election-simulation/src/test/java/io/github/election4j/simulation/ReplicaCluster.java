@@ -135,6 +135,16 @@ final class ReplicaCluster implements ReplicaHosts {
     }
 
     @Override
+    public boolean isUnconfirmed() {
+      return member.isUnconfirmed();
+    }
+
+    @Override
+    public boolean isStalled() {
+      return member.isStalled();
+    }
+
+    @Override
     public String describe() {
       return member.describe();
     }

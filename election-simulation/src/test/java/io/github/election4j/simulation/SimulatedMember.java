@@ -10,6 +10,7 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
 import io.github.election4j.core.driver.CloseSequence;
+import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.PeerHandler;
@@ -151,6 +152,14 @@ final class SimulatedMember {
     driver.setSteering(steering);
     monitor.setReplica(steering);
     replica = Optional.of(steering);
+  }
+
+  boolean isUnconfirmed() {
+    return driver.ineligibility().contains(Eligibility.Reason.UNCONFIRMED);
+  }
+
+  boolean isStalled() {
+    return replica.filter(ReplicaDriver::isStalled).isPresent();
   }
 
   String describe() {

@@ -232,6 +232,7 @@ record MemberAnswer(
     return switch (reason) {
       case "application" ->
           "the application has set it ineligible, as election run does after its program fails";
+      case "unconfirmed" -> "it has joined while its list could not be looked up";
       case "task-failed" -> "a task has failed";
       case "task-hangs" -> "a task of an earlier leadership has not ended";
       default -> reason;
@@ -253,6 +254,17 @@ record MemberAnswer(
       case "unlisted-member" ->
           "is in a cluster with a member that the leader's list omits; check the list, and give"
               + " each application its own group";
+      case "second-cluster" ->
+          "lists a replica of another cluster, so two leaders may be active; give all replicas the"
+              + " same list";
+      case "no-spare-voter" ->
+          "leads a cluster that the next crash can end; run at least three replicas";
+      case "one-failure-domain" ->
+          "leads a cluster that the loss of one zone or range of addresses would end; spread the"
+              + " replicas over three";
+      case "silent-address" ->
+          "has a listed address that does not answer, and would block a bootstrap; its log names"
+              + " it";
       case "clocks-differ" ->
           "has met a replica whose wall clock differs by more than 5 s; synchronize the clocks";
       default -> "reports the caution '%s'; see its log".formatted(name);

@@ -43,6 +43,7 @@ public final class CloseSequence {
   private final MemberLog log;
   private final CompletableFuture<?> ended;
   private final CompletableFuture<?> handedOver;
+  private volatile Duration extension = Duration.ZERO;
 
   private CloseSequence(GroupDriver driver, PublishedView view, Clock clock, MemberLog log) {
     this.driver = driver;
@@ -66,13 +67,25 @@ public final class CloseSequence {
   /** Takes the remaining steps, the last of which is {@code closePort}. Call it once. */
   public void finish(Duration timeout, Waiter waiter, Runnable closePort) {
     Deadline machineDeadline = after(timeout, MACHINE_FRACTION);
+    Deadline handOverDeadline = after(timeout, HAND_OVER_FRACTION);
     waiter.await(
         handedOver,
-        after(timeout, HAND_OVER_FRACTION),
+        handOverDeadline.plus(driver.closeExtension()),
         () -> {
+          extension =
+              Duration.ofNanos(
+                  Math.clamp(
+                      clock.nanoTime() - handOverDeadline.atNanos(),
+                      0,
+                      driver.closeExtension().toNanos()));
           closeMachine();
-          waiter.await(ended, machineDeadline, () -> awaitTasks(waiter, closePort));
+          waiter.await(ended, machineDeadline.plus(extension), () -> awaitTasks(waiter, closePort));
         });
+  }
+
+  /** How much of {@link GroupDriver#closeExtension} this close has used. */
+  public Duration extension() {
+    return extension;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The view shows the result of the step.

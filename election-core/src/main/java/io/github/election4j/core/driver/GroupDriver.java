@@ -286,6 +286,11 @@ public final class GroupDriver {
     return changeEligibility(() -> eligibility.set(Eligibility.Reason.APPLICATION, !eligible));
   }
 
+  /** Sets whether this replica is a member that its own list has not confirmed yet. */
+  public void setUnconfirmed(boolean unconfirmed) {
+    executor.execute(() -> eligibility.set(Eligibility.Reason.UNCONFIRMED, unconfirmed));
+  }
+
   /**
    * Makes the member ineligible for good. Completes after the step, and for a replica when it has
    * left its cluster.
@@ -370,6 +375,11 @@ public final class GroupDriver {
   /** How long a task that ignores its interrupt may still rely on this member's latest lease. */
   public Duration leaseLeft() {
     return Duration.ofNanos(view.leaseLeftNanos(machineSettings, platform.nanoTime()));
+  }
+
+  /** How much longer than its close timeout this member may keep its vote. */
+  public Duration closeExtension() {
+    return Duration.ofNanos(isReplica() ? machineSettings.longestFailoverNanos() : 0);
   }
 
   public TimesInForce times() {

@@ -234,10 +234,10 @@ final class HandOver {
       return;
     }
     Optional<String> successor = bestSuccessor(leading, leading.handOver(), nowNanos);
-    if (successor.isEmpty()
+    if ((successor.isEmpty() || state.durable.isStaging())
         && state.isIneligibleReplica()
         && leading.handOver().tried().isEmpty()) {
-      // The other voters may all be closing too. An observer can then take over once it is a voter.
+      // The other voters may all be closing too, or lack a change of members that has just begun.
       state.updateRoleState(leading.with(HandOverProgress.NONE));
       return;
     }

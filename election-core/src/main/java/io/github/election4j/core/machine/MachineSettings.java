@@ -147,4 +147,12 @@ public record MachineSettings(
         timing.handOverNanos + maxElectionNanos - timing.maxElectionNanos,
         timing.yieldNanos);
   }
+
+  /**
+   * How long the others may need to replace a leader that has released nothing, at the ceiling: two
+   * election timeouts, in case the first election fails, and the lease.
+   */
+  public long longestFailoverNanos() {
+    return 2 * ceiling().maxElectionNanos() + maxPromiseNanos();
+  }
 }

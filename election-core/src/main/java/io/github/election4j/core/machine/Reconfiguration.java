@@ -62,7 +62,7 @@ final class Reconfiguration {
       report(MembersOutcome.NOT_LEADER, state.notLeaderMessage());
       return false;
     }
-    if (leading.handOver().isInProgress()) {
+    if (isHandOverInTheWay(leading)) {
       report(MembersOutcome.NOT_LEADER, "this leader is handing over; retry with the next leader");
       return false;
     }
@@ -128,10 +128,20 @@ final class Reconfiguration {
   private boolean mayChange(Leader leading, long nowNanos) {
     return duties.isActiveOrCaretaker(leading, nowNanos)
         && NanoTime.isDue(leading.tenure().start().exclusiveFromNanos(), nowNanos)
-        && !leading.handOver().isInProgress()
+        && !isHandOverInTheWay(leading)
         && leading.change().previous().isEmpty()
         && isConfirmed(leading)
         && duties.restsOnPresentVoters(leading, nowNanos);
+  }
+
+  /**
+   * A caretaker changes the members while its tasks end, because a job may take minutes and a
+   * rollout goes on meanwhile. It still renews the lease that it has given up, by the same quorums.
+   */
+  private boolean isHandOverInTheWay(Leader leading) {
+    return leading.handOver().isInProgress()
+        && !(state.isIneligibleReplica()
+            && leading.handOver().phase() == HandOverProgress.Phase.TASKS_ENDING);
   }
 
   /** Whether a quorum, this node included, has the current configuration on disk. */

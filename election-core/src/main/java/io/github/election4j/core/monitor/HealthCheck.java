@@ -257,7 +257,9 @@ final class HealthCheck {
     Configuration configuration = view.cluster().configuration();
     if (configuration.members().isEmpty()) {
       return (forHowLong.isEmpty() ? "" : "No leader" + forHowLong + ". ")
-          + founderSearch.map(Supplier::get).orElseGet(() -> OperatorMessages.joiner(self));
+          + progress()
+              .orElseGet(
+                  () -> replica ? "This replica has no cluster." : OperatorMessages.joiner(self));
     }
     List<PeerStatus> others = peers(view);
     if (view.leader().isPresent()) {
@@ -274,7 +276,12 @@ final class HealthCheck {
         + notEligible().map(" "::concat).orElse("")
         + causes(
             view,
-            others.stream().filter(peer -> !peer.isOfUse() && (!replica || peer.member().voter())));
+            others.stream().filter(peer -> !peer.isOfUse() && (!replica || peer.member().voter())))
+        + progress().filter(text -> replica).map(" "::concat).orElse("");
+  }
+
+  private Optional<String> progress() {
+    return founderSearch.map(Supplier::get).filter(text -> !text.isEmpty());
   }
 
   /** One sentence for each cause, each after a blank. */

@@ -30,6 +30,7 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
+import io.github.election4j.core.replicas.Caution;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
@@ -49,6 +50,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Listens to one driver, and turns what it hears into counters, observations, log lines and
@@ -69,6 +71,12 @@ public final class Monitor implements GroupListener {
       Supplier<Map<String, Long>> transportCounters,
       Supplier<Events> events,
       Consumer<Observation> observations) {}
+
+  private static final List<String> CAUTIONS =
+      Stream.concat(
+              Stream.of(BootstrapWarnings.CAUTION),
+              Stream.of(Caution.Kind.values()).map(Caution.Kind::key))
+          .toList();
 
   private final Member self;
   private final String group;
@@ -192,11 +200,18 @@ public final class Monitor implements GroupListener {
         view.cluster().failure());
   }
 
-  /** All counters: those of a status, of the tasks, and each {@link Counter}. */
+  /**
+   * All counters: those of a status, of the tasks, each {@link Counter}, and 0 or 1 for each
+   * caution.
+   */
   public NamedCounters namedCounters() {
     NamedCounters named = NamedCounters.of(counters(), tasks.get(), runsCutShort.getAsLong());
     for (Counter counter : Counter.values()) {
       named = named.with(counter.key(), metrics.get(counter));
+    }
+    List<String> holding = cautions();
+    for (String caution : CAUTIONS) {
+      named = named.with("caution-" + caution, holding.contains(caution) ? 1 : 0);
     }
     return named;
   }

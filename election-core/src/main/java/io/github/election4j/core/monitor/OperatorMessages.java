@@ -350,6 +350,8 @@ public final class OperatorMessages {
             reason ->
                 switch (reason) {
                   case APPLICATION -> "the application has set it ineligible";
+                  case UNCONFIRMED ->
+                      "its list has not shown yet that this cluster is its application's";
                   case TASK_FAILED -> "a task has failed";
                   case TASK_HANGS -> "a task of an earlier leadership has not ended";
                 })

@@ -10,7 +10,7 @@ import java.util.List;
 /** What the monitor reads of a replica's policy. For any thread. */
 public interface ReplicaCondition {
 
-  /** What a replica without a cluster waits for. */
+  /** What a replica without a leader waits for; empty text if it knows of nothing. */
   String progress();
 
   /** The dangers that the latest review has found. */

@@ -18,6 +18,10 @@ public record Deadline(Clock clock, long atNanos) {
     return new Deadline(clock, clock.nanoTime() + (bounded.isNegative() ? 0 : bounded.toNanos()));
   }
 
+  public Deadline plus(Duration more) {
+    return new Deadline(clock, atNanos + more.toNanos());
+  }
+
   /** Zero when the deadline has passed. */
   public long remainingNanos() {
     return Math.max(0, atNanos - clock.nanoTime());

@@ -39,6 +39,9 @@ final class Address {
   /** Why the latest inquiry that has ended got no report. */
   private Optional<String> failure = Optional.empty();
 
+  /** When the first of the inquiries was sent that have failed since the last report. */
+  private long failingSinceNanos;
+
   private Optional<Report> report = Optional.empty();
 
   /** When the inquiry of {@link #report} was sent, and when the report came. */
@@ -48,6 +51,9 @@ final class Address {
 
   /** When the first report with the identity of {@link #report} came. */
   private long metNanos;
+
+  /** For how long, at least, that process had been here when its latest report came. */
+  private long uptimeNanos;
 
   /** When the first of the present reports came that show one identity to be empty. */
   private OptionalLong emptySinceNanos = OptionalLong.empty();
@@ -131,6 +137,7 @@ final class Address {
 
   void onFailure(String reason) {
     callInFlight = false;
+    failingSinceNanos = failure.isPresent() ? failingSinceNanos : askedNanos.orElseThrow();
     failure = Optional.of(reason);
   }
 
@@ -138,7 +145,7 @@ final class Address {
    * Safety: a process counts as empty only after {@code waitNanos}, the bootstrap wait of this
    * replica, because its own wait covers only the staleness of its own list.
    */
-  void onReport(Report next, long waitNanos, long nowNanos) {
+  void onReport(Report next, long uptime, long waitNanos, long nowNanos) {
     callInFlight = false;
     failure = Optional.empty();
     if (report.filter(last -> last.identity() == next.identity()).isEmpty()) {
@@ -153,6 +160,7 @@ final class Address {
       emptySinceNanos = OptionalLong.of(nowNanos);
     }
     report = Optional.of(next);
+    uptimeNanos = Math.max(uptime, nowNanos - metNanos);
     namingBeforeReport = namingWhenAsked;
     reportAskedNanos = askedNanos.orElse(nowNanos);
     reportNanos = nowNanos;
@@ -173,12 +181,8 @@ final class Address {
     return reportNanos;
   }
 
-  /** For how long, at least, the process had been at this address when its latest report came. */
   long uptimeNanos() {
-    return report
-        .flatMap(Report::details)
-        .map(ReportDetails::uptimeNanos)
-        .orElse(reportNanos - metNanos);
+    return uptimeNanos;
   }
 
   /** The latest report, however old. */
@@ -207,6 +211,13 @@ final class Address {
   /** Why the latest inquiry that has ended got no report, unless an earlier report is fresh. */
   Optional<String> silence(long nowNanos) {
     return freshReport(nowNanos).isEmpty() ? failure : Optional.empty();
+  }
+
+  /** Whether all inquiries have failed for a time, and it is still being asked. */
+  boolean hasFailedFor(long nanos, long nowNanos) {
+    return failure.isPresent()
+        && nowNanos - failingSinceNanos >= nanos
+        && nanosSinceAsked(nowNanos) < 2 * FRESH_NANOS;
   }
 
   // ---- its inquiries

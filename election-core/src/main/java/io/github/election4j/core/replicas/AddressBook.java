@@ -88,6 +88,7 @@ final class AddressBook {
     boolean listsBoth =
         address.report().flatMap(Report::details).filter(ReportDetails::listsBoth).isPresent();
     return address.isListed()
+        && address.report().filter(Report::isUnconfirmed).isEmpty()
         && address
             .namingBeforeReport()
             .filter(lookup -> mustName(lookup, address) || (listsBoth && lookup.namesSelf()))

@@ -12,6 +12,18 @@ public record Caution(Kind kind, String message) {
     /** The leader's list has omitted a member for the staleness. */
     UNLISTED_MEMBER("unlisted-member"),
 
+    /** A listed replica belongs to another cluster that has a leader. */
+    SECOND_CLUSTER("second-cluster"),
+
+    /** The cluster would not survive the crash of a voter. */
+    NO_SPARE_VOTER("no-spare-voter"),
+
+    /** The cluster would not survive the loss of one zone, or of one range of addresses. */
+    ONE_FAILURE_DOMAIN("one-failure-domain"),
+
+    /** A listed address does not answer, and would block a bootstrap. */
+    SILENT_ADDRESS("silent-address"),
+
     /** The wall clock of another replica differs from this one's. */
     CLOCKS_DIFFER("clocks-differ");
 

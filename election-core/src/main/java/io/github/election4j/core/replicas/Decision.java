@@ -29,7 +29,11 @@ public record Decision(
   /** Something for the caller to do. None blocks. */
   public sealed interface Action {}
 
-  /** Looks the list up, and reports to {@link ReplicaPolicy#onListed}, also after a failure. */
+  /**
+   * Looks the list up, and reports to {@link ReplicaPolicy#onListed} or {@link
+   * ReplicaPolicy#onLookupFailed}. An earlier lookup that has not ended is cancelled, and reports
+   * nothing.
+   */
   public record LookUp() implements Action {}
 
   /**
@@ -46,4 +50,7 @@ public record Decision(
 
   /** Warns the operator once. Repeated warnings are counted by their topic. */
   public record Warn(String topic, String message) implements Action {}
+
+  /** Makes the replica ineligible while its list has not confirmed its cluster, or ends that. */
+  public record SetUnconfirmed(boolean unconfirmed) implements Action {}
 }

@@ -9,6 +9,7 @@ import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
@@ -42,9 +43,9 @@ final class Inquiries {
 
   /**
    * Asks the listed processes that are no members, the callers that want to join or to leave, and
-   * the {@code unlisted} members.
+   * the addresses of {@code notices}.
    */
-  void askAsLeader(List<Address> unlisted, Review review) {
+  void askAsLeader(Map<Address, Inquiry.Notice> notices, Review review) {
     Configuration current = review.status.configuration();
     List<Address> chosen = new ArrayList<>();
     for (Address address : book.others().toList()) {
@@ -60,7 +61,7 @@ final class Inquiries {
         address.askSoon();
       }
       if (calls
-          || unlisted.contains(address)
+          || notices.containsKey(address)
           || (address.isInLatestList() && !current.names(address.id()))) {
         chosen.add(address);
       }
@@ -68,7 +69,12 @@ final class Inquiries {
     send(
         chosen,
         address ->
-            inquiry(address, unlisted.contains(address) || book.showsAsForeign(address), review),
+            inquiry(
+                address,
+                book.showsAsForeign(address)
+                    ? Inquiry.Notice.UNLISTED
+                    : notices.getOrDefault(address, Inquiry.Notice.NONE),
+                review),
         INTERVAL_NANOS,
         MAX_IN_FLIGHT,
         review);
@@ -78,7 +84,7 @@ final class Inquiries {
   void ask(List<Address> addresses, Review review) {
     send(
         addresses,
-        address -> inquiry(address, false, review),
+        address -> inquiry(address, Inquiry.Notice.NONE, review),
         INTERVAL_NANOS,
         MAX_IN_FLIGHT,
         review);
@@ -96,7 +102,11 @@ final class Inquiries {
     List<Address> listed = book.listed();
     long intervalNanos = Math.max(INTERVAL_NANOS, listed.size() * SEARCH_STEP_NANOS);
     if (send(
-        listed, address -> inquiry(address, false, review), intervalNanos, MAX_SEARCHING, review)) {
+        listed,
+        address -> inquiry(address, Inquiry.Notice.NONE, review),
+        intervalNanos,
+        MAX_SEARCHING,
+        review)) {
       searchedNanos = OptionalLong.of(review.nowNanos);
     }
   }
@@ -128,24 +138,25 @@ final class Inquiries {
     return !due.isEmpty();
   }
 
-  private Inquiry inquiry(Address callee, boolean calleeUnlisted, Review review) {
+  private Inquiry inquiry(Address callee, Inquiry.Notice notice, Review review) {
     NodeStatus status = review.status;
     // A young process cannot know yet whether it is listed.
     boolean mayBeListed =
         book.self().isListed()
             || book.latestLookup().isEmpty()
             || review.nowNanos - state.identitySinceNanos() < bootstrapWaitNanos;
+    // The leaders of two applications would call each other back for as long as both asked to join.
     boolean accepted =
-        status.hasCluster()
-            || callee
-                .report()
-                .filter(report -> clusters.accepts(report.origin(), status))
-                .isPresent();
+        callee
+            .report()
+            .filter(Report::hasCluster)
+            .map(report -> clusters.accepts(report.origin(), status))
+            .orElse(status.hasCluster());
     return new Inquiry(
         book.self().member,
         status.sender().identity(),
         status.eligible(),
         mayBeListed && accepted && !state.isLeaving(),
-        calleeUnlisted);
+        notice);
   }
 }

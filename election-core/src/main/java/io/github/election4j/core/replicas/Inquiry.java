@@ -15,6 +15,7 @@ import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Asks the process at an address for its {@link Report}, and introduces the caller. On the wire it
@@ -23,20 +24,29 @@ import java.util.Optional;
  *
  * @param wantsMembership whether the caller wants to be a member of the callee's cluster. False if
  *     it leaves, knows that it is not listed, or does not know that cluster as its application's
- * @param calleeUnlisted whether the caller leads, and its list has omitted the callee for the
- *     staleness
+ * @param notice what the caller, if it leads, tells the callee
  */
 public record Inquiry(
-    Member caller,
-    long identity,
-    boolean eligible,
-    boolean wantsMembership,
-    boolean calleeUnlisted) {
+    Member caller, long identity, boolean eligible, boolean wantsMembership, Notice notice) {
 
   private static final long ORIGIN = -1;
 
-  /** A flag in the proposed term. */
-  private static final long CALLEE_UNLISTED = 1;
+  /** The code is the proposed term on the wire. An unknown one counts as {@code NONE}. */
+  enum Notice {
+    NONE(0),
+
+    /** The leader's list has omitted the callee for the staleness. */
+    UNLISTED(1),
+
+    /** A member has crashed at the callee's address, which the leader's list has not dropped. */
+    VACANCY(2);
+
+    private final long code;
+
+    Notice(long code) {
+      this.code = code;
+    }
+  }
 
   PeerRequest encode(Sender sender) {
     ConfigurationMember self =
@@ -44,7 +54,7 @@ public record Inquiry(
             caller.id(), caller.address(), eligible ? 1 : 0, wantsMembership, identity);
     return new PreVoteRequest(
         new RequestHeader(sender, 0, 0),
-        calleeUnlisted ? CALLEE_UNLISTED : 0,
+        notice.code,
         new Configuration(ConfigurationId.NONE, ORIGIN, List.of(self)));
   }
 
@@ -65,7 +75,18 @@ public record Inquiry(
                     self.identity(),
                     self.priority() > 0,
                     self.voter(),
-                    (preVote.proposedTerm() & CALLEE_UNLISTED) != 0));
+                    noticeOf(preVote.proposedTerm())));
+  }
+
+  private static Notice noticeOf(long code) {
+    return Stream.of(Notice.values())
+        .filter(each -> each.code == code)
+        .findFirst()
+        .orElse(Notice.NONE);
+  }
+
+  boolean saysUnlisted() {
+    return notice == Notice.UNLISTED;
   }
 
   /** Whether the caller wants to join this configuration, or to leave it. */

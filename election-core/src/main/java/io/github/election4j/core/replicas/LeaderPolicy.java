@@ -4,10 +4,16 @@
  */
 package io.github.election4j.core.replicas;
 
+import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What a replica does while it leads: it keeps the members, and resigns if it is not eligible. */
@@ -16,11 +22,23 @@ final class LeaderPolicy {
   /** The delay while the members change, because no review follows the reply that allows a step. */
   private static final long CHANGING_NANOS = 20_000_000;
 
+  /** Kubernetes restarts a container that keeps crashing after five minutes at the latest. */
+  private static final long MAX_VACANCY_NANOS = 600_000_000_000L;
+
   private final long term;
   private final ReplicaSettings settings;
   private final ReplicaState state;
   private final Inquiries inquiries;
+  private final AddressBook book;
   private final MemberChoice members;
+  private final OutageCautions outages;
+
+  /**
+   * When the member at each address was last seen as crashed, until the address has a member again.
+   */
+  private final Map<Member, Long> vacancies = new LinkedHashMap<>();
+
+  private List<Caution> cautions = List.of();
 
   LeaderPolicy(
       long term,
@@ -32,7 +50,9 @@ final class LeaderPolicy {
     this.settings = settings;
     this.state = state;
     this.inquiries = inquiries;
+    this.book = book;
     members = new MemberChoice(book, settings);
+    outages = new OutageCautions(settings, book);
   }
 
   long term() {
@@ -44,7 +64,15 @@ final class LeaderPolicy {
     NodeStatus status = review.status;
     NodeStatus.Leading leading = status.leading().orElseThrow();
     List<ConfigurationMember> wanted = members.choose(status, state.isLeaving(), review.nowNanos);
-    inquiries.askAsLeader(members.unlistedMembers(status), review);
+    List<Address> crashed = members.crashedMembers(status, review.nowNanos);
+    List<Address> unlisted = members.unlistedMembers(status);
+    updateVacancies(crashed, review);
+    inquiries.askAsLeader(notices(unlisted, status), review);
+    cautions =
+        new ArrayList<>(
+            state.isLeaving() ? List.of() : outages.find(wanted, crashed, review.nowNanos));
+    unlisted.stream().findFirst().map(this::unlistedCaution).ifPresent(cautions::add);
+    secondCluster(review).ifPresent(cautions::add);
     boolean differs = !wanted.equals(status.configuration().members());
     // A choice from the configuration before the staged one would undo that, again and again.
     if ((differs || leading.changing()) && !leading.staging()) {
@@ -59,10 +87,40 @@ final class LeaderPolicy {
         : Lookups.INTERVAL_NANOS;
   }
 
+  private void updateVacancies(List<Address> crashed, Review review) {
+    Configuration current = review.status.configuration();
+    vacancies
+        .entrySet()
+        .removeIf(
+            each ->
+                current.names(each.getKey().id())
+                    || review.nowNanos - each.getValue() > MAX_VACANCY_NANOS);
+    crashed.forEach(address -> vacancies.put(address.member, review.nowNanos));
+    vacancies
+        .keySet()
+        .removeIf(member -> book.latestLookup().isPresent() && !book.of(member).isInLatestList());
+  }
+
   /**
-   * Whether an ineligible leader without a successor leads on. A caretaker does while it is called.
-   * An active leader does only until the other voters are as wanted, and not for long, because its
-   * tasks run.
+   * The addresses that this leader asks although they are members or unlisted, and what it tells
+   * them.
+   */
+  private Map<Address, Inquiry.Notice> notices(List<Address> unlisted, NodeStatus status) {
+    Map<Address, Inquiry.Notice> notices = new HashMap<>();
+    if (status.leading().orElseThrow().active()) {
+      members
+          .unreportedMembers(status)
+          .forEach(address -> notices.put(address, Inquiry.Notice.NONE));
+    }
+    vacancies.keySet().forEach(member -> notices.put(book.of(member), Inquiry.Notice.VACANCY));
+    unlisted.forEach(address -> notices.put(address, Inquiry.Notice.UNLISTED));
+    return notices;
+  }
+
+  /**
+   * Whether an ineligible leader without a successor leads on. A caretaker does while it is called,
+   * unless it leaves: a member that stays may do more. An active leader does only until the other
+   * voters are as wanted, and not for long, because its tasks run.
    */
   private boolean isNeeded(List<ConfigurationMember> wanted, Review review) {
     NodeStatus status = review.status;
@@ -71,23 +129,44 @@ final class LeaderPolicy {
         review.nowNanos - state.leadsIneligibleSinceNanos() < status.timing().maxElectionNanos();
     return status.leading().orElseThrow().active()
         ? early && (othersChange || members.awaitsReply(status, review.nowNanos))
-        : early || status.caretakerWanted() || othersChange;
+        : early || (status.caretakerWanted() && !state.isLeaving()) || othersChange;
   }
 
   private List<ConfigurationMember> others(List<ConfigurationMember> all) {
     return all.stream().filter(each -> !each.id().equals(settings.self().id())).toList();
   }
 
-  /** Call it after {@link #review}. */
-  List<Caution> cautions(Review review) {
-    return members.unlistedMembers(review.status).stream()
-        .limit(1)
+  /** Those of the latest {@link #review}. */
+  List<Caution> cautions() {
+    return cautions;
+  }
+
+  private Caution unlistedCaution(Address member) {
+    return new Caution(
+        Caution.Kind.UNLISTED_MEMBER,
+        "The member %s has been missing from %s for longer than the staleness. Either the list is wrong, or it belongs to another application and will leave."
+            .formatted(member.member.address(), settings.listName()));
+  }
+
+  /** The other leader gives way only if its own list names this one, so this may last. */
+  private Optional<Caution> secondCluster(Review review) {
+    return book.others()
+        .filter(address -> address.isInLatestList() && book.showsAsOwn(address))
+        .filter(
+            address ->
+                address
+                    .freshReport(review.nowNanos)
+                    .filter(
+                        report ->
+                            report.leader().isPresent()
+                                && report.hasOtherCluster(review.status.configuration()))
+                    .isPresent())
+        .findFirst()
         .map(
             address ->
                 new Caution(
-                    Caution.Kind.UNLISTED_MEMBER,
-                    "The member %s has been missing from %s for longer than the staleness. Either the list is wrong, or it belongs to another application and will leave."
-                        .formatted(address.member.address(), settings.listName())))
-        .toList();
+                    Caution.Kind.SECOND_CLUSTER,
+                    "%s names %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same list, and other applications another group."
+                        .formatted(settings.listName(), address.member.address())));
   }
 }

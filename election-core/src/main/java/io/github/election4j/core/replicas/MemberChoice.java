@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The members that one leadership wants (design, section 8 rule 2, The leader keeps the members).
@@ -27,12 +27,14 @@ import java.util.stream.Stream;
 final class MemberChoice {
 
   static final int MAX_MEMBERS = 100;
-  private static final int MAX_VOTERS = 5;
 
   /** With fewer voters, no crash is survived. So a silent voter stays while it is one of these. */
   private static final int MIN_REDUNDANT_VOTERS = 3;
 
   private static final long MIN_SILENCE_NANOS = 3_000_000_000L;
+
+  /** Votes move for a better spread only after the members have been the same for this long. */
+  private static final long SETTLED_NANOS = 1_000_000_000;
 
   private final AddressBook book;
   private final ReplicaSettings settings;
@@ -43,19 +45,22 @@ final class MemberChoice {
   /** When this leader first saw each member, by its identity. */
   private Map<Long, Long> knownSinceNanos = Map.of();
 
-  /** A member, or a process that may become one, as the leader sees it now. */
+  private ConfigurationId configuration = ConfigurationId.NONE;
+  private long configuredNanos;
+
+  /** The candidates among which no move was found. The search is too costly for each review. */
+  private List<VoterChoice.Candidate> withoutMove = List.of();
+
+  /** A member that stays, as the leader sees it now. */
   private record Candidate(
       ConfigurationMember member, boolean self, boolean eligible, boolean responsive) {}
+
+  /** The current members that do not stay, but may keep a vote. */
+  private record Departing(List<ConfigurationMember> silent, List<ConfigurationMember> closing) {}
 
   MemberChoice(AddressBook book, ReplicaSettings settings) {
     this.settings = settings;
     this.book = book;
-  }
-
-  /** The number of voters among so many members. An even number survives no more than one less. */
-  static int voterCount(int members) {
-    int count = Math.min(MAX_VOTERS, members);
-    return Math.max(1, count % 2 == 0 ? count - 1 : count);
   }
 
   /** The process that has last reported at an address, as a member. */
@@ -80,23 +85,41 @@ final class MemberChoice {
                     each.identity(), knownSinceNanos.getOrDefault(each.identity(), nowNanos)));
     knownSinceNanos = known;
 
+    if (!current.id().equals(configuration)) {
+      configuration = current.id();
+      configuredNanos = nowNanos;
+      withoutMove = List.of();
+    }
     List<Candidate> staying = new ArrayList<>();
-    List<ConfigurationMember> silentVoters = new ArrayList<>();
+    Departing voters = new Departing(new ArrayList<>(), new ArrayList<>());
     for (ConfigurationMember member : current.members()) {
       if (member.id().equals(status.sender().id())) {
         if (!leaving) {
           staying.add(new Candidate(member, true, status.eligible(), true));
         }
-      } else if (!hasEnded(member, status)) {
-        if (!isSilent(member, status, nowNanos)) {
-          staying.add(candidate(member, status, nowNanos));
-        } else if (member.voter()
+      } else if (hasCrashed(member, status, nowNanos)) {
+        if (member.voter()
+            && !isReplaced(member, status)
             && !book.isOmittedSince(book.of(member), heardNanos(member, status))) {
-          silentVoters.add(member);
+          voters.silent.add(member);
         }
+      } else if (!isClosing(member)) {
+        staying.add(candidate(member, status, nowNanos));
+      } else if (member.voter() && !isSilent(member, status, nowNanos)) {
+        voters.closing.add(member);
       }
     }
-    return assign(withoutUnlisted(staying), silentVoters, applicants(current, nowNanos), status);
+    return assign(withoutUnlisted(staying), voters, status, nowNanos);
+  }
+
+  /** The members of the latest {@link #choose} that have ended without a close. */
+  List<Address> crashedMembers(NodeStatus status, long nowNanos) {
+    return status.configuration().members().stream()
+        .filter(
+            member ->
+                !member.id().equals(status.sender().id()) && hasCrashed(member, status, nowNanos))
+        .map(book::of)
+        .toList();
   }
 
   /** Whether a member has not replied to this leader yet, and may do so at any moment. */
@@ -110,22 +133,26 @@ final class MemberChoice {
   }
 
   private List<ConfigurationMember> assign(
-      List<Candidate> staying,
-      List<ConfigurationMember> silentVoters,
-      List<Address> applicants,
-      NodeStatus status) {
+      List<Candidate> staying, Departing departing, NodeStatus status, long nowNanos) {
+    List<Address> applicants = applicants(status.configuration(), nowNanos);
     int available = staying.size() + applicants.size();
-    int missing = MIN_REDUNDANT_VOTERS - available;
+    boolean leaving = staying.stream().noneMatch(Candidate::self);
     List<ConfigurationMember> kept =
-        missing == 1 && !silentVoters.isEmpty() ? silentVoters.subList(0, 1) : List.of();
-    int voters = voterCount(available + kept.size()) - kept.size();
-
+        available == MIN_REDUNDANT_VOTERS - 1
+            ? departing.silent.stream().limit(1).toList()
+            : List.of();
+    // A leader that leaves may be killed at any moment. The others must then be the majority that
+    // they would have been after a crash, so it never reduces them, unless all are leaving.
+    int atLeast =
+        leaving && available > 0
+            ? (int) staying.stream().filter(each -> each.member.voter()).count()
+                + departing.closing.size()
+            : 0;
+    int count = Math.max(atLeast, VoterChoice.voterCount(available + kept.size()) - kept.size());
+    List<Address> voters = chooseVoters(staying, count, leaving, nowNanos);
     List<ConfigurationMember> wanted = new ArrayList<>();
-    for (Candidate each : ranked(staying).limit(MAX_MEMBERS).toList()) {
-      boolean votes = voters > 0 && (each.member.voter() || each.responsive);
-      voters -= votes ? 1 : 0;
-      wanted.add(each.member.asVoter(votes));
-    }
+    staying.forEach(each -> wanted.add(each.member.asVoter(voters.contains(book.of(each.member)))));
+    departing.closing.stream().limit(Math.max(0, atLeast - voters.size())).forEach(wanted::add);
     if (wanted.stream().noneMatch(ConfigurationMember::voter)) {
       // This leader leaves, and nobody can take its vote yet.
       wanted.add(status.configuration().member(status.sender().id()).orElseThrow());
@@ -140,15 +167,43 @@ final class MemberChoice {
     return wanted;
   }
 
-  /**
-   * Eligible members first. Among equals the leader and the voters stay, so that little changes.
-   */
-  private static Stream<Candidate> ranked(List<Candidate> staying) {
-    return staying.stream()
-        .sorted(
-            Comparator.comparing((Candidate each) -> !each.eligible)
-                .thenComparing(each -> !each.self)
-                .thenComparing(each -> !each.member.voter()));
+  private List<Address> chooseVoters(
+      List<Candidate> staying, int count, boolean leaving, long nowNanos) {
+    List<VoterChoice.Candidate> candidates =
+        staying.stream()
+            .filter(each -> each.member.voter() || each.responsive)
+            .map(
+                each ->
+                    new VoterChoice.Candidate(
+                        book.of(each.member), each.eligible, each.self, each.member.voter()))
+            .toList();
+    List<Address> voters = VoterChoice.choose(candidates, count);
+    boolean settled =
+        !leaving
+            && nowNanos - configuredNanos >= SETTLED_NANOS
+            && candidates.stream().allMatch(each -> each.votes() == voters.contains(each.address()))
+            && staying.stream().allMatch(each -> hasReported(each.member));
+    if (!settled || candidates.equals(withoutMove)) {
+      return voters;
+    }
+    List<Address> moved = VoterChoice.withOneMove(voters, candidates);
+    withoutMove = moved.equals(voters) ? candidates : List.of();
+    return moved;
+  }
+
+  /** The members whose zones this leader does not know yet. */
+  List<Address> unreportedMembers(NodeStatus status) {
+    return status.configuration().members().stream()
+        .filter(member -> !hasReported(member))
+        .map(book::of)
+        .toList();
+  }
+
+  private boolean hasReported(ConfigurationMember member) {
+    return book.of(member)
+        .report()
+        .filter(report -> report.identity() == member.identity())
+        .isPresent();
   }
 
   /** A member that has not replied to this leader yet counts as eligible only if it votes. */
@@ -185,23 +240,21 @@ final class MemberChoice {
     return Math.max(MIN_SILENCE_NANOS, 2 * status.timing().maxElectionNanos());
   }
 
-  /**
-   * Whether a member is closing, or another process has answered at its address. A report from
-   * before its latest reply may be that of an earlier process.
-   */
-  private boolean hasEnded(ConfigurationMember member, NodeStatus status) {
-    Address address = book.of(member);
-    return address
-            .report()
-            .filter(
-                report ->
-                    report.identity() == member.identity()
-                        && report.state() == Report.State.LEAVING)
-            .isPresent()
-        || address
-            .reportAfter(heardNanos(member, status) - 1)
-            .filter(report -> report.identity() != member.identity())
-            .isPresent();
+  private boolean isClosing(ConfigurationMember member) {
+    return hasReported(member)
+        && book.of(member).report().orElseThrow().state() == Report.State.LEAVING;
+  }
+
+  /** A report from before a member's latest reply may be that of an earlier process. */
+  private boolean isReplaced(ConfigurationMember member, NodeStatus status) {
+    return book.of(member)
+        .reportAfter(heardNanos(member, status) - 1)
+        .filter(report -> report.identity() != member.identity())
+        .isPresent();
+  }
+
+  private boolean hasCrashed(ConfigurationMember member, NodeStatus status, long nowNanos) {
+    return !isClosing(member) && (isReplaced(member, status) || isSilent(member, status, nowNanos));
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -25,6 +26,8 @@ final class OwnClusters {
   /** When the list has last shown a member of each cluster as this application's. */
   private final Map<Long, Long> shownNanos = new HashMap<>();
 
+  private OptionalLong allowed = OptionalLong.empty();
+
   OwnClusters(AddressBook book, ReplicaSettings settings) {
     this.book = book;
     // The listed member may close at once. A list that is right names the leader after this time.
@@ -34,19 +37,24 @@ final class OwnClusters {
   void update(long nowNanos) {
     shownNanos.values().removeIf(nanos -> nowNanos - nanos > keptNanos);
     book.others()
-        .filter(
-            address ->
-                address.isInLatestList()
-                    && (book.showsAsOwn(address) || isListedWithoutDetails(address)))
+        .filter(address -> address.isInLatestList() && book.showsAsOwn(address))
         .flatMap(address -> address.freshReport(nowNanos).stream())
         .filter(Report::hasCluster)
         .forEach(report -> shownNanos.put(report.origin(), nowNanos));
   }
 
-  /** A replica that reports no uptime is believed, or each upgrade would wait for the staleness. */
-  private static boolean isListedWithoutDetails(Address address) {
-    return address.namingBeforeReport().isPresent()
-        && address.report().flatMap(Report::details).isEmpty();
+  /** Whether the list has shown a member of a cluster as this application's. */
+  boolean isShown(long origin) {
+    return shownNanos.containsKey(origin);
+  }
+
+  boolean isAnyShown() {
+    return !shownNanos.isEmpty();
+  }
+
+  /** Lets this replica join a cluster that its list has not shown: see {@code UnconfirmedJoin}. */
+  void allow(OptionalLong origin) {
+    allowed = origin;
   }
 
   void forget() {
@@ -57,7 +65,7 @@ final class OwnClusters {
   boolean accepts(long origin, NodeStatus status) {
     return status.hasCluster()
         ? origin == status.configuration().origin()
-        : shownNanos.containsKey(origin);
+        : isShown(origin) || allowed.equals(OptionalLong.of(origin));
   }
 
   /** The leader that this replica hears, or that of the highest term which its cluster names. */

@@ -7,8 +7,6 @@ package io.github.election4j.core.replicas;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.WireLimits;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,9 +18,6 @@ final class ReplicaBootstrap {
 
   /** With the clocks of two other founders, the median is a right one if any one is wrong. */
   private static final int OTHER_CLOCKS = 2;
-
-  /** The most addresses in one message. */
-  private static final int MAX_NAMED = 3;
 
   private final AddressBook book;
   private final ReplicaSettings settings;
@@ -56,14 +51,13 @@ final class ReplicaBootstrap {
     if (!listed.stream().allMatch(address -> address.wasEmptyAt(lookupNanos))) {
       return List.of();
     }
-    List<Address> ranked =
-        listed.stream().sorted(Comparator.comparing(address -> !isEligible(address))).toList();
-    List<ConfigurationMember> founders = new ArrayList<>();
-    for (Address address : ranked) {
-      founders.add(
-          MemberChoice.member(address, founders.size() < MemberChoice.voterCount(ranked.size())));
-    }
-    return founders;
+    List<Address> voters =
+        VoterChoice.choose(
+            listed.stream()
+                .map(each -> new VoterChoice.Candidate(each, isEligible(each), false, false))
+                .toList(),
+            VoterChoice.voterCount(listed.size()));
+    return listed.stream().map(each -> MemberChoice.member(each, voters.contains(each))).toList();
   }
 
   private static boolean isEligible(Address address) {
@@ -103,20 +97,10 @@ final class ReplicaBootstrap {
           "until the list has %d addresses, as minimumFounders requires; it has %d"
               .formatted(settings.minimumFounders(), book.latestSize()));
     }
-    List<String> silent =
-        listed.stream()
-            .flatMap(
-                each ->
-                    each
-                        .silence(nowNanos)
-                        .map(why -> "%s (%s)".formatted(each.member.address(), why))
-                        .stream())
-            .limit(MAX_NAMED)
-            .toList();
+    List<Address> silent =
+        listed.stream().filter(each -> each.silence(nowNanos).isPresent()).toList();
     if (!silent.isEmpty()) {
-      return Optional.of(
-          "for a reply from %s, or until the list has omitted that for %d s"
-              .formatted(String.join(", ", silent), waitSeconds()));
+      return Optional.of("for a reply from " + Silences.describe(silent, nowNanos));
     }
     return listed.stream()
         .flatMap(address -> obstacleAt(address).stream())
@@ -133,7 +117,9 @@ final class ReplicaBootstrap {
     Optional<Report> report = address.report();
     // Safety: another application may have taken an address that only earlier answers have named.
     if (!address.isInLatestList() && !book.showsAsOwn(address)) {
-      return Optional.of("until the list has omitted %s for %d s".formatted(name, waitSeconds()));
+      return Optional.of(
+          "until the list has omitted %s for %d s"
+              .formatted(name, settings.bootstrapWaitSeconds()));
     }
     if (report.flatMap(Report::leader).isPresent()) {
       return Optional.of(
@@ -148,10 +134,8 @@ final class ReplicaBootstrap {
     }
     return address.isEmpty()
         ? Optional.empty()
-        : Optional.of("until every listed process has run for %d s".formatted(waitSeconds()));
-  }
-
-  private long waitSeconds() {
-    return Math.ceilDiv(settings.bootstrapWaitNanos(), 1_000_000_000L);
+        : Optional.of(
+            "until every listed process has run for %d s"
+                .formatted(settings.bootstrapWaitSeconds()));
   }
 }

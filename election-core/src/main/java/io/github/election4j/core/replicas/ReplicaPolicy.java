@@ -10,6 +10,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
+import io.github.election4j.wire.Sender;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +33,7 @@ public final class ReplicaPolicy {
   private final OwnClusters clusters;
   private final Inquiries inquiries;
   private final Search search;
+  private final UnconfirmedJoin join;
   private final Restarts restarts;
   private final WallClocks clocks;
   private Optional<LeaderPolicy> leaderPolicy = Optional.empty();
@@ -42,11 +44,12 @@ public final class ReplicaPolicy {
   public ReplicaPolicy(ReplicaSettings settings) {
     this.settings = settings;
     book = new AddressBook(settings);
-    lookups = new Lookups(book);
+    lookups = new Lookups(book, settings.listName());
     clusters = new OwnClusters(book, settings);
     inquiries = new Inquiries(book, state, clusters, settings);
     search = new Search(settings, state, book, lookups, inquiries, clusters);
-    restarts = new Restarts(settings, state, book);
+    join = new UnconfirmedJoin(settings, state, book, lookups, clusters, inquiries);
+    restarts = new Restarts(settings, state, book, join);
     clocks = new WallClocks(book);
   }
 
@@ -61,7 +64,7 @@ public final class ReplicaPolicy {
     lookups.onFailure(reason);
   }
 
-  public void onReply(Member peer, PeerReply reply, long nowNanos) {
+  public void onReply(Member peer, PeerReply reply, long wallMillis, long nowNanos) {
     String sender = reply.header().sender().id();
     Optional<Report> report = Report.decode(reply);
     if (!sender.equals(peer.id())) {
@@ -69,8 +72,19 @@ public final class ReplicaPolicy {
     } else if (report.isEmpty()) {
       onInquiryFailed(peer, "the member there is no replica");
     } else {
-      book.of(peer).onReport(report.get(), settings.bootstrapWaitNanos(), nowNanos);
+      long uptimeNanos =
+          report
+              .get()
+              .details()
+              .map(ReportDetails::uptimeNanos)
+              .orElse(uptimeByIncarnation(reply.header().sender(), wallMillis));
+      book.of(peer).onReport(report.get(), uptimeNanos, settings.bootstrapWaitNanos(), nowNanos);
     }
+  }
+
+  /** For a replica that reports no uptime. Its incarnation is its wall clock at its start. */
+  private static long uptimeByIncarnation(Sender sender, long wallMillis) {
+    return Math.clamp(wallMillis - sender.incarnation(), 0, Integer.MAX_VALUE) * 1_000_000L;
   }
 
   public void onInquiryFailed(Member peer, String reason) {
@@ -137,7 +151,9 @@ public final class ReplicaPolicy {
                 nowNanos - state.startedNanos(),
                 identityNanos,
                 wallMillis,
-                book.namesSelfAnd(caller))));
+                book.namesSelfAnd(caller),
+                join.isUnconfirmed(),
+                settings.zoneHash())));
   }
 
   private void observe(NodeStatus status, long nowNanos) {
@@ -162,18 +178,25 @@ public final class ReplicaPolicy {
     book.self()
         .onReport(
             report(settings.self(), status, wallMillis, nowNanos),
+            nowNanos - state.startedNanos(),
             settings.bootstrapWaitNanos(),
             nowNanos);
     clusters.update(nowNanos);
+    join.update(review);
     restarts.update(review);
     updateCaretaker(review);
     List<Caution> cautions = new ArrayList<>();
+    List<Address> wrongClocks = clocks.differing(wallMillis, nowNanos);
     OptionalLong delayNanos = OptionalLong.empty();
     if (status.leading().isPresent()) {
       LeaderPolicy leader = leaderPolicyFor(status.term());
       lookups.lookUpEvery(Lookups.INTERVAL_NANOS, review);
       delayNanos = OptionalLong.of(leader.review(review, restarts.isPending()));
-      cautions.addAll(leader.cautions(review));
+      cautions.addAll(leader.cautions());
+      // Asked again, so that the caution ends when a clock is corrected.
+      inquiries.ask(
+          wrongClocks.stream().filter(each -> each.freshReport(nowNanos).isEmpty()).toList(),
+          review);
     } else if (isSettledFollower(review)) {
       lookups.pause();
     } else {
@@ -182,7 +205,9 @@ public final class ReplicaPolicy {
       delayNanos = OptionalLong.of(SEARCHING_NANOS);
       unlistedByLeader(review).ifPresent(cautions::add);
     }
-    clocks.caution(wallMillis, nowNanos).ifPresent(cautions::add);
+    if (delayNanos.isPresent() && !wrongClocks.isEmpty()) {
+      cautions.add(WallClocks.caution(wrongClocks.getFirst(), wallMillis, nowNanos));
+    }
     return new Decision(
         review.actions(),
         delayNanos,
@@ -204,6 +229,7 @@ public final class ReplicaPolicy {
         && review.status.isMember()
         && !state.isLeaving()
         && !restarts.isPending()
+        && !join.isUnconfirmed()
         && unlistedByLeader(review).isEmpty();
   }
 
@@ -214,7 +240,7 @@ public final class ReplicaPolicy {
             leader ->
                 book.of(leader)
                     .freshInquiry(review.nowNanos)
-                    .filter(Inquiry::calleeUnlisted)
+                    .filter(Inquiry::saysUnlisted)
                     .isPresent())
         .map(
             leader ->
@@ -265,9 +291,12 @@ public final class ReplicaPolicy {
   }
 
   private String progress(Review review) {
-    if (state.isLeaving() || (review.status.isMember() && review.status.hasCluster())) {
-      restartedBecause = Optional.empty();
+    if (state.isLeaving()) {
       return "";
+    }
+    if (review.status.isMember() && review.status.hasCluster()) {
+      restartedBecause = Optional.empty();
+      return search.obstacleToElection(review);
     }
     return search.progress(review)
         + restartedBecause.map(" It has started again, because %s."::formatted).orElse("");

@@ -55,6 +55,10 @@ record Report(
     return origin != Configuration.UNKNOWN_ORIGIN;
   }
 
+  boolean isUnconfirmed() {
+    return details.filter(ReportDetails::unconfirmed).isPresent();
+  }
+
   boolean hasOtherCluster(Configuration ours) {
     return hasCluster() && origin != ours.origin();
   }

@@ -18,37 +18,47 @@ import java.util.regex.Pattern;
  * @param identityNanos how long it has had its present identity
  * @param wallMillis its wall clock
  * @param listsBoth whether its latest lookup names both it and the caller
+ * @param unconfirmed whether it has joined without its list, so that its cluster proves nothing
+ * @param zone as {@link ReplicaSettings#zoneHash}
  */
-record ReportDetails(long uptimeNanos, long identityNanos, long wallMillis, boolean listsBoth) {
+record ReportDetails(
+    long uptimeNanos,
+    long identityNanos,
+    long wallMillis,
+    boolean listsBoth,
+    boolean unconfirmed,
+    int zone) {
 
   private static final long MILLISECOND = 1_000_000;
 
   /** Twelve digits of milliseconds are 31 years, and cannot overflow as nanoseconds. */
   private static final Pattern TEXT =
-      Pattern.compile("(\\d{1,12})\\.(\\d{1,12})\\.(\\d{1,9})(\\..*)?");
+      Pattern.compile("(\\d{1,12})\\.(\\d{1,12})\\.(\\d{1,9})\\.(\\d{1,9})(\\..*)?");
 
   private static final int LISTS_BOTH = 1;
+  private static final int UNCONFIRMED = 2;
 
   LeaderHint encode() {
+    int flags = (listsBoth ? LISTS_BOTH : 0) | (unconfirmed ? UNCONFIRMED : 0);
     return new LeaderHint(
         Math.clamp(wallMillis, 0, WireLimits.MAX_TERM),
-        uptimeNanos / MILLISECOND
-            + "."
-            + identityNanos / MILLISECOND
-            + "."
-            + (listsBoth ? LISTS_BOTH : 0));
+        uptimeNanos / MILLISECOND + "." + identityNanos / MILLISECOND + "." + flags + "." + zone);
   }
 
   /** Ignores further fields and flags, which a later release may send. */
   static Optional<ReportDetails> decode(LeaderHint hint) {
     Matcher fields = TEXT.matcher(hint.id());
-    return fields.matches()
-        ? Optional.of(
-            new ReportDetails(
-                Long.parseLong(fields.group(1)) * MILLISECOND,
-                Long.parseLong(fields.group(2)) * MILLISECOND,
-                hint.term(),
-                (Integer.parseInt(fields.group(3)) & LISTS_BOTH) != 0))
-        : Optional.empty();
+    if (!fields.matches()) {
+      return Optional.empty();
+    }
+    int flags = Integer.parseInt(fields.group(3));
+    return Optional.of(
+        new ReportDetails(
+            Long.parseLong(fields.group(1)) * MILLISECOND,
+            Long.parseLong(fields.group(2)) * MILLISECOND,
+            hint.term(),
+            (flags & LISTS_BOTH) != 0,
+            (flags & UNCONFIRMED) != 0,
+            Integer.parseInt(fields.group(4))));
   }
 }

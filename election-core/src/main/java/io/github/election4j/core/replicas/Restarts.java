@@ -16,11 +16,13 @@ final class Restarts {
   private final ReplicaSettings settings;
   private final ReplicaState state;
   private final AddressBook book;
+  private final UnconfirmedJoin join;
 
   /** Why this replica must start again, once it neither leads nor runs a task. */
   private Optional<String> reason = Optional.empty();
 
-  Restarts(ReplicaSettings settings, ReplicaState state, AddressBook book) {
+  Restarts(ReplicaSettings settings, ReplicaState state, AddressBook book, UnconfirmedJoin join) {
+    this.join = join;
     this.settings = settings;
     this.state = state;
     this.book = book;
@@ -30,6 +32,7 @@ final class Restarts {
     if (reason.isEmpty() && !state.isLeaving() && review.status.hasCluster()) {
       reason =
           unboundFounder(review)
+              .or(() -> join.refutation(review))
               .or(
                   () ->
                       book.others()
@@ -114,7 +117,7 @@ final class Restarts {
    * alone. A leader with such a name drops nobody.
    */
   private boolean isForeignLeader(Address leader, Review review) {
-    return leader.inquiryOfReporter(review.nowNanos).filter(Inquiry::calleeUnlisted).isPresent()
+    return leader.inquiryOfReporter(review.nowNanos).filter(Inquiry::saysUnlisted).isPresent()
         && book.showsAsForeign(leader)
         && (book.latestSize() > 1 || !review.status.isMember());
   }

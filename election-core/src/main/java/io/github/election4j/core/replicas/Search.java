@@ -64,7 +64,8 @@ final class Search {
     }
     if (leader.isEmpty() && proposer) {
       inquiries.ask(book.listed(), review);
-    } else if (leader.isEmpty()) {
+    } else if (leader.isEmpty() || (status.isMember() && !state.isLeaving() && !leaderless)) {
+      // A member with a leader searches only to learn whether its list shows that cluster.
       inquiries.search(review);
     }
     if (!status.hasCluster()) {
@@ -103,21 +104,53 @@ final class Search {
   String progress(Review review) {
     Optional<Address> leader = clusters.leader(review);
     if (leader.isPresent()) {
-      String name = leader.get().member.address();
-      return isFull(leader.get())
-          ? "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
-              .formatted(name, MemberChoice.MAX_MEMBERS)
-          : "This replica waits to be admitted by the leader at %s, whose list must name %s."
-              .formatted(name, book.self().member.address());
+      return obstacleToAdmission(leader.get(), review);
     }
     if (lookups.failure().isPresent()) {
       return "This replica has found no cluster, and cannot use %s: %s."
           .formatted(settings.listName(), lookups.failure().get());
     }
-    return "This replica has found no leader among the addresses of %s. To bootstrap a cluster it waits %s."
+    return "This replica has found no leader among the addresses of %s. To bootstrap a cluster it waits %s.%s"
         .formatted(
             settings.listName(),
-            bootstrap.obstacle(review.nowNanos).orElse("for the first election"));
+            bootstrap.obstacle(review.nowNanos).orElse("for the first election"),
+            book.listed().stream().anyMatch(each -> each.silence(review.nowNanos).isPresent())
+                ? " " + Silences.wayOut(settings)
+                : "");
+  }
+
+  private String obstacleToAdmission(Address leader, Review review) {
+    String name = leader.member.address();
+    if (isFull(leader)) {
+      return "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
+          .formatted(name, MemberChoice.MAX_MEMBERS);
+    }
+    String obstacle;
+    if (leader.silence(review.nowNanos).isPresent()) {
+      obstacle = "which it does not reach (%s)".formatted(leader.silence(review.nowNanos).get());
+    } else if (leader.freshInquiry(review.nowNanos).isEmpty()) {
+      obstacle = "which has not called it back";
+    } else if (leader.freshInquiry(review.nowNanos).get().saysUnlisted()) {
+      obstacle = "whose list must name " + book.self().member.address();
+    } else {
+      obstacle = "which is handing over, or changing the members";
+    }
+    return "This replica waits to be admitted by the leader at %s, %s.".formatted(name, obstacle);
+  }
+
+  /** Why a member's cluster cannot elect, if too few voters answer; otherwise empty text. */
+  String obstacleToElection(Review review) {
+    Configuration current = review.status.configuration();
+    List<Address> silent =
+        LostMajority.needed(review.status).stream()
+            .map(book::of)
+            .filter(each -> each.silence(review.nowNanos).isPresent())
+            .toList();
+    return state.isLeaderlessForLong(review)
+            && current.voterCount() - silent.size() < current.quorum()
+        ? "This replica's cluster cannot elect, and no new one can be bootstrapped, while no replica answers at %s. %s"
+            .formatted(Silences.describe(silent, review.nowNanos), Silences.wayOut(settings))
+        : "";
   }
 
   /** Whether the cluster is full, or this replica has heard no leader for the bootstrap wait. */

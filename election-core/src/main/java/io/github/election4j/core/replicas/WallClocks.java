@@ -22,6 +22,9 @@ final class WallClocks {
   /** Synchronized clocks differ by milliseconds. This much more means that one is not. */
   private static final long MAX_OFFSET_MILLIS = 5_000;
 
+  /** A replica that searches among 100 asks each within this time. */
+  private static final long MAX_REPORT_AGE_NANOS = 30_000_000_000L;
+
   private final AddressBook book;
 
   WallClocks(AddressBook book) {
@@ -40,22 +43,27 @@ final class WallClocks {
     return wallMillis + offsets.get((offsets.size() - 1) / 2);
   }
 
-  /** Names a listed replica whose clock differs from this one's. */
-  Optional<Caution> caution(long wallMillis, long nowNanos) {
-    for (Address address : book.others().filter(Address::isInLatestList).toList()) {
-      long offsetMillis = offsetMillis(address, wallMillis, nowNanos).orElse(0);
-      if (Math.abs(offsetMillis) > MAX_OFFSET_MILLIS && address.silence(nowNanos).isEmpty()) {
-        return Optional.of(
-            new Caution(
-                Caution.Kind.CLOCKS_DIFFER,
-                "The wall clock of %s is %d s %s this replica's. A new cluster takes its first term from the clocks, and a fence refuses a term that is too low. Synchronize the clocks."
-                    .formatted(
-                        address.member.address(),
-                        Math.round(Math.abs(offsetMillis) / 1_000.0),
-                        offsetMillis > 0 ? "ahead of" : "behind")));
-      }
-    }
-    return Optional.empty();
+  /** The listed replicas whose clocks have recently differed from this one's. */
+  List<Address> differing(long wallMillis, long nowNanos) {
+    return book.others()
+        .filter(
+            address ->
+                address.isInLatestList() && nowNanos - address.reportNanos() < MAX_REPORT_AGE_NANOS)
+        .filter(
+            address ->
+                Math.abs(offsetMillis(address, wallMillis, nowNanos).orElse(0)) > MAX_OFFSET_MILLIS)
+        .toList();
+  }
+
+  static Caution caution(Address differing, long wallMillis, long nowNanos) {
+    long offsetMillis = offsetMillis(differing, wallMillis, nowNanos).orElseThrow();
+    return new Caution(
+        Caution.Kind.CLOCKS_DIFFER,
+        "The wall clock of %s is %d s %s this replica's. A new cluster takes its first term from the clocks, and a fence refuses a term that is too low. Synchronize the clocks."
+            .formatted(
+                differing.member.address(),
+                Math.round(Math.abs(offsetMillis) / 1_000.0),
+                offsetMillis > 0 ? "ahead of" : "behind"));
   }
 
   /**

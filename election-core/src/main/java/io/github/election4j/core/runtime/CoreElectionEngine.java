@@ -137,12 +137,11 @@ public final class CoreElectionEngine implements ElectionEngine {
         new ReplicaPolicy(
             new ReplicaSettings(
                 plan.self(),
-                list.isDnsName()
-                    ? ReplicaSettings.Source.DNS_NAME
-                    : ReplicaSettings.Source.SUPPLIER,
+                sourceOf(list),
                 list.toString(),
                 list.staleness().toNanos(),
                 options.minimumFounders(),
+                options.replicaZone(),
                 GroupDriver.machineSettings(plan.settings(), options)));
     ReplicaLookups lookups = new ReplicaLookups(parts, list);
     ReplicaDriver replica =
@@ -157,6 +156,13 @@ public final class CoreElectionEngine implements ElectionEngine {
       lookups.start();
       replica.start();
     };
+  }
+
+  private static ReplicaSettings.Source sourceOf(ReplicaList list) {
+    if (list.isDnsName()) {
+      return ReplicaSettings.Source.DNS_NAME;
+    }
+    return list.isFixed() ? ReplicaSettings.Source.FIXED_LIST : ReplicaSettings.Source.SUPPLIER;
   }
 
   private interface Opener<T> {

@@ -49,7 +49,10 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   private static final long LOG_AFTER_NANOS = 1_000_000_000;
 
-  /** The parts of the election. {@code lookup} starts a lookup of the list, and must not block. */
+  /**
+   * The parts of the election. {@code lookup} starts a lookup of the list, and must not block. Its
+   * result is cancelled if it takes too long.
+   */
   public record Parts(
       GroupDriver driver,
       PublishedView view,
@@ -66,6 +69,8 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   /** The view that the last review was queued for. */
   private NodeView reviewed;
+
+  private CompletableFuture<List<Member>> lookup = new CompletableFuture<>();
 
   private boolean started;
   private boolean reviewQueued;
@@ -209,6 +214,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   private void execute(Decision.Action action) {
     switch (action) {
       case Decision.LookUp ignored -> lookUp();
+      case Decision.SetUnconfirmed set -> driver.setUnconfirmed(set.unconfirmed());
       case Decision.Ask ask -> ask(ask.peer(), ask.request());
       case Decision.Submit submit -> driver.submit(submit.input());
       case Decision.Warn warn -> driver.warn(warn.topic(), warn.message());
@@ -223,16 +229,20 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
   private void lookUp() {
-    parts
-        .lookup()
-        .get()
-        .whenComplete(
-            (listed, failure) ->
-                // The lookup's thread has run code of the application, and must take no step.
-                scheduler.schedule(0, () -> update(() -> onLookup(listed, failure))));
+    lookup.cancel(false);
+    CompletableFuture<List<Member>> next = parts.lookup().get();
+    lookup = next;
+    next.whenComplete(
+        (listed, failure) ->
+            // The lookup's thread has run code of the application, and must take no step.
+            scheduler.schedule(0, () -> update(() -> onLookup(next, listed, failure))));
   }
 
-  private void onLookup(List<Member> listed, Throwable failure) {
+  /** Safety: the policy would take the answer of an earlier lookup for a later one's. */
+  private void onLookup(CompletableFuture<?> ended, List<Member> listed, Throwable failure) {
+    if (!ended.equals(lookup)) {
+      return;
+    }
     if (failure == null) {
       policy.onListed(listed, platform.nanoTime());
     } else {
@@ -251,7 +261,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
               @Override
               public void replied(Reply reply) {
                 if (reply instanceof PeerReply fromPeer) {
-                  update(() -> policy.onReply(peer, fromPeer, platform.nanoTime()));
+                  update(() -> policy.onReply(peer, fromPeer, wallMillis(), platform.nanoTime()));
                 } else {
                   failed(new IOException("its reply is no report"));
                 }
@@ -286,6 +296,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
    */
   private void report(String latest, long nowNanos) {
     if (latest.isEmpty()) {
+      progress = "";
       logged = "";
       progressSinceNanos = nowNanos;
     } else if (!latest.equals(progress)) {

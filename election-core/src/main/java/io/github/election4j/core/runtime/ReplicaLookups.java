@@ -13,8 +13,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Looks the replicas up on request, on one virtual thread that ends with the election. A supplier
- * so runs in the context of the thread that started the election, and a step never waits for it.
+ * Looks the replicas up on request, each time on a virtual thread of its own. One thread that ends
+ * with the election starts them, so a supplier runs in the context of the thread that started the
+ * election, and neither a step nor the next lookup waits for it.
  */
 final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> {
 
@@ -34,14 +35,14 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
   void start() {
     Thread thread = parts.threads().newUserThread(UserThreads.VIRTUAL, "replicas", this::run);
     parts.threads().start(thread);
-    // A name service that hangs cannot be interrupted, and must not delay the close.
+
     parts
         .driver()
         .ended()
         .thenRun(
             () -> {
-              thread.interrupt();
-              parts.threads().untrack(thread);
+              abandon(thread);
+              pending.cancel(false);
             });
   }
 
@@ -57,11 +58,30 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
     while (!parts.view().current().isEnded()) {
       try {
         requests.acquire();
-        lookUp(pending);
-      } catch (InterruptedException endedOrBySupplier) {
-        parts.log().debug(() -> "The lookup of replicas was interrupted");
+        startLookup(pending);
+      } catch (InterruptedException ended) {
+        return;
       }
     }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The policy takes the result.
+  private void startLookup(CompletableFuture<List<Member>> result) {
+    Thread thread =
+        parts.threads().newUserThread(UserThreads.VIRTUAL, "lookup", () -> lookUp(result));
+    parts.threads().start(thread);
+    result.whenComplete(
+        (listed, failure) -> {
+          if (result.isCancelled()) {
+            abandon(thread);
+          }
+        });
+  }
+
+  /** A name service that hangs cannot be interrupted, and must not delay the close. */
+  private void abandon(Thread thread) {
+    thread.interrupt();
+    parts.threads().untrack(thread);
   }
 
   private void lookUp(CompletableFuture<List<Member>> result) {

@@ -80,7 +80,7 @@ final class Shutdown {
     if (driver.isCurrentThreadTask()) {
       return;
     }
-    if (!BlockingDriver.awaitUninterruptibly(finished, begun.join())
+    if (!BlockingDriver.awaitUninterruptibly(finished, begun.join().plus(driver.closeExtension()))
         && !parts.view().current().isEnded()) {
       // On a busy machine the pool's thread may not have run. A closed member must not lead.
       driver.abandon();
@@ -92,7 +92,7 @@ final class Shutdown {
     try {
       sequence.finish(closeTimeout, Shutdown::blockThenRun, parts.transport()::close);
       parts.events().close();
-      awaitThreads(deadline, queued);
+      awaitThreads(deadline.plus(sequence.extension()), queued);
     } catch (RuntimeException | Error failure) {
       log.warning("The close failed, so the member was stopped by force", failure);
       driver.abandon();

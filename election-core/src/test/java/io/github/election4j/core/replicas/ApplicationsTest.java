@@ -50,7 +50,7 @@ class ApplicationsTest extends PlayedReplicas {
   void joinsOnEvidence(String list, long uptime, boolean listsBoth, boolean joins) {
     listed = list;
     leads('b', ORIGIN, () -> details(-uptime * SECOND, listsBoth));
-    calls('b', true, false, without(Configuration.NONE));
+    calls('b', true, Inquiry.Notice.NONE, without(Configuration.NONE));
     search(1);
     assertEquals(joins, joins('b'));
   }
@@ -71,13 +71,34 @@ class ApplicationsTest extends PlayedReplicas {
     assertEquals(joins, joins('z'));
   }
 
-  @Test
-  @DisplayName("joins at once by a listed process that reports no uptime")
-  void joinsReleasedCluster() {
+  @ParameterizedTest
+  @CsvSource({"60, true", "1, false"})
+  @DisplayName("takes the uptime of a released replica from its incarnation")
+  void joinsReleasedCluster(long uptime, boolean joins) {
     listed = "b";
+    incarnation = wallMillis() - uptime * 1_000;
     leads('b', ORIGIN, Optional::empty);
     search(1);
-    assertTrue(joins('b'));
+    assertEquals(joins, joins('b'));
+  }
+
+  @Test
+  @DisplayName("stops calling the other's leader when its list has dropped that address")
+  void stopsCallingOtherLeader() {
+    listed = "abcz";
+    leads('z', OTHER, () -> details(now, false));
+    pass(2, time -> leading("abc", "bc", time));
+    assertFalse(sentTo('z').getLast().wantsMembership());
+  }
+
+  @Test
+  @DisplayName("looks up at once when it leads, however recently it has as a follower")
+  void looksUpAsNewLeader() {
+    listed = "abc";
+    review(without(Configuration.NONE));
+    review(following('b', "abc"));
+    review(leading("abc", "bc", now));
+    assertEquals(2, count(Decision.LookUp.class));
   }
 
   @Test
@@ -129,7 +150,7 @@ class ApplicationsTest extends PlayedReplicas {
         Optional.empty(),
         () -> details(-uptime * SECOND, false));
     pass(1, time -> leading("aB", "", time));
-    calls('c', asks, false, leading("aB", "", now));
+    calls('c', asks, Inquiry.Notice.NONE, leading("aB", "", now));
     pass(1, time -> leading("aB", "", time));
     assertEquals(wanted, wanted());
   }
@@ -149,6 +170,7 @@ class ApplicationsTest extends PlayedReplicas {
     listed = later;
     pass(20, time -> leading("abc", "bc", time));
     assertEquals(resigns, actions.contains(resign));
+    assertEquals(resigns, hasCaution(Caution.Kind.SECOND_CLUSTER));
   }
 
   @Test
@@ -170,8 +192,8 @@ class ApplicationsTest extends PlayedReplicas {
     pass(9, time -> leading("abc", "bc", time));
     assertEquals(List.of(), cautions);
     pass(3, time -> leading("abc", "bc", time));
-    assertTrue(sentTo('b').getLast().calleeUnlisted());
-    assertEquals(Caution.Kind.UNLISTED_MEMBER, cautions.getFirst().kind());
+    assertTrue(sentTo('b').getLast().saysUnlisted());
+    assertTrue(hasCaution(Caution.Kind.UNLISTED_MEMBER));
   }
 
   @ParameterizedTest
@@ -188,7 +210,11 @@ class ApplicationsTest extends PlayedReplicas {
     listed = list;
     leads('b', ORIGIN, () -> details(-HOUR, false));
     for (int second = 0; second < 3; second++) {
-      calls('b', true, unlisted, following('b', "abc"));
+      calls(
+          'b',
+          true,
+          unlisted ? Inquiry.Notice.UNLISTED : Inquiry.Notice.NONE,
+          following('b', "abc"));
       pass(1, time -> following('b', "abc"));
     }
     assertEquals(leaves, count(Decision.Restart.class) > 0);

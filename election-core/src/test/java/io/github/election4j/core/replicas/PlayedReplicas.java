@@ -45,6 +45,10 @@ abstract class PlayedReplicas {
   final List<Decision.Action> actions = new ArrayList<>();
   String listed = "";
   String progress = "";
+
+  /** That of each played replica, which is its wall clock at its start. */
+  long incarnation = 1;
+
   boolean stalled;
   List<Caution> cautions = List.of();
   long now;
@@ -59,7 +63,14 @@ abstract class PlayedReplicas {
 
   static ReplicaPolicy policy(ReplicaSettings.Source source, int minimumFounders) {
     return new ReplicaPolicy(
-        new ReplicaSettings(member('a'), source, "the list", STALENESS, minimumFounders, SETTINGS));
+        new ReplicaSettings(
+            member('a'),
+            source,
+            "the list",
+            STALENESS,
+            minimumFounders,
+            Optional.empty(),
+            SETTINGS));
   }
 
   long wallMillis() {
@@ -92,13 +103,14 @@ abstract class PlayedReplicas {
 
   Optional<ReportDetails> details(long startedNanos, boolean listsBoth) {
     return Optional.of(
-        new ReportDetails(now - startedNanos, now - startedNanos, wallMillis(), listsBoth));
+        new ReportDetails(
+            now - startedNanos, now - startedNanos, wallMillis(), listsBoth, false, 0));
   }
 
-  void calls(char letter, boolean wantsMembership, boolean calleeUnlisted, NodeStatus status) {
+  void calls(char letter, boolean wantsMembership, Inquiry.Notice notice, NodeStatus status) {
     PeerReply unused =
         policy.onInquiry(
-            new Inquiry(member(letter), -letter, true, wantsMembership, calleeUnlisted),
+            new Inquiry(member(letter), -letter, true, wantsMembership, notice),
             0,
             status,
             wallMillis(),
@@ -195,7 +207,11 @@ abstract class PlayedReplicas {
         Optional.ofNullable(reports.get(letter))
             .ifPresentOrElse(
                 report ->
-                    policy.onReply(ask.peer(), report.get().encode(sender(letter), 0), now + 1),
+                    policy.onReply(
+                        ask.peer(),
+                        report.get().encode(new Sender(ask.peer().id(), incarnation, -letter), 0),
+                        wallMillis(),
+                        now + 1),
                 () -> policy.onInquiryFailed(ask.peer(), "connection refused"));
       }
     }
@@ -227,5 +243,9 @@ abstract class PlayedReplicas {
 
   long count(Class<? extends Decision.Action> type) {
     return actions.stream().filter(type::isInstance).count();
+  }
+
+  boolean hasCaution(Caution.Kind kind) {
+    return cautions.stream().anyMatch(caution -> caution.kind() == kind);
   }
 }

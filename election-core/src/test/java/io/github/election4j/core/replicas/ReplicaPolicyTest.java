@@ -157,7 +157,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
                     Optional.empty(),
                     () ->
                         Optional.of(
-                            new ReportDetails(0, 0, wallMillis() + hours * hourMillis, false))));
+                            new ReportDetails(
+                                0, 0, wallMillis() + hours * hourMillis, false, false, 0))));
     search(1);
     assertEquals(
         wallMillis() + median * hourMillis,

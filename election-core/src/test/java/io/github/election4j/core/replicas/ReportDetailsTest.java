@@ -16,16 +16,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReportDetailsTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"9000.80.1", "9000.80.65", "9000.80.1.more.fields"})
+  @ValueSource(strings = {"9000.80.3.77", "9000.80.67.77", "9000.80.3.77.more.fields"})
   @DisplayName("are read as protocol.md says, also with fields and flags of a later release")
   void areRead(String text) {
-    ReportDetails details = new ReportDetails(9_000_000_000L, 80_000_000, 1_234, true);
+    ReportDetails details = new ReportDetails(9_000_000_000L, 80_000_000, 1_234, true, true, 77);
     assertEquals(Optional.of(details), ReportDetails.decode(new LeaderHint(1_234, text)));
-    assertEquals(new LeaderHint(1_234, "9000.80.1"), details.encode());
+    assertEquals(new LeaderHint(1_234, "9000.80.3.77"), details.encode());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"a", "1.2", "1.-2.0", "9999999999999.0.0"})
+  @ValueSource(strings = {"a", "1.2", "1.-2.0.0", "9999999999999.0.0.0"})
   @DisplayName("are absent if the text is another")
   void areAbsent(String text) {
     assertEquals(Optional.empty(), ReportDetails.decode(new LeaderHint(1, text)));

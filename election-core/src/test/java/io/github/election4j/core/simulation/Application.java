@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.simulation;
 
-import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
 import io.github.election4j.ElectionEvent;
@@ -14,6 +13,7 @@ import io.github.election4j.core.simulation.ReplicaHosts.Replica;
 import io.github.election4j.core.simulation.ReplicaPlan.Quirk;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -21,8 +21,6 @@ import java.util.stream.Collectors;
 
 /** The pods and the list of one application, and the checks of what its users would see. */
 final class Application {
-
-  static final long POLL_NANOS = 20 * MILLISECOND;
 
   private static final long MAX_ORDERLY_GAP_NANOS = SECOND;
 
@@ -69,6 +67,12 @@ final class Application {
 
   Pod anyPod() {
     return pods.all().get(site.random().nextInt(pods.all().size()));
+  }
+
+  List<Pod> podsOnNodeOf(Pod one) {
+    return pods.all().stream()
+        .filter(pod -> site.plan().nodeOf(pod.host) == site.plan().nodeOf(one.host))
+        .toList();
   }
 
   int randomCount() {
@@ -147,6 +151,7 @@ final class Application {
   private void checkCluster(Pod pod, Configuration members) {
     if (members.origin() != Configuration.UNKNOWN_ORIGIN
         && founders.computeIfAbsent(members.origin(), origin -> number) != number
+        && pod.process().filter(Replica::isUnconfirmed).isEmpty()
         && !site.plan().has(Quirk.ADDRESSES_RETURN)) {
       site.timeline()
           .fail(
@@ -177,6 +182,6 @@ final class Application {
     } else if (now - gapFrom > MAX_ORDERLY_GAP_NANOS) {
       throw new Violation(Invariant.ORDERLY_GAP_IS_SHORT, describe());
     }
-    site.timeline().after(POLL_NANOS, this::watchGaps);
+    site.timeline().after(Site.POLL_NANOS, this::watchGaps);
   }
 }

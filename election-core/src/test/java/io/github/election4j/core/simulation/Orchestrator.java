@@ -28,6 +28,7 @@ public final class Orchestrator {
    */
   private static final long RECOVERY_NANOS = 10 * SECOND;
 
+  private final Site site;
   private final ReplicaPlan plan;
   private final Timeline timeline;
   private final RandomGenerator random;
@@ -39,7 +40,7 @@ public final class Orchestrator {
     this.plan = plan;
     this.timeline = timeline;
     this.random = random;
-    Site site = Site.of(plan, timeline, random, hosts);
+    site = Site.of(plan, timeline, random, hosts);
     Map<Long, Integer> founders = new HashMap<>();
     applications =
         IntStream.range(0, plan.applications())
@@ -58,6 +59,14 @@ public final class Orchestrator {
 
   /** Throws the first {@link Violation}. */
   public void run() {
+    if (plan.isDrills()) {
+      new Drills(site, firstApplication()).run();
+    } else {
+      runFaults();
+    }
+  }
+
+  private void runFaults() {
     applications.forEach(Application::scaleForCalm);
     if (plan.isOrderly() || plan.source() == Source.LYING || random.nextInt(4) != 0) {
       awaitLeaders();
@@ -117,14 +126,10 @@ public final class Orchestrator {
 
   /** Waits until a condition holds for all applications at once. */
   private void await(Predicate<Application> condition, long nanos, Invariant invariant) {
-    long deadline = timeline.now() + nanos;
-    while (!applications.stream().allMatch(condition)) {
-      if (timeline.now() >= deadline) {
-        throw new Violation(
-            invariant,
-            applications.stream().map(Application::describe).collect(Collectors.joining("\n")));
-      }
-      timeline.runUntil(timeline.now() + Application.POLL_NANOS);
-    }
+    site.await(
+        () -> applications.stream().allMatch(condition),
+        nanos,
+        invariant,
+        () -> applications.stream().map(Application::describe).collect(Collectors.joining("\n")));
   }
 }

@@ -109,6 +109,12 @@ final class PlatformFaults {
       case KILL_VOTERS -> killVoters(target, pod.configuration(), nanos);
       case CRASH_LOOP -> crashUntil(pod, timeline.now() + nanos);
       case LOSE_HOST -> pod.lose(true, nanos);
+      case LOSE_NODE -> target.podsOnNodeOf(pod).forEach(each -> each.lose(true, nanos));
+      case CUT_CLOSE_SHORT -> {
+        if (!pod.isTerminating()) {
+          pod.terminate(random.nextLong(300 * MILLISECOND), nanos);
+        }
+      }
       case PARTITION -> partition(target, pod, nanos);
       case PAUSE -> pod.process().ifPresent(process -> process.pauseFor(nanos));
       case INELIGIBLE -> makeIneligible(target, pod, nanos);

@@ -7,6 +7,7 @@ package io.github.election4j.core.simulation;
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Role;
 import io.github.election4j.core.simulation.ReplicaHosts.Replica;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ final class Pods {
   private int revision;
   private int surge = 1;
 
+  /** Whether the pods of the current revision never start a process. */
+  private boolean imageIsBroken;
+
   final class Pod {
     final int host;
     final String id;
@@ -45,6 +49,7 @@ final class Pods {
     private boolean terminating;
     private boolean ready;
     private boolean pinned;
+    private final boolean broken = imageIsBroken;
 
     private Pod(int host) {
       this.host = host;
@@ -60,6 +65,14 @@ final class Pods {
       pinned = true;
     }
 
+    boolean isLeader() {
+      return process.filter(running -> running.view().role() == Role.LEADER).isPresent();
+    }
+
+    boolean isMember() {
+      return configuration().names(id);
+    }
+
     Configuration configuration() {
       return process
           .map(running -> running.view().cluster().configuration())
@@ -70,7 +83,7 @@ final class Pods {
       timeline.after(
           nanos,
           () -> {
-            if (!terminating && process.isEmpty()) {
+            if (!terminating && !broken && process.isEmpty()) {
               hosts.trace(id, "starts in application " + application);
               process = Optional.of(hosts.start(launch()));
             }
@@ -83,20 +96,23 @@ final class Pods {
       return new ReplicaHosts.Launch(
           host,
           application,
-          plan.settingsOf(hosts.memberAt(host), stalenessNanos),
+          plan.settingsOf(host, hosts.memberAt(host), stalenessNanos),
           site.wallOffsetNanos(host),
           list.newClient(host, stalenessNanos),
           event -> events.accept(this, event));
     }
 
-    /** A process is ready from when it has first been a member with a leader. */
+    /**
+     * A process is ready from when it has first been a member with a leader, or while it is
+     * stalled.
+     */
     private boolean isReady() {
       ready |=
           process
               .map(Replica::view)
               .filter(view -> view.leader().isPresent() && view.cluster().configuration().names(id))
               .isPresent();
-      return ready;
+      return ready || process.filter(Replica::isStalled).isPresent();
     }
 
     private void kill(boolean powerLoss) {
@@ -122,6 +138,24 @@ final class Pods {
       terminating = true;
       kill(powerLoss);
       timeline.after(listedNanos, this::remove);
+    }
+
+    /** Sends SIGTERM now. A process that has not ended after {@code graceNanos} is lost. */
+    void terminate(long graceNanos, long listedNanos) {
+      hosts.trace(id, "closes");
+      terminating = true;
+      process.ifPresent(running -> running.close(() -> timeline.after(0, this::remove)));
+      timeline.after(
+          graceNanos,
+          () -> {
+            if (pods.contains(this)) {
+              lose(false, listedNanos);
+            }
+          });
+    }
+
+    boolean isTerminating() {
+      return terminating;
     }
 
     private void terminate() {
@@ -174,6 +208,10 @@ final class Pods {
     surge = maxSurge;
   }
 
+  void setImageBroken(boolean broken) {
+    imageIsBroken = broken;
+  }
+
   /** Removes all pods at once, and returns their hosts. */
   List<Integer> removeAll() {
     List<Integer> freed = pods.stream().map(pod -> pod.host).toList();
@@ -208,10 +246,13 @@ final class Pods {
     }
     List<Pod> ready = new ArrayList<>(live.stream().filter(Pod::isReady).toList());
     int surplus = current.size() - wanted;
+    // The controller's bound with maxUnavailable 0: it keeps even broken pods until new ones are
+    // ready.
+    long removable = live.size() - wanted - current.stream().filter(pod -> !pod.isReady()).count();
     for (Pod pod : live) {
       if (!pod.isReady()
           && (pod.ofRevision != revision
-              ? ready.size() >= wanted || live.size() > wanted + surge
+              ? removable-- > 0 || live.size() > wanted + surge
               : surplus-- > 0)) {
         pod.terminate();
       }

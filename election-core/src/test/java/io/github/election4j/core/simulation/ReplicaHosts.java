@@ -27,6 +27,12 @@ public interface ReplicaHosts {
 
     boolean isActive();
 
+    /** Whether it has joined without its list, and so is not eligible. */
+    boolean isUnconfirmed();
+
+    /** Whether the manifest's readiness probe passes although it has no leader. */
+    boolean isStalled();
+
     /** Why it has no leader, in its own words. */
     String describe();
 

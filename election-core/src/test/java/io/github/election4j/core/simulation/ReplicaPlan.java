@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -28,7 +29,8 @@ import java.util.random.RandomGenerator;
  * @param applications how many share the addresses, all with the same group
  * @param source what kind of list the replicas have
  * @param stalenessNanos the longest of any process
- * @param faults the kinds that may happen. A subset lets rare kinds meet more often
+ * @param faults the kinds that may happen. A subset lets rare kinds meet more often. With none, the
+ *     run consists of {@link Drills}
  */
 public record ReplicaPlan(
     int hosts,
@@ -47,6 +49,7 @@ public record ReplicaPlan(
   public static final double DRIFT = 0.02;
 
   static final int MAX_REPLICAS = 12;
+  static final int NODES = 3;
 
   public enum Source {
     /** Names the pods of a moment within the staleness. */
@@ -64,6 +67,9 @@ public record ReplicaPlan(
 
     /** The wall clock of one host is wrong by an hour. */
     WRONG_CLOCK,
+
+    /** Addresses say nothing of nodes, so each process is given its node as its zone. */
+    ZONES,
 
     /** A cluster needs two founders. */
     TWO_FOUNDERS,
@@ -99,7 +105,13 @@ public record ReplicaPlan(
     PARTITION,
     PAUSE,
     INELIGIBLE,
-    /** Lookups fail, or return nothing. */
+    /** All pods of one node vanish, and stay listed for a while. */
+    LOSE_NODE,
+
+    /** A pod gets SIGTERM, and SIGKILL at any moment of its close. */
+    CUT_CLOSE_SHORT,
+
+    /** Lookups fail, return nothing, or never return. */
     BREAK_LOOKUPS,
 
     /** The name answers with the caller alone. Only with {@link Quirk#TWO_FOUNDERS}. */
@@ -109,6 +121,25 @@ public record ReplicaPlan(
   private static final List<Fault> ORDERLY = List.of(Fault.SCALE, Fault.ROLL);
 
   public static ReplicaPlan draw(RandomGenerator random) {
+    return random.nextInt(4) == 0 ? drawDrills(random) : drawFaults(random);
+  }
+
+  /** The close timeout is as tight as the default, which is twice the grace. */
+  private static ReplicaPlan drawDrills(RandomGenerator random) {
+    Duration grace = Duration.ofMillis(random.nextInt(3) == 0 ? 8_000 : 400);
+    return new ReplicaPlan(
+        MAX_REPLICAS,
+        1,
+        Source.NAME,
+        random.nextLong(SECOND, 5 * SECOND),
+        random.nextBoolean() ? Set.of(Quirk.ZONES) : Set.of(),
+        List.of(),
+        0,
+        settings(false, grace, grace.multipliedBy(2)),
+        Duration.ofMillis(random.nextInt(3) == 0 ? 150 : 1_200));
+  }
+
+  private static ReplicaPlan drawFaults(RandomGenerator random) {
     boolean orderly = random.nextInt(5) == 0;
     boolean fixed = !orderly && random.nextInt(5) == 0;
     List<Fault> faults = new ArrayList<>(orderly ? ORDERLY : List.of(Fault.KILL_VOTERS));
@@ -160,6 +191,11 @@ public record ReplicaPlan(
   }
 
   private static ElectionSettings settings(boolean refusedMeansDead) {
+    return settings(refusedMeansDead, Duration.ofMillis(400), Duration.ofSeconds(5));
+  }
+
+  private static ElectionSettings settings(
+      boolean refusedMeansDead, Duration grace, Duration closeTimeout) {
     Duration timeout = Duration.ofMillis(150);
     return new ElectionSettings(
         "g",
@@ -168,15 +204,36 @@ public record ReplicaPlan(
         new ElectionSettings.Lease(timeout, DRIFT, Activation.WHEN_EXCLUSIVE, refusedMeansDead),
         1,
         new ElectionSettings.HandOver(
-            Duration.ofMillis(400),
-            Duration.ofSeconds(5),
-            false,
-            ElectionSettings.AllowAdmin.NONE));
+            grace, closeTimeout, false, ElectionSettings.AllowAdmin.NONE));
   }
 
   /** Whether nothing fails, so that the cluster must never be without a leader for long. */
   boolean isOrderly() {
-    return ORDERLY.containsAll(faults);
+    return !isDrills() && ORDERLY.containsAll(faults);
+  }
+
+  boolean isDrills() {
+    return faults.isEmpty();
+  }
+
+  /** Whether messages may be lost, and lookups slow. */
+  boolean isLossy() {
+    return !isOrderly() && !isDrills();
+  }
+
+  /** The longest time that an interrupted task takes to end. In drills it may overrun its grace. */
+  long maxTaskEndNanos() {
+    return isDrills() ? settings.handOver().taskGrace().toNanos() * 3 / 2 : 200 * MILLISECOND;
+  }
+
+  /** The longest time that a close takes. */
+  long closeNanos() {
+    return settings.handOver().closeTimeout().toNanos() + machineSettings().longestFailoverNanos();
+  }
+
+  /** Without zones, each node has a range of hosts. */
+  int nodeOf(int host) {
+    return has(Quirk.ZONES) ? host % NODES : host * NODES / hosts;
   }
 
   public MachineSettings machineSettings() {
@@ -197,7 +254,9 @@ public record ReplicaPlan(
     return has(Quirk.TWO_FOUNDERS) ? 2 : 1;
   }
 
-  ReplicaSettings settingsOf(Member self, long ownStalenessNanos) {
+  ReplicaSettings settingsOf(int host, Member self, long ownStalenessNanos) {
+    // The simulation of bytes has host names, which show no node.
+    boolean hasZone = has(Quirk.ZONES) || !Character.isDigit(self.address().charAt(0));
     return new ReplicaSettings(
         self,
         source == Source.FIXED
@@ -206,6 +265,7 @@ public record ReplicaPlan(
         "the list",
         ownStalenessNanos,
         minimumFounders(),
+        hasZone ? Optional.of("node " + nodeOf(host)) : Optional.empty(),
         machineSettings());
   }
 

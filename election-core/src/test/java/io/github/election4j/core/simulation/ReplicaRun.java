@@ -62,7 +62,7 @@ final class ReplicaRun implements Run, ReplicaHosts {
             .toList();
     clocks.forEach(clock -> processes.add(Optional.empty()));
     cutUntil = new long[plan.hosts()][plan.hosts()];
-    lossOdds = plan.isOrderly() || random.nextBoolean() ? Integer.MAX_VALUE : 30;
+    lossOdds = !plan.isLossy() || random.nextBoolean() ? Integer.MAX_VALUE : 30;
     orchestrator = new Orchestrator(plan, timeline, random, this);
   }
 
@@ -115,7 +115,8 @@ final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public Member memberAt(int host) {
-    return ReplicaList.memberAt(Character.toString('a' + host));
+    return ReplicaList.memberAt(
+        "10.0.%d.%d".formatted(1 + host * ReplicaPlan.NODES / plan.hosts(), 10 + host));
   }
 
   @Override

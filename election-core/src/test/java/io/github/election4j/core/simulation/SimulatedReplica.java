@@ -4,14 +4,13 @@
  */
 package io.github.election4j.core.simulation;
 
-import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
-
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.CloseSequence;
+import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.Environment;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
@@ -166,6 +165,16 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   }
 
   @Override
+  public boolean isUnconfirmed() {
+    return driver.ineligibility().contains(Eligibility.Reason.UNCONFIRMED);
+  }
+
+  @Override
+  public boolean isStalled() {
+    return replica.isStalled();
+  }
+
+  @Override
   public String describe() {
     return view().role() + ", " + monitor.health().detail();
   }
@@ -221,7 +230,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     public void interrupt() {
       if (!interrupted) {
         interrupted = true;
-        platform.runAfter(run.random.nextLong(200 * MILLISECOND), onEnd);
+        platform.runAfter(run.random.nextLong(run.plan.maxTaskEndNanos()), onEnd);
       }
     }
 

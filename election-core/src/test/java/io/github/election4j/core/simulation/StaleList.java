@@ -68,18 +68,19 @@ final class StaleList {
           listedAt(timeline.now() - age, host).stream().map(hosts::memberAt).toList();
       CompletableFuture<List<Member>> result = new CompletableFuture<>();
       long delay =
-          random.nextLong(random.nextInt(20) == 0 && !plan.isOrderly() ? 1_500 : 5) * MILLISECOND;
+          random.nextLong(random.nextInt(20) == 0 && plan.isLossy() ? 1_500 : 5) * MILLISECOND;
       timeline.after(delay, () -> complete(result, answer));
       return result;
     };
   }
 
+  /** While the list is broken, one lookup in eight never returns. */
   private void complete(CompletableFuture<List<Member>> result, List<Member> answer) {
     if (timeline.now() >= brokenUntil) {
       result.complete(answer);
     } else if (random.nextBoolean()) {
       result.complete(List.of());
-    } else {
+    } else if (random.nextInt(4) != 0) {
       result.completeExceptionally(new IOException("the name service is down"));
     }
   }
