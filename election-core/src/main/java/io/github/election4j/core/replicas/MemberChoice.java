@@ -141,18 +141,24 @@ final class MemberChoice {
         available == MIN_REDUNDANT_VOTERS - 1
             ? departing.silent.stream().limit(1).toList()
             : List.of();
-    // A leader that leaves may be killed at any moment. The others must then be the majority that
-    // they would have been after a crash, so it never reduces them, unless all are leaving.
-    int atLeast =
-        leaving && available > 0
-            ? (int) staying.stream().filter(each -> each.member.voter()).count()
-                + departing.closing.size()
-            : 0;
-    int count = Math.max(atLeast, VoterChoice.voterCount(available + kept.size()) - kept.size());
+    int stayingVoters = (int) staying.stream().filter(each -> each.member.voter()).count();
+    int count = VoterChoice.voterCount(available + kept.size()) - kept.size();
+    List<ConfigurationMember> stillNeeded = List.of();
+    if (leaving && available > 0) {
+      // This leader may be killed at any moment, and the others must then have the majority that a
+      // crash would have left them. So it only replaces voters, or makes one if there is no other.
+      count = Math.max(1, stayingVoters + departing.closing.size());
+      stillNeeded = departing.closing;
+    } else if (!departing.closing.isEmpty()
+        && staying.stream().allMatch(each -> each.responsive || !each.member.voter())) {
+      // A closing voter goes before an observer gets its vote. The observer may be closing too, and
+      // the kill of both would cost a majority that had needed only one of them.
+      count = Math.min(count, Math.max(1, stayingVoters));
+    }
     List<Address> voters = chooseVoters(staying, count, leaving, nowNanos);
     List<ConfigurationMember> wanted = new ArrayList<>();
     staying.forEach(each -> wanted.add(each.member.asVoter(voters.contains(book.of(each.member)))));
-    departing.closing.stream().limit(Math.max(0, atLeast - voters.size())).forEach(wanted::add);
+    stillNeeded.stream().limit(Math.max(0, count - voters.size())).forEach(wanted::add);
     if (wanted.stream().noneMatch(ConfigurationMember::voter)) {
       // This leader leaves, and nobody can take its vote yet.
       wanted.add(status.configuration().member(status.sender().id()).orElseThrow());

@@ -11,8 +11,12 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +68,39 @@ class InMemoryReplicasTest {
       } finally {
         Election.closeAll(running);
       }
+    }
+  }
+
+  @Test
+  @DisplayName("interrupt a supplier that never returns, and elect by its next answer")
+  void surviveHangingSupplier() {
+    AtomicBoolean first = new AtomicBoolean(true);
+    AtomicBoolean interrupted = new AtomicBoolean();
+    Supplier<List<String>> addresses =
+        () -> {
+          if (first.getAndSet(false)) {
+            try {
+              new CountDownLatch(1).await();
+            } catch (InterruptedException abandoned) {
+              interrupted.set(true);
+            }
+          }
+          return List.of("a");
+        };
+    try (InMemoryNetwork network = new InMemoryNetwork();
+        Election replica =
+            Election.builder()
+                .replicas(addresses)
+                .replicaAddress("a")
+                .replicaStaleness(Duration.ZERO)
+                .transport(network.transport())
+                .rehearse(false)
+                .start()) {
+      Await.until("it leads", () -> replica.isLeader() && interrupted.get(), replica::health);
+      Await.until(
+          "it counts its caution",
+          () -> replica.namedCounters().byName().get("caution-no-spare-voter") == 1,
+          replica::namedCounters);
     }
   }
 }

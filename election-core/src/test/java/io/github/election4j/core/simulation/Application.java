@@ -109,6 +109,7 @@ final class Application {
     int count = pods.all().size();
     return members.members().size() == count
         && members.voterCount() == Math.min(5, (count - 1) | 1)
+        && pods.all().stream().noneMatch(pod -> pod.process().orElseThrow().isUnconfirmed())
         && pods.all().stream()
             .map(pod -> pod.process().orElseThrow().view())
             .allMatch(

@@ -92,7 +92,7 @@ final class Drills {
     Configuration before = leader.configuration();
     List<Pod> stopped =
         Stream.of(random.nextInt(4) == 0 ? application.anyPod() : leader, application.anyPod())
-            .limit(random.nextInt(4) == 0 ? 2 : 1)
+            .limit(random.nextInt(3) == 0 ? 2 : 1)
             .distinct()
             .toList();
     boolean survives =

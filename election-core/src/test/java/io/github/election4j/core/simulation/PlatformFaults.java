@@ -14,10 +14,12 @@ import io.github.election4j.core.simulation.ReplicaPlan.Source;
 import io.github.election4j.wire.Configuration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Injects the faults of a {@link ReplicaPlan}, each into one of the applications. */
 final class PlatformFaults {
@@ -174,21 +176,30 @@ final class PlatformFaults {
     Set<Integer> old =
         target.pods.all().stream()
             .map(pod -> pod.host)
+            .filter(host -> !stranded.contains(host))
             .collect(Collectors.toCollection(TreeSet::new));
     target.pods.roll(old.size());
     later(
         SECOND,
         () -> {
-          cutOff(old, nanos);
-          old.stream().filter(host -> !stranded.contains(host)).forEach(target.pods::addAt);
+          cutOff(Stream.concat(old.stream(), stranded.stream()).collect(Collectors.toSet()), nanos);
+          old.forEach(
+              host ->
+                  target.pods.addAt(host).ifPresent(pod -> pod.setFresher(!stranded.isEmpty())));
         });
   }
 
+  /** The stranded pod has the longer staleness, and the pods that it then meets the shorter. */
   private void strand(Application target, long nanos) {
     long waitNanos = plan.stalenessNanos() + SECOND;
-    cutOff(Set.of(0), waitNanos + SECOND);
-    target.pods.addAt(0).ifPresent(Pod::pin);
-    later(waitNanos, () -> reuseAddresses(target, Set.of(0), nanos));
+    Optional<Pod> stranded = target.pods.addAt(0);
+    if (stranded.isPresent()) {
+      stranded.get().setFresher(false);
+      stranded.get().leaveUnmanagedFor(waitNanos + SECOND + nanos);
+      cutOff(Set.of(0), waitNanos + SECOND);
+      lastsFor(waitNanos + SECOND + nanos);
+      later(waitNanos, () -> reuseAddresses(target, Set.of(0), nanos));
+    }
   }
 
   /**

@@ -44,11 +44,15 @@ final class Pods {
   final class Pod {
     final int host;
     final String id;
-    private int ofRevision = revision;
+    private final int ofRevision = revision;
     private Optional<Replica> process = Optional.empty();
     private boolean terminating;
     private boolean ready;
-    private boolean pinned;
+
+    /** The controller neither counts nor stops such a pod. */
+    private boolean unmanaged;
+
+    private boolean fresher = plan.has(ReplicaPlan.Quirk.MIXED_STALENESS) && random.nextBoolean();
     private final boolean broken = imageIsBroken;
 
     private Pod(int host) {
@@ -60,9 +64,15 @@ final class Pods {
       return process;
     }
 
-    /** Lets this pod count as one of the next rolling update, which then keeps it. */
-    void pin() {
-      pinned = true;
+    void leaveUnmanagedFor(long nanos) {
+      unmanaged = true;
+      wanted--;
+      timeline.after(nanos, () -> unmanaged = false);
+    }
+
+    /** Chooses the shorter staleness or the longer one, if the plan has both. */
+    void setFresher(boolean shorter) {
+      fresher = shorter && plan.has(ReplicaPlan.Quirk.MIXED_STALENESS);
     }
 
     boolean isLeader() {
@@ -91,7 +101,6 @@ final class Pods {
     }
 
     private ReplicaHosts.Launch launch() {
-      boolean fresher = plan.has(ReplicaPlan.Quirk.MIXED_STALENESS) && random.nextBoolean();
       long stalenessNanos = plan.stalenessNanos() / (fresher ? 5 : 1);
       return new ReplicaHosts.Launch(
           host,
@@ -201,10 +210,6 @@ final class Pods {
 
   void roll(int maxSurge) {
     revision++;
-    for (Pod pod : pods) {
-      pod.ofRevision = pod.pinned ? revision : pod.ofRevision;
-      pod.pinned = false;
-    }
     surge = maxSurge;
   }
 
@@ -238,7 +243,7 @@ final class Pods {
   /** As Kubernetes does, it removes pods that are not ready first, and keeps enough ready ones. */
   private void reconcile() {
     timeline.after(RECONCILE_NANOS, this::reconcile);
-    List<Pod> live = pods.stream().filter(pod -> !pod.terminating).toList();
+    List<Pod> live = pods.stream().filter(pod -> !pod.terminating && !pod.unmanaged).toList();
     List<Pod> current = live.stream().filter(pod -> pod.ofRevision == revision).toList();
     int room = Math.min(wanted - current.size(), wanted + surge - live.size());
     for (int i = 0; i < room; i++) {

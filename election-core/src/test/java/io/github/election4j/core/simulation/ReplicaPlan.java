@@ -121,7 +121,12 @@ public record ReplicaPlan(
   private static final List<Fault> ORDERLY = List.of(Fault.SCALE, Fault.ROLL);
 
   public static ReplicaPlan draw(RandomGenerator random) {
-    return random.nextInt(4) == 0 ? drawDrills(random) : drawFaults(random);
+    return switch (random.nextInt(16)) {
+      case 0, 1, 2, 3 -> drawDrills(random);
+      // Among other faults, this one would seldom run to its end undisturbed.
+      case 4 -> of(Source.NAME, 5 * SECOND, Set.of(Quirk.MIXED_STALENESS), Fault.STRAND);
+      default -> drawFaults(random);
+    };
   }
 
   /** The close timeout is as tight as the default, which is twice the grace. */
@@ -185,7 +190,7 @@ public record ReplicaPlan(
         stalenessNanos,
         quirks,
         List.of(fault),
-        SECOND,
+        30 * SECOND,
         settings(false),
         Duration.ofMillis(150));
   }
