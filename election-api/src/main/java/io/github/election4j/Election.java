@@ -641,9 +641,10 @@ public interface Election extends AutoCloseable {
   /**
    * Stops this member, after a hand-over if it is the leader. It interrupts the tasks, delivers the
    * last events up to {@link ElectionEvent.Stopped} to the listeners, and closes the transport and
-   * the vote store. Blocks for at most the close timeout. Tasks and listeners that still run then
-   * are interrupted, logged and abandoned. When it returns, this member is not the leader, and its
-   * address and state directory are free.
+   * the vote store. Blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout},
+   * or one failover longer if the others still need this replica's vote. Tasks and listeners that
+   * still run then are interrupted, logged and abandoned. When it returns, this member is not the
+   * leader, and its address and state directory are free.
    *
    * <p>Idempotent: a second call waits for the first within the same bound. May be called at any
    * time, also while the member starts or campaigns. Called from a listener, it does not wait for

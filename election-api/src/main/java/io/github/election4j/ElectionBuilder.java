@@ -507,7 +507,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how long {@link Election#close()} may take in total.
+   * Sets how long {@link Election#close()} may take in total. A replica whose vote the others still
+   * need stays for up to one failover longer, which is 10 s with the default times.
    *
    * @param timeout at least one and a half times the task grace. A task grace that is not set
    *     shrinks if necessary. Default 2 s

@@ -243,6 +243,7 @@ record ClusterReport(List<MemberAnswer> answers) {
       }
     }
     answers.forEach(answer -> remarks.addAll(answer.remarks()));
+    memberCautions().forEach(caution -> remarks.add("Caution: " + caution));
     StringBuilder text = new StringBuilder(table + "\n");
     membersByTimes()
         .forEach(

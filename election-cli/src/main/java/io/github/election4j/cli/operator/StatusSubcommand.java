@@ -99,10 +99,8 @@ public final class StatusSubcommand extends Subcommand {
     terminal.print(
         arguments.has("json")
             ? VoterCheck.addTo(report.json(), missing, report.memberCautions()).toString()
-            : report.toText()
-                + "\n"
-                + VoterCheck.cautionLines(report.memberCautions())
-                + VoterCheck.verdict(missing, VoterCheck.cautions(report)));
+            : report.toText() + "\n" + VoterCheck.verdict(missing, VoterCheck.cautions(report)));
+
     return missing.isEmpty() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 

@@ -140,6 +140,15 @@ final class VoterCheck {
         cautions.add(
             "with fewer than %d voters, there is no leader while one is stopped"
                 .formatted(REDUNDANT_VOTERS));
+      } else if (report.answers().stream()
+          .noneMatch(
+              answer ->
+                  answer.peers().isPresent()
+                      && answer.status().filter(StatusReply::active).isPresent())) {
+        // The leader says so itself to a caller that may have its report.
+        cautions.add(
+            "with fewer than %d voters, the next crash can end the cluster"
+                .formatted(REDUNDANT_VOTERS));
       }
     } else if (candidates.size() == 1) {
       cautions.add(

@@ -237,7 +237,13 @@ public final class Supervision {
    * in whole lines. Standard input begins with the {@link ProgramArguments}.
    */
   public static void main(String[] words) throws IOException, InterruptedException {
-    OutputStream reports = ReportSocket.connect(Path.of(words[0]));
+    OutputStream reports;
+    try {
+      reports = ReportSocket.connect(Path.of(words[0]));
+    } catch (IOException memberIsGone) {
+      // Its start was refused, and it has printed why.
+      return;
+    }
     Map<String, Supervision> groups = new ConcurrentHashMap<>();
     Thread main = Thread.currentThread();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> endAfterSignal(groups, main), "end"));

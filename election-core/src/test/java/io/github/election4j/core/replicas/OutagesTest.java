@@ -1,0 +1,169 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.wire.Configuration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Design, section 8 rules 3 and 8, and the outages that no rule can avoid. */
+@DisplayName("Before and during an outage, a replica")
+class OutagesTest extends PlayedReplicas {
+
+  private void member(char letter, Report.State state, int zone) {
+    reports(
+        letter,
+        state,
+        ORIGIN,
+        Optional.of(member('a')),
+        () -> Optional.of(new ReportDetails(HOUR, HOUR, wallMillis(), false, false, zone)));
+  }
+
+  private List<Caution.Kind> kinds() {
+    return cautions.stream().map(Caution::kind).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // members, those that close, wanted
+    "abc, '', bc",
+    "abc, c, bc",
+    "abcD, c, bd",
+    "abcD, '', bcD",
+    "aB, '', b",
+    "abcde, '', bcde",
+    "abc, bc, a"
+  })
+  @DisplayName("that leaves as the leader keeps the number of other voters, unless all leave")
+  void keepsOtherVoters(String members, String closing, String wanted) {
+    listed = members.toLowerCase(Locale.ROOT);
+    closing.chars().forEach(letter -> member((char) letter, Report.State.LEAVING, 0));
+    policy.leave();
+    pass(1, time -> leading(members, listed.substring(1), time));
+    assertEquals(wanted, wanted());
+  }
+
+  @Test
+  @DisplayName("that leads removes a closing voter before it gives an observer the vote")
+  void removesClosingVoterFirst() {
+    listed = "abcd";
+    member('c', Report.State.LEAVING, 0);
+    pass(1, time -> leading("abcD", "bcd", time));
+    assertEquals("abD", wanted());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, '', true", "aB, b, true", "abc, b, true", "abc, bc, false", "abcD, bcd, false"})
+  @DisplayName("warns as the leader if the next crash can end the cluster")
+  void warnsOfNextCrash(String members, String answering, boolean warns) {
+    listed = members.toLowerCase(Locale.ROOT);
+    pass(5, time -> leading(members, answering, time));
+    assertEquals(warns ? List.of(Caution.Kind.NO_SPARE_VOTER) : List.of(), kinds());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2, false", "1, 1, true"})
+  @DisplayName("warns as the leader if one zone has the majority")
+  void warnsOfZone(int ofB, int ofC, boolean warns) {
+    listed = "abc";
+    member('b', Report.State.IN_CLUSTER, ofB);
+    member('c', Report.State.IN_CLUSTER, ofC);
+    pass(2, time -> leading("abc", "bc", time));
+    assertEquals(warns ? List.of(Caution.Kind.ONE_FAILURE_DOMAIN) : List.of(), kinds());
+  }
+
+  @Test
+  @DisplayName("warns as the leader of an address that stays listed and never answers")
+  void warnsOfSilentAddress() {
+    listed = "abcz";
+    member('b', Report.State.IN_CLUSTER, 1);
+    member('c', Report.State.IN_CLUSTER, 2);
+    pass(10, time -> leading("abc", "bc", time));
+    assertEquals(List.of(), kinds());
+    pass(3, time -> leading("abc", "bc", time));
+    assertEquals(List.of(Caution.Kind.SILENT_ADDRESS), kinds());
+    assertTrue(cautions.getFirst().message().contains("z (connection refused)"));
+    listed = "abc";
+    pass(2, time -> leading("abc", "bc", time));
+    assertEquals(List.of(), kinds());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FIXED_LIST, stop all replicas",
+    "DNS_NAME, delete its pod",
+    "SUPPLIER, let the supplier"
+  })
+  @DisplayName("names each silent address with its reason, and the way out for its kind of list")
+  void namesWayOut(ReplicaSettings.Source source, String wayOut) {
+    policy = policy(source, 1);
+    listed = "abc";
+    for (Configuration members : List.of(Configuration.NONE, cluster("abc"))) {
+      pass(5, time -> without(members));
+      assertTrue(progress.contains("b (connection refused), c (connection refused)"), progress);
+      assertTrue(progress.contains(wayOut), progress);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNLISTED, true", "NONE, false"})
+  @DisplayName("blames the leader's list for a late admission only if the leader says so")
+  void namesObstacle(Inquiry.Notice notice, boolean blamesList) {
+    listed = "b";
+    reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
+    calls('b', true, notice, without(Configuration.NONE));
+    search(1);
+    assertEquals(blamesList, progress.contains("list"), progress);
+  }
+
+  @Test
+  @DisplayName("repeats a lookup that never returns, with a warning and ever more patience")
+  void repeatsLookup() {
+    List<Decision.Action> all = new ArrayList<>();
+    for (; now < 40 * SECOND; now += STEP) {
+      all.addAll(policy.review(without(Configuration.NONE), false, wallMillis(), now).actions());
+    }
+    // After 0, 5, 15 and 35 s.
+    assertEquals(4, all.stream().filter(Decision.LookUp.class::isInstance).count());
+    assertEquals(3, all.stream().filter(Decision.Warn.class::isInstance).count());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', VACANCY, true", "'', NONE, false", "ay, VACANCY, false"})
+  @DisplayName("joins without its list only in the place of a crashed member, and only ineligible")
+  void joinsUnconfirmed(String list, Inquiry.Notice notice, boolean joins) {
+    listed = list;
+    reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
+    NodeStatus eligible = without(Configuration.NONE);
+    calls('b', true, notice, eligible);
+    search(1);
+    assertEquals(joins, actions.contains(new Decision.SetUnconfirmed(true)));
+    assertFalse(policy.accepts(cluster("Ab"), "b", eligible));
+
+    NodeStatus ineligible =
+        new NodeStatus(
+            sender('a'),
+            5,
+            Configuration.NONE,
+            Optional.empty(),
+            false,
+            false,
+            SETTINGS.timing(),
+            Optional.empty());
+    review(ineligible);
+    assertEquals(joins, policy.accepts(cluster("Ab"), "b", ineligible));
+  }
+}
