@@ -189,6 +189,22 @@ class CaretakerTest {
   }
 
   @Test
+  @DisplayName("A caretaker changes the members while its tasks end, and releases to a new voter")
+  void changesMembersWhileTasksEnd() {
+    MachineDriver a = eligible(active("a", "b", "c:observer"), false);
+    a.step(RESIGN);
+    a.step(new Input.MembersChosen(a.withIdentities("a", "b", "c")));
+    assertTrue(a.untilConfirmed().configuration().isVoter("c"));
+    assertFalse(a.isActive());
+    assertEquals(List.of(), a.asked(TimeoutNow.class));
+
+    a.pass(HEARTBEAT).decline("b");
+    a.acknowledge("c");
+    a.step(new Input.TasksEnded(a.term()));
+    assertEquals(List.of("c"), a.asked(TimeoutNow.class));
+  }
+
+  @Test
   @DisplayName("The status tells when the next configuration is being written")
   void reportsStaging() {
     MachineDriver a = caretaker("a", "b:observer").withSlowDisk();

@@ -34,6 +34,7 @@ final class Application {
   private final Map<Long, Integer> founders;
 
   private Consumer<Pod> onFirstCandidate = pod -> {};
+  private Runnable onMembersChanged = () -> {};
   private long activeTerm;
   private long activeOrigin;
 
@@ -57,6 +58,11 @@ final class Application {
 
   void whenFounderCampaigns(Consumer<Pod> listener) {
     onFirstCandidate = listener;
+  }
+
+  /** Tells a listener, in place of the one before, of each configuration that a leader writes. */
+  void whenMembersChange(Runnable listener) {
+    onMembersChanged = listener;
   }
 
   Optional<Pod> leader() {
@@ -138,6 +144,9 @@ final class Application {
                   .filter(clock -> members.names(site.hosts().memberAt(clock.host()).id()))
                   .isPresent();
       onFirstCandidate.accept(pod);
+    }
+    if (event instanceof ElectionEvent.MembersChanged && pod.isLeader()) {
+      onMembersChanged.run();
     }
     if (event instanceof ElectionEvent.TaskOverrun) {
       // Such a leader releases nothing, so the next one is elected as after a crash.

@@ -102,9 +102,31 @@ final class Drills {
     for (Pod pod : stopped) {
       pod.terminate(killed ? killNanos : plan.closeNanos() + SECOND, failoverNanos());
     }
+    if (killed && random.nextBoolean()) {
+      killAtChange(stopped, random.nextInt(1, 4));
+    }
     if (survives) {
       awaitLeaderOf(before, stopped, plan.closeNanos());
     }
+  }
+
+  /**
+   * A change of members takes milliseconds, so a kill at a random time would seldom come between
+   * two.
+   */
+  private void killAtChange(List<Pod> closing, int number) {
+    Runnable kill =
+        () ->
+            closing.stream()
+                .filter(pod -> pod.process().isPresent())
+                .forEach(pod -> pod.lose(false, failoverNanos()));
+    int[] changes = {0};
+    application.whenMembersChange(
+        () -> {
+          if (++changes[0] == number) {
+            timeline.after(0, kill);
+          }
+        });
   }
 
   private void stretchTimes() {

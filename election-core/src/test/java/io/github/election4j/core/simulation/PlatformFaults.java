@@ -103,6 +103,11 @@ final class PlatformFaults {
       case REUSE_ADDRESSES -> reuseAddresses(target, Set.of(), nanos);
       case STRAND -> strand(target, nanos);
       case SWAP_ADDRESSES -> swapAddresses(target, nanos);
+      case TAKE_OVER_ADDRESS -> {
+        pod.lose(false, 0);
+        otherThan(target).list.breakFor(nanos);
+        timeline.after(MILLISECOND, () -> otherThan(target).pods.addAt(pod.host));
+      }
       case SCALE_TO_ZERO -> {
         target.pods.scale(0);
         timeline.after(nanos, target::scaleForCalm);
@@ -207,7 +212,7 @@ final class PlatformFaults {
    * target starts at others. Then that application gives some up, and the target takes those.
    */
   private void swapAddresses(Application target, long nanos) {
-    Application other = applications.get((applications.indexOf(target) + 1) % applications.size());
+    Application other = otherThan(target);
     List<Integer> freed = target.pods.removeAll();
     freed.forEach(other.pods::addAt);
     other.pods.roll(1);
@@ -217,6 +222,11 @@ final class PlatformFaults {
           other.pods.scale(other.randomCount());
           target.pods.scale(target.randomCount());
         });
+  }
+
+  /** The same one, if it is alone. */
+  private Application otherThan(Application one) {
+    return applications.get((applications.indexOf(one) + 1) % applications.size());
   }
 
   private void cutOff(Set<Integer> inside, long nanos) {
