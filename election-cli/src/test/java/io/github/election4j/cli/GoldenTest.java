@@ -146,6 +146,8 @@ class GoldenTest {
       status --replicas h:1 --member a=h:1
       health --replicas 127.0.0.1:1,127.0.0.1:2
       health --member a=h:1 --replica-address h:1
+      health --member a=h:1 --ready-or-stalled --ready
+      health --member a=h:1 --ready-or-stalled --voter
       transfer --replicas 127.0.0.1:1,127.0.0.1:2 --to b
       members add b=h:2 --replicas h:1
       ELECTION_REPLICAS=h:1 election members remove b

@@ -16,6 +16,7 @@ import io.github.election4j.cli.console.TlsOptions;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.ClusterReport.Query;
+import io.github.election4j.report.StatusFlags;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.wire.ConfigurationId;
@@ -35,7 +36,8 @@ public final class HealthSubcommand extends Subcommand {
         "health",
         "Check whether one member is live or ready, for a probe",
         "(--member ID=HOST:PORT [--id ID] | --replicas NAME:PORT [--replica-address HOST:PORT])"
-            + " [--ready] [--voter] [--group G | --groups FILE] [--timeout 1s]",
+            + " [--ready] [--voter] [--ready-or-stalled] [--group G | --groups FILE] [--timeout"
+            + " 1s]",
         () ->
             TlsOptions.addTo(
                     ClusterOptions.addReplicasTo(
@@ -53,6 +55,7 @@ public final class HealthSubcommand extends Subcommand {
                     """
                     ready | also require that it leads or knows a leader, and that its vote counts
                     voter | also require that it is a voter whose vote counts, even without a leader
+                    ready-or-stalled | as --ready, but also pass a replica for which waiting cannot help
                     timeout TIME | total time to wait for each group; default: 1s, with TLS 5s\
                     """));
   }
@@ -62,7 +65,7 @@ public final class HealthSubcommand extends Subcommand {
       throws UsageException, InterruptedException {
     Member member = member(arguments);
     List<String> groups = ClusterOptions.groups(arguments);
-    Requirement required = new Requirement(arguments.has("ready"), arguments.has("voter"));
+    Requirement required = Requirement.of(arguments);
     Verdict verdict;
     try (Client named = Client.of(List.of(member), arguments, 1, 5)) {
       Client first = arguments.has("groups") ? named.to(groups.getFirst()) : named;
@@ -77,8 +80,23 @@ public final class HealthSubcommand extends Subcommand {
 
   private record Verdict(boolean healthy, String text) {}
 
-  /** What a probe requires of a live member: a known leader, a vote, or both. */
-  private record Requirement(boolean leader, boolean vote) {
+  /**
+   * What a probe requires of a live member: a known leader, a vote, or both. With {@code
+   * orStalled}, a stalled replica needs no leader.
+   */
+  private record Requirement(boolean leader, boolean vote, boolean orStalled) {
+
+    static Requirement of(Arguments arguments) throws UsageException {
+      boolean ready = arguments.has("ready");
+      boolean voter = arguments.has("voter");
+      boolean orStalled = arguments.has("ready-or-stalled");
+      if (orStalled && (ready || voter)) {
+        throw new UsageException(
+            "--ready-or-stalled is given with %s, which a stalled replica fails; expected one of them"
+                .formatted(ready ? "--ready" : "--voter"));
+      }
+      return new Requirement(ready || orStalled, voter, orStalled);
+    }
 
     boolean isReadiness() {
       return leader || vote;
@@ -96,7 +114,8 @@ public final class HealthSubcommand extends Subcommand {
     List<String> failing =
         groups.stream().filter(group -> !requireNonNull(verdicts.get(group)).healthy()).toList();
     if (failing.isEmpty()) {
-      String word = required.isReadiness() ? "ready" : "live";
+      String word =
+          required.orStalled() ? "ready or stalled" : required.isReadiness() ? "ready" : "live";
       return new Verdict(
           true, "%s: '%s' in each of %d groups".formatted(word, member.id(), groups.size()));
     }
@@ -109,6 +128,10 @@ public final class HealthSubcommand extends Subcommand {
     boolean ready = required.isReadiness();
     long start = System.nanoTime();
     MemberAnswer answer = query.send(member, client);
+    if (required.orStalled() && answer.status().filter(HealthSubcommand::isStalled).isPresent()) {
+      return new Verdict(
+          true, "stalled: " + diagnose(answer, client, start).orElseGet(() -> describe(answer)));
+    }
     if (ready && answer.hasLostVote()) {
       return new Verdict(
           false, "not ready: '%s' %s".formatted(member.id(), MemberAnswer.LOST_VOTE));
@@ -124,12 +147,8 @@ public final class HealthSubcommand extends Subcommand {
     if (noVoter.isPresent()) {
       return new Verdict(false, "not ready: '%s' %s".formatted(member.id(), noVoter.get()));
     }
-    Duration left = client.timeout().minusNanos(System.nanoTime() - start);
-    // Members explain problems only to callers whose admin commands they accept.
     Optional<String> diagnosis =
-        required.leader() && left.isPositive()
-            ? answer.withPeers(client.with(List.of(), left)).peers().flatMap(PeersReply::diagnosis)
-            : Optional.empty();
+        required.leader() ? diagnose(answer, client, start) : Optional.empty();
     boolean refused = !ready && answer.failure().map(Client.NoAnswer::refusal).orElse(false);
     // A member that refuses to answer is live, too.
     boolean healthy =
@@ -144,6 +163,19 @@ public final class HealthSubcommand extends Subcommand {
         (healthy ? "" : "not ")
             + (ready ? "ready: " : refused ? "live (it refused the request): " : "live: ")
             + diagnosis.orElseGet(() -> describe(answer)));
+  }
+
+  private static boolean isStalled(StatusReply status) {
+    return StatusFlags.decode(status).stalled();
+  }
+
+  /** Members explain problems only to callers whose admin commands they accept. */
+  private static Optional<String> diagnose(MemberAnswer answer, Client client, long startNanos)
+      throws InterruptedException {
+    Duration left = client.timeout().minusNanos(System.nanoTime() - startNanos);
+    return left.isPositive()
+        ? answer.withPeers(client.with(List.of(), left)).peers().flatMap(PeersReply::diagnosis)
+        : Optional.empty();
   }
 
   /**

@@ -6,6 +6,7 @@ package io.github.election4j.cli.operator;
 
 import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
@@ -102,6 +103,8 @@ class HealthSubcommandTest {
       assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
       assertEquals(1, health("--member", "a=" + first, "--ready", "--timeout", "5s"));
       assertTrue(line().matches("not ready: .*1 of 2.*"), line());
+      assertEquals(1, health("--member", "a=" + first, "--ready-or-stalled", "--timeout", "5s"));
+      assertFalse(member.namedCounters().byName().containsKey("replica-stalled"));
       assertTrue(member.health().live());
     }
   }

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
@@ -43,6 +44,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("The clients of real replicas")
 @Execution(ExecutionMode.CONCURRENT)
@@ -163,6 +166,55 @@ class ReplicasTest {
             TimeoutException.class,
             () -> SocketTransport.findLeader("default", list, Duration.ofMillis(200)));
     assertTrue(String.valueOf(late.getMessage()).contains(addresses.getLast()));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LOOPBACK", "NONE"})
+  @DisplayName("pass --ready-or-stalled for a replica that has waited in vain, whoever may ask")
+  void stalled(AllowAdmin allowed) {
+    list(2);
+    Election first = replica().allowAdmin(allowed).start();
+    running.add(first);
+    String probe = "health --replica-address " + addresses.getFirst();
+
+    Await.until("it passes", () -> election(probe + " --ready-or-stalled") == 0);
+    assertTrue(printed().startsWith("stalled: "), this::printed);
+    assertEquals(allowed == AllowAdmin.LOOPBACK, printed().contains(addresses.getLast()));
+    assertEquals(1, stall(first));
+    assertEquals(1, election(probe + " --ready"));
+    assertFalse(first.health().ready());
+
+    start(1);
+    Await.until(
+        "it is ready",
+        () -> election(probe + " --ready-or-stalled") == 0 && printed().startsWith("ready: "));
+    assertEquals(0, stall(first));
+  }
+
+  @Test
+  @DisplayName("fail --ready-or-stalled during the bootstrap wait, and where no replica runs")
+  void notStalled() {
+    list(2);
+    running.add(replica().replicaStaleness(Duration.ofMinutes(5)).start());
+    for (String address : addresses) {
+      assertEquals(1, election("health --ready-or-stalled --replica-address " + address));
+      assertTrue(printed().startsWith("not ready: "), this::printed);
+    }
+  }
+
+  @Test
+  @DisplayName("see no stall in a replica that was closed")
+  void closedAfterAStall() {
+    list(2);
+    start(1);
+    Election only = running.getFirst();
+    Await.until("it stalls", () -> stall(only) == 1);
+    only.close();
+    assertEquals(0, stall(only));
+  }
+
+  private static long stall(Election replica) {
+    return replica.namedCounters().byName().get("replica-stalled");
   }
 
   @Test

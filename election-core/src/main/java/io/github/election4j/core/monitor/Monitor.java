@@ -70,6 +70,9 @@ public final class Monitor implements GroupListener {
       Supplier<Events> events,
       Consumer<Observation> observations) {}
 
+  /** The gauge of {@link #isStalled}. Only a replica has it, and programs rely on that. */
+  private static final String STALLED = "replica-stalled";
+
   private final Member self;
   private final String group;
   private final Clock clock;
@@ -88,6 +91,7 @@ public final class Monitor implements GroupListener {
   private volatile Supplier<TaskStatus> tasks = () -> TaskStatus.NONE;
   private volatile LongSupplier runsCutShort = () -> 0;
   private volatile Optional<BootstrapWarnings> bootstrapWarnings = Optional.empty();
+  private volatile Optional<ReplicaCondition> replica = Optional.empty();
 
   /** When the write in flight began. */
   private volatile OptionalLong writingSince = OptionalLong.empty();
@@ -164,8 +168,9 @@ public final class Monitor implements GroupListener {
   }
 
   /** As {@link #setFounderSearch}, for a replica. Its messages then give no advice about disks. */
-  public void setReplica(ReplicaCondition replica) {
-    health.setReplica(replica);
+  public void setReplica(ReplicaCondition condition) {
+    replica = Optional.of(condition);
+    health.setReplica(condition);
   }
 
   // ---- for readers
@@ -192,13 +197,22 @@ public final class Monitor implements GroupListener {
         view.cluster().failure());
   }
 
-  /** All counters: those of a status, of the tasks, and each {@link Counter}. */
+  /** All counters: those of a status, of the tasks, each {@link Counter}, and {@link #STALLED}. */
   public NamedCounters namedCounters() {
     NamedCounters named = NamedCounters.of(counters(), tasks.get(), runsCutShort.getAsLong());
     for (Counter counter : Counter.values()) {
       named = named.with(counter.key(), metrics.get(counter));
     }
-    return named;
+    return replica.isPresent() ? named.with(STALLED, isStalled() ? 1 : 0) : named;
+  }
+
+  /**
+   * See {@link ReplicaCondition#isStalled}. False for a member that has ended, so that it passes no
+   * readiness probe.
+   */
+  public boolean isStalled() {
+    return replica.filter(ReplicaCondition::isStalled).isPresent()
+        && !sources.view().current().isEnded();
   }
 
   private ElectionCounters counters() {

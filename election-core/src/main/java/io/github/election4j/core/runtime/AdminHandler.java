@@ -19,6 +19,7 @@ import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.report.MemberReport;
+import io.github.election4j.report.StatusFlags;
 import io.github.election4j.spi.RequestHandler.Answer;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
@@ -75,8 +76,9 @@ final class AdminHandler {
     NodeView view = parts.view().current();
     long remainingNanos = parts.view().remainingNanos(view.term());
     boolean showAddresses = origin.loopback() || isOperator(origin);
+    StatusFlags flags = new StatusFlags(parts.monitor().isStalled());
     return new StatusReply(
-        new Sender(self, 0, ConfigurationMember.UNKNOWN_IDENTITY),
+        new Sender(self, flags.encode(), ConfigurationMember.UNKNOWN_IDENTITY),
         MemberRole.valueOf(view.role().name()),
         view.term(),
         view.leader().map(Leader::id),
