@@ -55,12 +55,13 @@ spec:
           resources:
             requests: {cpu: 500m}
             limits: {memory: 1Gi}
+          # With --ready, a new pod would wait for broken old pods, which the update keeps until the new one is ready.
           readinessProbe:
-            exec: {command: [/opt/election/bin/election, health, --ready, --timeout, 5s]}
+            exec: {command: [/opt/election/bin/election, health, --ready-or-stalled, --timeout, 5s]}
             initialDelaySeconds: 2
             periodSeconds: 5
             timeoutSeconds: 10
-          # Patient, and without --ready: restarting most pods ends the cluster, and each restart delays the next one.
+          # Patient, and needs no leader: restarting most pods ends the cluster, and each restart delays the next one.
           livenessProbe:
             exec: {command: [/opt/election/bin/election, health, --timeout, 10s]}
             initialDelaySeconds: 30

@@ -72,6 +72,12 @@ class SpringElection {
     AtomicBoolean wasReady = new AtomicBoolean();
     return () -> {
       ElectionHealth now = election.health();
+      // Only a replica has this gauge. It needs no vote, because the leader picks the voters.
+      Long stalled = election.namedCounters().byName().get("replica-stalled");
+      if (stalled != null) {
+        wasReady.compareAndSet(false, now.ready() || stalled == 1);
+        return (wasReady.get() ? Health.up() : Health.down()).build();
+      }
       boolean votes =
           now.condition() != ElectionHealth.Condition.JOINING
               && election.status().role() != Role.OBSERVER;

@@ -315,9 +315,13 @@ class SpringRecipeTest {
     services.put(id, ServiceProcess.start(environment, httpPorts.get(id), log));
   }
 
-  /** The settings of all frameworks and those of Spring Boot, as the page has them. */
+  /**
+   * The settings of all frameworks and those of Spring Boot, as the page has them, without those of
+   * replicas.
+   */
   private static String propertiesOfThePage() throws IOException {
-    return Pattern.compile("(?m)^(election|management)\\.\\S+ = .*$")
+    return Pattern.compile(
+            "(?m)^(election\\.(?!replicas |minimum-founders |group )|management\\.)\\S+ = .*$")
         .matcher(Files.readString(Path.of("..", "..", "embedding.md")))
         .results()
         .map(line -> line.group() + "\n")

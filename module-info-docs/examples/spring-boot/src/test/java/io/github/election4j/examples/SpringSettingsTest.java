@@ -14,7 +14,9 @@ import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionHealth.Condition;
 import io.github.election4j.ElectionStatus;
+import io.github.election4j.NamedCounters;
 import io.github.election4j.Role;
+import io.github.election4j.TaskStatus;
 import io.github.election4j.wire.ConfigurationId;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -139,7 +141,11 @@ class SpringSettingsTest {
             Election.class.getClassLoader(),
             new Class<?>[] {Election.class},
             (proxy, method, arguments) ->
-                method.getName().equals("health") ? health.get() : statusOf(role.get()));
+                switch (method.getName()) {
+                  case "health" -> health.get();
+                  case "status" -> statusOf(role.get());
+                  default -> NamedCounters.of(statusOf(role.get()).counters(), TaskStatus.NONE, 0);
+                });
     HealthIndicator vote = new SpringElection().electionVoteHealthIndicator((Election) election);
     List<String> answers = new ArrayList<>();
     for (String condition : "JOINING NO_LEADER WELL NO_LEADER JOINING WELL".split(" ")) {

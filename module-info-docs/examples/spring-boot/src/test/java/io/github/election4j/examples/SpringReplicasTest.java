@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.examples;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.github.election4j.Election;
+import io.github.election4j.Role;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+@DisplayName("Among replicas with the Spring Boot recipe and the page's properties,")
+@Timeout(300)
+class SpringReplicasTest {
+
+  private static final List<String> CHECKS =
+      List.of("/actuator/health/readiness", "/actuator/health");
+
+  /** All lines but those of a member with a disk. */
+  private static final Pattern PROPERTY =
+      Pattern.compile("(?m)^(election\\.(?!id |members |state )|management\\.)\\S+ = .*$");
+
+  private final HttpClient http =
+      HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+  private final List<ConfigurableApplicationContext> services = new ArrayList<>();
+
+  @EnableAutoConfiguration
+  static class Web {}
+
+  @AfterEach
+  void stop() {
+    services.forEach(ConfigurableApplicationContext::close);
+    http.close();
+  }
+
+  @Test
+  @DisplayName("an observer is up as the voters are")
+  void observer() throws Exception {
+    String list = twoFreeAddresses();
+    start(list, "0");
+    start(list, "0");
+    List<Election> both = services.stream().map(SpringReplicasTest::election).toList();
+    // Of two replicas only one keeps its vote.
+    await(() -> both.stream().anyMatch(each -> each.status().role() == Role.OBSERVER));
+    await(() -> both.stream().allMatch(each -> each.health().ready()));
+
+    for (ConfigurableApplicationContext service : services) {
+      assertChecks(200, service);
+    }
+  }
+
+  @Test
+  @DisplayName("a replica is down during its bootstrap wait")
+  void waiting() throws Exception {
+    assertChecks(503, start(twoFreeAddresses(), "10m"));
+  }
+
+  @Test
+  @DisplayName("a replica is up after its bootstrap wait if a listed process never answers")
+  void stalled() throws Exception {
+    ConfigurableApplicationContext service = start(twoFreeAddresses(), "0");
+    await(() -> election(service).namedCounters().byName().get("replica-stalled") == 1);
+
+    assertChecks(200, service);
+    assertFalse(election(service).health().ready());
+  }
+
+  /** The class's timeout ends the wait by an interrupt. */
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      Thread.yield();
+    }
+  }
+
+  private void assertChecks(int expected, ConfigurableApplicationContext service) throws Exception {
+    for (String path : CHECKS) {
+      assertEquals(expected, status(service, path), path);
+    }
+  }
+
+  private ConfigurableApplicationContext start(String list, String staleness) throws IOException {
+    String page = Files.readString(Path.of("..", "..", "embedding.md"));
+    services.add(
+        new SpringApplicationBuilder(SpringElection.class, Web.class)
+            .properties(
+                PROPERTY
+                    .matcher(page)
+                    .results()
+                    .map(MatchResult::group)
+                    .map(line -> line.replace(" = ", "="))
+                    .toArray(String[]::new))
+            .run(
+                "--POD_NAMESPACE=test",
+                "--election.replicas=" + list,
+                "--election.replica-staleness=" + staleness,
+                // The class path of the tests also has the transport in memory.
+                "--election.transport=socket",
+                "--server.address=127.0.0.1",
+                "--server.port=0",
+                "--spring.main.banner-mode=off",
+                "--logging.level.root=off"));
+    return services.getLast();
+  }
+
+  private static Election election(ConfigurableApplicationContext service) {
+    return service.getBean(Election.class);
+  }
+
+  private int status(ConfigurableApplicationContext service, String path) throws Exception {
+    String port = service.getEnvironment().getRequiredProperty("local.server.port");
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
+    return http.send(request, BodyHandlers.discarding()).statusCode();
+  }
+
+  private static String twoFreeAddresses() throws IOException {
+    try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return "127.0.0.1:%d,127.0.0.1:%d".formatted(first.getLocalPort(), second.getLocalPort());
+    }
+  }
+}
