@@ -2,16 +2,15 @@
 
 import json
 import time
-from pathlib import Path
 
+import manual
 from activity import Activity
 from control_plane import ControlPlane
-from kubelet import PODS, Kubelet
+from kubelet import CRASHES, PODS, Kubelet
 from names import Names
 from processes import wait_until
-from sandbox import NODE_ADDRESS, Runtime
+from sandbox import HOST_ADDRESS, MISSING_IMAGE, SPRING_IMAGE, Runtime
 
-MANIFEST = Path('module-info-docs/examples/kubernetes/replicas.yaml')
 DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
 STATEFUL_SETS = '/apis/apps/v1/namespaces/default/statefulsets'
 
@@ -21,19 +20,55 @@ CALM_SECONDS = 3
 
 class Cluster:
 
-    def __init__(self, folder, image, cache_seconds):
-        runtime = Runtime(folder, image)
-        self.api = ControlPlane(folder, NODE_ADDRESS)
+    def __init__(self, folder, image, spring_image, cache_seconds):
+        runtime = Runtime(folder, image, spring_image)
+        self.api = ControlPlane(folder, HOST_ADDRESS)
         self.kubelet = Kubelet(self.api, runtime)
-        self.names = Names(self.api, folder, NODE_ADDRESS, cache_seconds)
+        self.names = Names(self.api, folder, HOST_ADDRESS, cache_seconds)
         self.activity = Activity(runtime.activity)
 
     def apply(self, staleness):
         """Without a staleness, the manifest is applied as it is."""
-        manifest = MANIFEST.read_text()
+        manifest = manual.MANIFEST.read_text()
         if staleness:
             manifest = manifest.replace(', run, ', f', run, --replica-staleness, {staleness}s, ')
         self.api.kubectl('apply', '--filename=-', text=manifest)
+
+    def apply_missing_image(self):
+        self.apply_changed(lambda container: container.update(image=MISSING_IMAGE))
+
+    def apply_crash_loop(self):
+        self.apply_changed(lambda container: container.update(command=['sh', '-c', 'sleep 2; exit 1']), {CRASHES: 'true'})
+
+    def apply_without_library(self):
+        def change(container):
+            container['command'] = ['sh', '-c', 'trap exit TERM; sleep infinity & wait']
+            del container['readinessProbe'], container['livenessProbe']
+        self.apply_changed(change)
+
+    def apply_spring(self, staleness):
+        """With the changes that deployment.md names for a Spring Boot service."""
+        def change(container):
+            del container['command']
+            container.update(manual.parse_container(self.api, manual.yaml_blocks('A Spring Boot service as replicas')[0]), image=SPRING_IMAGE)
+            if staleness:
+                container['env'].append({'name': 'ELECTION_REPLICA_STALENESS', 'value': f'{staleness}s'})
+        self.apply_changed(change)
+
+    def apply_changed(self, change_container, annotations=()):
+        service, deployment = self.objects()
+        template = deployment['spec']['template']
+        template['metadata']['annotations'].update(annotations)
+        change_container(*template['spec']['containers'])
+        self.api.kubectl('apply', '--filename=-', text=json.dumps(service) + json.dumps(deployment))
+
+    def await_listed(self, count):
+        wait_until(f'the name to list {count} pods', lambda: len(self.names.records) == count)
+
+    def remove(self):
+        self.api.kubectl('delete', 'deployment/report')
+        wait_until('the pods to end', lambda: not self.kubelet.running())
+        self.await_listed(0)
 
     def scale(self, replicas):
         self.api.kubectl('scale', 'deployment/report', f'--replicas={replicas}')
@@ -52,6 +87,16 @@ class Cluster:
         for pod in pods:
             pod.kill()
         return pods
+
+    def kill_during_grace(self, seconds):
+        """Deletes the leader's pod, and kills it that long after its SIGTERM."""
+        pod = self.kubelet.pods[wait_until('a leader to delete', self.activity.current).pod]
+        self.api.call('DELETE', f'{PODS}/{pod.name}')
+        wait_until('the SIGTERM', pod.terminating.is_set, interval=0.01)
+        time.sleep(seconds)
+        if not pod.container.is_running():
+            pod.fault(f'ended within {seconds} s, before the kill that the step is about')
+        pod.kill()
 
     def lose(self, count):
         """Kills pods for good, so that their addresses fall silent and the controller makes others."""
@@ -76,8 +121,7 @@ class Cluster:
             self.api.kubectl('apply', '--filename=-', text=json.dumps(service) + json.dumps(deployment))
 
     def objects(self):
-        return [json.loads(self.api.kubectl('create', '--dry-run=client', '--output=json', '--filename=-', text=document))
-                for document in MANIFEST.read_text().split('\n---\n')]
+        return [manual.parse(self.api, document) for document in manual.MANIFEST.read_text().split('\n---\n')]
 
     def settle(self, seconds):
         wait_until('all pods to be ready, and a leader', self.is_settled, seconds)

@@ -11,13 +11,13 @@ from processes import run, serve, wait_until
 SERVER = 'https://127.0.0.1:6443'
 ETCD = 'http://127.0.0.1:2379'
 
-# Without the controllers of nodes, the stand-in needs to send no heartbeats.
+# Without the controllers of nodes, the stand-ins need to send no heartbeats.
 CONTROLLERS = 'deployment,replicaset,statefulset,disruption,endpointslice,serviceaccount,garbagecollector'
 
 
 class ControlPlane:
 
-    def __init__(self, folder, node_address):
+    def __init__(self, folder, address):
         self.folder = folder
         self.token = secrets.token_hex()
         key, certificate, tokens = folder / 'key.pem', folder / 'certificate.pem', folder / 'tokens.csv'
@@ -32,7 +32,7 @@ class ControlPlane:
         self.kubectl('config', 'use-context', 'check')
 
         self.start('etcd', f'--data-dir={folder}/etcd', f'--listen-client-urls={ETCD}', f'--advertise-client-urls={ETCD}')
-        self.start('kube-apiserver', f'--etcd-servers={ETCD}', '--bind-address=127.0.0.1', f'--advertise-address={node_address}',
+        self.start('kube-apiserver', f'--etcd-servers={ETCD}', '--bind-address=127.0.0.1', f'--advertise-address={address}',
                    f'--tls-cert-file={certificate}', f'--tls-private-key-file={key}', f'--token-auth-file={tokens}',
                    f'--service-account-key-file={certificate}', f'--service-account-signing-key-file={key}',
                    f'--service-account-issuer={SERVER}', '--service-cluster-ip-range=10.96.0.0/24')

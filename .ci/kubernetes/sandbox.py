@@ -1,38 +1,58 @@
 """Stands in for the container runtime: namespaces for each pod, on one bridge."""
 
-import itertools
 import os
 import shutil
 import signal
 import time
 from pathlib import Path
 
+import manual
 from names import DOMAIN
 from processes import run, start, wait_until
 
-NODE_ADDRESS = '10.244.0.1'
+# Of the API server and the name server. Each node has a /24 in this /16.
+HOST_ADDRESS = '10.244.0.1'
 PATH = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
+
+MISSING_IMAGE = 'registry.example.org/report:missing'
+SPRING_IMAGE = 'registry.example.org/report:spring'
+
+# The options of the JVM shorten the start of several services on few cores.
+ENTRY_POINTS = {SPRING_IMAGE: ['/opt/spring/java/bin/java', '-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC',
+                               '-cp', '/opt/spring/classes:/opt/spring/lib/*', 'io.github.election4j.examples.SpringReport']}
+
+# The program `report` writes a mark every 10 ms.
+MARKS_PER_SECOND = 100
+USUAL_STOP_SECONDS = 0.2
 
 
 class Runtime:
-    """The node's network, and the files that every container has in place of an image."""
+    """The network of all nodes, and the files that every container has in place of an image."""
 
-    def __init__(self, folder, image):
+    def __init__(self, folder, image, spring_image):
         self.folder = folder
-        self.numbers = itertools.count(2)
         run('ip', 'link', 'set', 'lo', 'up')
         run('ip', 'link', 'add', 'name', 'pods', 'address', '02:00:00:00:00:01', 'type', 'bridge')
-        run('ip', 'address', 'add', f'{NODE_ADDRESS}/24', 'dev', 'pods')
+        run('ip', 'address', 'add', f'{HOST_ADDRESS}/16', 'dev', 'pods')
         run('ip', 'link', 'set', 'pods', 'up')
 
         # The caches of the JVM lie beside the image, and are valid only if it keeps its times.
         shutil.copytree(image, folder / 'opt/election', symlinks=True)
+        if spring_image:
+            shutil.copytree(spring_image, folder / 'opt/spring', symlinks=True)
+            properties = [*manual.spring_properties(), f'report.period = {1000 // MARKS_PER_SECOND}']
+            (folder / 'opt/spring/classes/application.properties').write_text('\n'.join(properties))
+        self.set_stop_time(USUAL_STOP_SECONDS)
         (folder / 'bin').mkdir()
         shutil.copy(Path(__file__).with_name('report'), folder / 'bin')
         self.activity = folder / 'opt/activity'
         self.activity.touch()
         self.activity.chmod(0o666)
-        (folder / 'resolv.conf').write_text(f'nameserver {NODE_ADDRESS}\nsearch {DOMAIN}\noptions ndots:5\n')
+        (folder / 'resolv.conf').write_text(f'nameserver {HOST_ADDRESS}\nsearch {DOMAIN}\noptions ndots:5\n')
+
+    def set_stop_time(self, seconds):
+        """For how long the program `report` works on after SIGTERM."""
+        (self.folder / 'opt/marks-after-sigterm').write_text(f'{round(seconds * MARKS_PER_SECOND)}\n')
 
     def volume(self, name):
         """A folder that any user may write, and that outlasts its pod."""
@@ -49,11 +69,10 @@ class Runtime:
 class Sandbox:
     """A pod's address, host name and files, which outlast the restarts of its container."""
 
-    def __init__(self, runtime, name, mounts):
+    def __init__(self, runtime, name, address, mounts):
         """`mounts` has the folder for each path. Their mount points are made in an overlay of /etc or a new /var/lib."""
-        number = next(runtime.numbers)
-        self.address = f'10.244.0.{number}'
-        self.link = f'pod{number}'
+        self.address = address
+        self.link = f'p{address}'
         self.log = runtime.folder / f'{name}.log'
         hosts = runtime.folder / f'{name}.hosts'
         hosts.write_text(f'127.0.0.1 localhost\n{self.address} {name}\n')
@@ -64,7 +83,7 @@ class Sandbox:
                           for path, folder in mounts.items())
         run(*enter(self.holder.pid), 'sh', '-e', text=f'''
             ip link set lo up
-            ip address add {self.address}/24 dev eth0
+            ip address add {self.address}/16 dev eth0
             ip link set eth0 up
             hostname {name}
             cd '{runtime.folder}'

@@ -3,16 +3,13 @@
 import json
 import os
 import re
-import textwrap
 import time
-from pathlib import Path
 
+import manual
 from cluster import STATEFUL_SETS
 from kubelet import PODS
 from processes import wait_until
 from steps import listed
-
-PAGE = Path('module-info-docs/deployment.md')
 
 # After the DNS cache, a pod that was wrongly ready would let the rollout continue within this time: probes, and minReadySeconds.
 STALL_SECONDS = 30
@@ -29,7 +26,6 @@ class StatefulSetSteps:
         self.cluster = cluster
         self.api = cluster.api
         self.cache_seconds = cache_seconds
-        self.page = PAGE.read_text()
         self.misses = []
 
     def run(self):
@@ -147,18 +143,15 @@ class StatefulSetSteps:
 
     def objects(self):
         """By their kinds: the page's manifest for Spring, with the map and the container's fields for the command."""
-        manifest, config_map, fields = re.findall(r'(?ms)^```yaml\n(.*?)^```$', self.page)
-        objects = {each['kind']: each for each in map(self.parse, [config_map, *manifest.split('---\n')])}
-        pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: any}\nspec:\n  containers:\n  - name: report\n' + textwrap.indent(fields, '    ')
+        manifest, config_map, fields = manual.yaml_blocks('Members with disks in a StatefulSet')
+        parsed = [manual.parse(self.api, document) for document in [config_map, *manifest.split('---\n')]]
+        objects = {each['kind']: each for each in parsed}
         spec = objects['StatefulSet']['spec']['template']['spec']
-        spec['containers'][0].update(self.parse(pod)['spec']['containers'][0])
+        spec['containers'][0].update(manual.parse_container(self.api, fields))
         spec['volumes'] = [{'name': 'configuration', 'configMap': {'name': 'report'}}]
         return objects
 
     def joining(self, objects):
-        [words] = re.findall(r'`("--joining".*?)`', self.page)
+        [words] = re.findall(r'`("--joining".*?)`', manual.DEPLOYMENT_PAGE.read_text())
         objects['StatefulSet']['spec']['template']['spec']['containers'][0]['command'][2:2] = json.loads(f'[{words}]')
         return objects
-
-    def parse(self, document):
-        return json.loads(self.api.kubectl('create', '--dry-run=client', '--output=json', '--filename=-', text=document))

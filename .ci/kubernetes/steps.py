@@ -4,14 +4,31 @@ import os
 import statistics
 import time
 
+from processes import wait_until
+from sandbox import USUAL_STOP_SECONDS
+
+# In the order in which they run. Each begins without pods, and has a method of its name. The last one leaves members with disks behind.
+SCENARIOS = ['broken-image', 'crash-loop', 'first-release', 'grace', 'nodes', 'spring', 'scaling']
+
 ORDERLY_GAP_SECONDS = 1
 BOOTSTRAP_SLACK_SECONDS = 10
+
+# Covers the longest lease and an election. A cluster that was lost takes longer, because voters count as lost only after 5 s.
+CRASH_GAP_SECONDS = 5
+
+# Below the manifest's --grace, and above each moment of a kill.
+SLOW_STOP_SECONDS = 4
+KILL_AFTER_SECONDS = (0.2, 1, 3)
+
+# Long enough for the leader to drop the members of the failed node.
+NODE_OUTAGE_SECONDS = 10
 
 # How much slower than with disks the median failover may be. It covers the scatter of a few kills.
 FAILOVER_SLACK_SECONDS = 0.1
 
 # The command's default: 40 s more than its JVM caches an address.
 DEFAULT_STALENESS_SECONDS = 41
+SPRING_STALENESS_SECONDS = 70
 
 # A replica waits this much longer than the staleness, because its clock may run fast.
 DRIFT = 1.1
@@ -19,18 +36,84 @@ DRIFT = 1.1
 
 class Steps:
 
-    def __init__(self, cluster, staleness, kills):
+    def __init__(self, cluster, scenarios, staleness, kills):
         self.cluster = cluster
+        self.scenarios = scenarios
         self.staleness = staleness
         self.wait = DRIFT * (staleness or DEFAULT_STALENESS_SECONDS)
         self.kills = kills
         self.misses = []
+        self.violations = None
 
     def run(self):
         """Returns the violations of safety, which no load of the machine excuses."""
-        cluster = self.cluster
         print(f'{"step":<28}{"took":>7}{"load":>6}  result')
-        self.bootstrap('0 to 3, the first start', lambda: cluster.apply(self.staleness))
+        for scenario in self.scenarios:
+            if self.cluster.kubelet.running():
+                self.cluster.remove()
+            getattr(self, scenario.replace('-', '_'))()
+        return self.judge()
+
+    def judge(self):
+        """The first verdict stays, because members with disks come later and begin at term 1."""
+        if self.violations is None:
+            activity = self.cluster.activity
+            self.violations = activity.violations()
+            print(f'{len(activity.leaderships())} leaderships, {len(self.violations)} overlaps or terms that did not rise')
+        return self.violations
+
+    def apply(self):
+        self.cluster.apply(self.staleness)
+
+    def broken_image(self):
+        self.correct('correct a broken image', self.cluster.apply_missing_image)
+
+    def crash_loop(self):
+        self.correct('correct a crash loop', self.cluster.apply_crash_loop)
+
+    def first_release(self):
+        self.correct('first release with library', self.cluster.apply_without_library)
+
+    def correct(self, name, apply_old):
+        """The old pods are listed and never answer. Nothing but the manifest is applied."""
+        apply_old()
+        self.cluster.await_listed(3)
+        self.bootstrap(name, self.apply)
+
+    def grace(self):
+        self.take(self.apply)
+        self.cluster.kubelet.runtime.set_stop_time(SLOW_STOP_SECONDS)
+        for seconds in KILL_AFTER_SECONDS:
+            self.within(CRASH_GAP_SECONDS, f'kill {seconds} s into the grace', lambda: self.cluster.kill_during_grace(seconds))
+        self.cluster.kubelet.runtime.set_stop_time(USUAL_STOP_SECONDS)
+
+    def nodes(self):
+        """Each node fails in turn, so one of them has the leader, and one the most voters."""
+        self.take(self.apply)
+        self.orderly('3 to 9', lambda: self.cluster.scale(9))
+        for node in self.cluster.kubelet.nodes:
+            self.within(CRASH_GAP_SECONDS, f'{node.name} fails, with {node.load()} of 9', lambda: self.outage(node))
+
+    def outage(self, node):
+        node.fail()
+        time.sleep(NODE_OUTAGE_SECONDS)
+        try:
+            wait_until('a leader', self.cluster.activity.current, CRASH_GAP_SECONDS)
+        except TimeoutError:
+            self.misses.append(f'there is no leader while {node.name} is down')
+        node.recover()
+
+    def spring(self):
+        cluster = self.cluster
+        self.bootstrap('Spring: first start of 3', lambda: cluster.apply_spring(self.staleness), SPRING_STALENESS_SECONDS)
+        self.orderly('Spring: rolling update of 3', cluster.update)
+        self.orderly('Spring: 3 to 4, one observes', lambda: cluster.scale(4))
+        self.misses += [f'/actuator/health of {pod.name} is down'
+                        for pod in cluster.kubelet.running() if not pod.serves(8080, '/actuator/health', 10)]
+
+    def scaling(self):
+        cluster = self.cluster
+        self.bootstrap('0 to 3, the first start', self.apply)
         self.orderly('rolling update of 3', cluster.update)
         self.orderly('3 to 8', lambda: cluster.scale(8))
         self.orderly('8 to 1', lambda: cluster.scale(1))
@@ -45,35 +128,36 @@ class Steps:
         self.orderly('3 to 0', lambda: cluster.scale(0))
         self.bootstrap('0 to 3', lambda: cluster.scale(3))
         self.orderly('3 to 0', lambda: cluster.scale(0))
-        # Members with disks begin at term 1, so the verdict comes before them.
-        violations = cluster.activity.violations()
-        print(f'{len(cluster.activity.leaderships())} leaderships, {len(violations)} overlaps or terms that did not rise')
+        self.judge()
 
         self.take(cluster.apply_with_disks)
         with_disks = self.failovers('the same kill with disks')
         if without_disks > with_disks + FAILOVER_SLACK_SECONDS:
             self.misses.append(f'a killed leader is followed after {without_disks:.2f} s, but with disks after {with_disks:.2f} s')
-        return violations
 
     def take(self, action):
         """Returns when the step began."""
         began = time.time()
         action()
-        self.cluster.settle(self.wait + 180)
+        # An update that corrects three pods waits once for each, and twice for the bootstrap.
+        self.cluster.settle(5 * self.wait + 180)
         return began
 
     def orderly(self, name, action):
+        self.within(ORDERLY_GAP_SECONDS, name, action)
+
+    def within(self, gap_seconds, name, action):
         began = self.take(action)
         gaps = self.cluster.activity.gaps(began)
-        self.report(name, began, f'gaps {listed(gaps)}', max(gaps, default=0) <= ORDERLY_GAP_SECONDS)
+        self.report(name, began, f'gaps {listed(gaps)}', max(gaps, default=0) <= gap_seconds)
 
-    def bootstrap(self, name, action):
+    def bootstrap(self, name, action, default_staleness=DEFAULT_STALENESS_SECONDS):
         """The time counts from the step's last change of the DNS answer, or from the step's start if the answer stays."""
         began = self.take(action)
         activity = self.cluster.activity
         active = next(each.first for each in activity.leaderships() if each.first > began)
         delay = active - max(began, self.cluster.names.changed_at)
-        limit = self.wait + BOOTSTRAP_SLACK_SECONDS
+        limit = DRIFT * (self.staleness or default_staleness) + BOOTSTRAP_SLACK_SECONDS
         result = f'gaps {listed(activity.gaps(began))}; active {delay:.1f} s after the list was right, limit {limit:.1f} s'
         self.report(name, began, result, delay <= limit)
 
