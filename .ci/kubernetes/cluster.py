@@ -11,6 +11,7 @@ from names import Names
 from processes import wait_until
 from sandbox import HOST_ADDRESS, MISSING_IMAGE, SPRING_IMAGE, Runtime
 
+SERVICE = 'report-peers'
 DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
 STATEFUL_SETS = '/apis/apps/v1/namespaces/default/statefulsets'
 
@@ -63,7 +64,7 @@ class Cluster:
         self.api.kubectl('apply', '--filename=-', text=json.dumps(service) + json.dumps(deployment))
 
     def await_listed(self, count):
-        wait_until(f'the name to list {count} pods', lambda: len(self.names.records) == count)
+        wait_until(f'the name to list {count} pods', lambda: sum(name == SERVICE for _, name in self.names.records) == count)
 
     def remove(self):
         self.api.kubectl('delete', 'deployment/report')
