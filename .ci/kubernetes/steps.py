@@ -13,8 +13,14 @@ SCENARIOS = ['broken-image', 'crash-loop', 'first-release', 'grace', 'nodes', 's
 ORDERLY_GAP_SECONDS = 1
 BOOTSTRAP_SLACK_SECONDS = 10
 
-# Covers the longest lease and an election. A cluster that was lost takes longer, because voters count as lost only after 5 s.
-CRASH_GAP_SECONDS = 5
+# Covers the longest election timeout and lease of stretched times, and the start of the program.
+CRASH_GAP_SECONDS = 8
+
+# A new cluster takes its first term from the clock, which adds this much in a second. A few elections add far less.
+NEW_CLUSTER_TERMS = 100
+
+# The framework starts before its replica does, and again takes time before that is eligible.
+SPRING_START_SECONDS = 30
 
 # Below the manifest's --grace, and above each moment of a kill.
 SLOW_STOP_SECONDS = 4
@@ -105,7 +111,8 @@ class Steps:
 
     def spring(self):
         cluster = self.cluster
-        self.bootstrap('Spring: first start of 3', lambda: cluster.apply_spring(self.staleness), SPRING_STALENESS_SECONDS)
+        wait = DRIFT * (self.staleness or SPRING_STALENESS_SECONDS)
+        self.bootstrap('Spring: first start of 3', lambda: cluster.apply_spring(self.staleness), wait + SPRING_START_SECONDS)
         self.orderly('Spring: rolling update of 3', cluster.update)
         self.orderly('Spring: 3 to 4, one observes', lambda: cluster.scale(4))
         self.misses += [f'/actuator/health of {pod.name} is down'
@@ -147,17 +154,20 @@ class Steps:
         self.within(ORDERLY_GAP_SECONDS, name, action)
 
     def within(self, gap_seconds, name, action):
+        """The cluster must survive the action."""
         began = self.take(action)
         gaps = self.cluster.activity.gaps(began)
-        self.report(name, began, f'gaps {listed(gaps)}', max(gaps, default=0) <= gap_seconds)
+        lost = any(later.term - earlier.term >= NEW_CLUSTER_TERMS for earlier, later in self.cluster.activity.changes(began))
+        result = f'gaps {listed(gaps)}{"; the cluster was lost" if lost else ""}'
+        self.report(name, began, result, max(gaps, default=0) <= gap_seconds and not lost)
 
-    def bootstrap(self, name, action, default_staleness=DEFAULT_STALENESS_SECONDS):
+    def bootstrap(self, name, action, wait=None):
         """The time counts from the step's last change of the DNS answer, or from the step's start if the answer stays."""
         began = self.take(action)
         activity = self.cluster.activity
         active = next(each.first for each in activity.leaderships() if each.first > began)
         delay = active - max(began, self.cluster.names.changed_at)
-        limit = DRIFT * (self.staleness or default_staleness) + BOOTSTRAP_SLACK_SECONDS
+        limit = (wait or self.wait) + BOOTSTRAP_SLACK_SECONDS
         result = f'gaps {listed(activity.gaps(began))}; active {delay:.1f} s after the list was right, limit {limit:.1f} s'
         self.report(name, began, result, delay <= limit)
 
