@@ -78,6 +78,9 @@ public final class Monitor implements GroupListener {
               Stream.of(Caution.Kind.values()).map(Caution.Kind::key))
           .toList();
 
+  /** The gauge of {@link #isStalled}. Only a replica has it, and programs rely on that. */
+  private static final String STALLED = "replica-stalled";
+
   private final Member self;
   private final String group;
   private final Clock clock;
@@ -96,6 +99,7 @@ public final class Monitor implements GroupListener {
   private volatile Supplier<TaskStatus> tasks = () -> TaskStatus.NONE;
   private volatile LongSupplier runsCutShort = () -> 0;
   private volatile Optional<BootstrapWarnings> bootstrapWarnings = Optional.empty();
+  private volatile Optional<ReplicaCondition> replica = Optional.empty();
 
   /** When the write in flight began. */
   private volatile OptionalLong writingSince = OptionalLong.empty();
@@ -172,8 +176,9 @@ public final class Monitor implements GroupListener {
   }
 
   /** As {@link #setFounderSearch}, for a replica. Its messages then give no advice about disks. */
-  public void setReplica(ReplicaCondition replica) {
-    health.setReplica(replica);
+  public void setReplica(ReplicaCondition condition) {
+    replica = Optional.of(condition);
+    health.setReplica(condition);
   }
 
   // ---- for readers
@@ -201,8 +206,8 @@ public final class Monitor implements GroupListener {
   }
 
   /**
-   * All counters: those of a status, of the tasks, each {@link Counter}, and 0 or 1 for each
-   * caution.
+   * All counters: those of a status, of the tasks, each {@link Counter}, 0 or 1 for each caution,
+   * and {@link #STALLED}.
    */
   public NamedCounters namedCounters() {
     NamedCounters named = NamedCounters.of(counters(), tasks.get(), runsCutShort.getAsLong());
@@ -213,7 +218,16 @@ public final class Monitor implements GroupListener {
     for (String caution : CAUTIONS) {
       named = named.with("caution-" + caution, holding.contains(caution) ? 1 : 0);
     }
-    return named;
+    return replica.isPresent() ? named.with(STALLED, isStalled() ? 1 : 0) : named;
+  }
+
+  /**
+   * See {@link ReplicaCondition#isStalled}. False for a member that has ended, so that it passes no
+   * readiness probe.
+   */
+  public boolean isStalled() {
+    return replica.filter(ReplicaCondition::isStalled).isPresent()
+        && !sources.view().current().isEnded();
   }
 
   private ElectionCounters counters() {
