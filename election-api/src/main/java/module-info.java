@@ -57,7 +57,8 @@ module io.github.election4j {
       io.github.election4j.cli,
       io.github.election4j.core;
   exports io.github.election4j.settings to
-      io.github.election4j.cli;
+      io.github.election4j.cli,
+      io.github.election4j.core;
 
   uses io.github.election4j.spi.ElectionEngine;
   uses io.github.election4j.spi.ElectionObserverProvider;

@@ -228,7 +228,12 @@ public final class ElectionBuilder {
   /**
    * Sets the address of this replica. By default it takes the first listed address of this machine
    * that is free. If a DNS name does not list this machine yet, it takes the address of its host
-   * name.
+   * name. While it has no cluster, it moves if the list omits its address and names another one of
+   * this machine. Its {@linkplain ElectionStatus#memberId id} then changes; tasks and listeners
+   * stay.
+   *
+   * <p>A replica never leaves the address that is set here. If that is an IPv6 address, it uses the
+   * IPv6 addresses of a DNS name that has both families. Then set one on every replica.
    *
    * @param address as the list spells it. With a DNS name, a host without a port will do
    * @return this builder
@@ -744,6 +749,7 @@ public final class ElectionBuilder {
             .map(options::withReplicaZone)
             .orElse(options)
             .withReplicas(replica.get().list())
+            .withChoosesAddress(choosesAddress())
             .withMinimumFounders(replicas.minimumFounders.orElse(1));
     return () ->
         replica.get().start(self -> chosen.orElseThrow().start(planAt(self, plan), ofReplica));

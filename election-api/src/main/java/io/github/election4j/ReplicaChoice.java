@@ -5,6 +5,7 @@
 package io.github.election4j;
 
 import io.github.election4j.settings.AddressCache;
+import io.github.election4j.settings.OwnAddresses;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ReplicaList;
@@ -12,28 +13,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The settings of a replica in a builder, and the search for its own address. */
 final class ReplicaChoice {
-
-  /**
-   * The addresses that this process has bound, each with the number of its latest start. Its other
-   * elections try the latest first, to share it: a process must not take the address of another.
-   */
-  private static final Map<String, Long> BOUND = new ConcurrentHashMap<>();
-
-  private static final AtomicLong STARTS = new AtomicLong();
-  private static final int MAX_REMEMBERED = 64;
 
   /** The longest DNS name, so that the name of any node fits. */
   private static final int MAX_ZONE_LENGTH = 253;
@@ -53,20 +41,12 @@ final class ReplicaChoice {
 
     /** Starts at the first candidate that can be bound. */
     Election start(Function<Member, Election> starter) {
-      Map<String, Long> bound = Map.copyOf(BOUND);
-      List<Member> ordered =
-          candidates.stream()
-              .sorted(Comparator.comparingLong(each -> -bound.getOrDefault(each.address(), 0L)))
-              .toList();
+      List<Member> ordered = OwnAddresses.boundFirst(candidates);
       for (int i = 0; ; i++) {
         Member self = ordered.get(i);
         try {
           Election started = starter.apply(self);
-          long start = STARTS.incrementAndGet();
-          BOUND.put(self.address(), start);
-          if (BOUND.size() > MAX_REMEMBERED) {
-            BOUND.values().removeIf(earlier -> earlier <= start - MAX_REMEMBERED);
-          }
+          OwnAddresses.onBound(self);
           return started;
         } catch (ElectionException failed) {
           if (!(failed.getCause() instanceof IOException) || candidates.size() == 1) {
@@ -123,10 +103,19 @@ final class ReplicaChoice {
             addressFault
                 .apply(self.address())
                 .ifPresent(fault -> faults.add("replicaAddress", self.address(), fault)));
-    ReplicaList checked = applyRules(list.orElseThrow(), candidates, faults);
+    ReplicaList checked =
+        applyRules(inOwnFamily(list.orElseThrow(), candidates), candidates, faults);
     return faults.all().size() > before
         ? Optional.empty()
         : Optional.of(new Checked(coverCache(checked), candidates));
+  }
+
+  /** A replica that is given an IPv6 address would never find it among the IPv4 ones of a name. */
+  private ReplicaList inOwnFamily(ReplicaList list, List<Member> candidates) {
+    return address.isPresent()
+            && candidates.stream().anyMatch(self -> self.address().startsWith("["))
+        ? list.preferringIpv6()
+        : list;
   }
 
   /** Reports a list that cannot be right, and returns one whose lookups fail if it becomes so. */

@@ -199,15 +199,19 @@ public final class ReplicaListRules {
                     .orElseGet(
                         () ->
                             new Resolved(
-                                entry, false, ofOneFamily(lookups.latest(entry.host(), patience)))))
+                                entry,
+                                false,
+                                ofOneFamily(
+                                    lookups.latest(entry.host(), patience), Inet4Address.class))))
         .toList();
   }
 
   /** A process with an address of each family would be listed twice, and answer as one only. */
-  public static List<InetAddress> ofOneFamily(List<InetAddress> all) {
-    boolean hasIpv4 = all.stream().anyMatch(Inet4Address.class::isInstance);
+  public static List<InetAddress> ofOneFamily(
+      List<InetAddress> all, Class<? extends InetAddress> preferred) {
+    boolean hasPreferred = all.stream().anyMatch(preferred::isInstance);
     return all.stream()
-        .filter(each -> !hasIpv4 || each instanceof Inet4Address)
+        .filter(each -> !hasPreferred || preferred.isInstance(each))
         .distinct()
         .toList();
   }

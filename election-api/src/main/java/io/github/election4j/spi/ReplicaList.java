@@ -8,13 +8,14 @@ import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Member;
 import io.github.election4j.settings.AddressCache;
+import io.github.election4j.settings.OwnAddresses;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.wire.WireLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
@@ -111,8 +112,14 @@ public final class ReplicaList {
   }
 
   private static List<String> resolve(String host, String port) {
+    return resolve(host, port, Inet4Address.class);
+  }
+
+  private static List<String> resolve(
+      String host, String port, Class<? extends InetAddress> preferred) {
     try {
-      return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(host))).stream()
+      return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(host)), preferred)
+          .stream()
           .map(each -> text(each, port))
           .toList();
     } catch (UnknownHostException unknown) {
@@ -189,7 +196,8 @@ public final class ReplicaList {
    * @throws UncheckedIOException if the host name is needed, and cannot be resolved
    */
   public List<Member> onThisMachine(List<Member> listed) {
-    List<Member> local = listed.stream().filter(member -> isLocal(member.address())).toList();
+    List<Member> local =
+        listed.stream().filter(member -> OwnAddresses.isLocal(member.address())).toList();
     if (!local.isEmpty() || !isDnsName()) {
       return local;
     }
@@ -201,19 +209,6 @@ public final class ReplicaList {
     } catch (UnknownHostException unknown) {
       throw new UncheckedIOException(
           "cannot resolve the host name: " + unknown.getMessage(), unknown);
-    }
-  }
-
-  private static boolean isLocal(String address) {
-    int colon = address.lastIndexOf(':');
-    if (colon <= 0) {
-      return false;
-    }
-    try {
-      InetAddress host = InetAddress.getByName(address.substring(0, colon));
-      return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
-    } catch (IOException unresolved) {
-      return false;
     }
   }
 
@@ -259,6 +254,25 @@ public final class ReplicaList {
                     "the JVM caches addresses without an end, so it would never see a new replica;"
                         + " set the security property networkaddress.cache.ttl to 30 or less, and"
                         + " remove a negative sun.net.inetaddr.ttl"));
+  }
+
+  /**
+   * Returns a copy that takes the IPv6 addresses of a DNS name with both families, where this list
+   * takes the IPv4 ones. Call it before {@link #checkedBy}, because the copy has no checks.
+   *
+   * @return the changed source; this one unless it is a DNS name
+   */
+  public ReplicaList preferringIpv6() {
+    if (!isDnsName()) {
+      return this;
+    }
+    String host = description.substring(0, description.lastIndexOf(':'));
+    return new ReplicaList(
+        description,
+        () -> resolve(host, dnsPort.orElseThrow(), Inet6Address.class),
+        fixed,
+        dnsPort,
+        staleness);
   }
 
   /**

@@ -20,7 +20,7 @@ public final class StartOptions {
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */
   public static final StartOptions DEFAULTS =
       new StartOptions(
-          Duration.ZERO, Duration.ZERO, true, Optional.empty(), false, 1, Optional.empty());
+          Duration.ZERO, Duration.ZERO, true, Optional.empty(), false, 1, Optional.empty(), false);
 
   private final Duration yieldAfter;
   private final Duration stretchUpTo;
@@ -29,6 +29,7 @@ public final class StartOptions {
   private final boolean firstTermFromClock;
   private final int minimumFounders;
   private final Optional<String> replicaZone;
+  private final boolean choosesAddress;
 
   private StartOptions(
       Duration yieldAfter,
@@ -37,7 +38,9 @@ public final class StartOptions {
       Optional<ReplicaList> replicas,
       boolean firstTermFromClock,
       int minimumFounders,
-      Optional<String> replicaZone) {
+      Optional<String> replicaZone,
+      boolean choosesAddress) {
+    this.choosesAddress = choosesAddress;
     this.replicaZone = replicaZone;
     this.minimumFounders = minimumFounders;
     this.replicas = replicas;
@@ -89,7 +92,8 @@ public final class StartOptions {
         replicas,
         firstTermFromClock,
         minimumFounders,
-        replicaZone);
+        replicaZone,
+        choosesAddress);
   }
 
   /**
@@ -100,7 +104,14 @@ public final class StartOptions {
    */
   public StartOptions withYieldAfter(Duration steady) {
     return new StartOptions(
-        steady, stretchUpTo, eligible, replicas, firstTermFromClock, minimumFounders, replicaZone);
+        steady,
+        stretchUpTo,
+        eligible,
+        replicas,
+        firstTermFromClock,
+        minimumFounders,
+        replicaZone,
+        choosesAddress);
   }
 
   /**
@@ -111,7 +122,14 @@ public final class StartOptions {
    */
   public StartOptions withStretchUpTo(Duration ceiling) {
     return new StartOptions(
-        yieldAfter, ceiling, eligible, replicas, firstTermFromClock, minimumFounders, replicaZone);
+        yieldAfter,
+        ceiling,
+        eligible,
+        replicas,
+        firstTermFromClock,
+        minimumFounders,
+        replicaZone,
+        choosesAddress);
   }
 
   /**
@@ -138,7 +156,8 @@ public final class StartOptions {
         Optional.of(list),
         firstTermFromClock,
         minimumFounders,
-        replicaZone);
+        replicaZone,
+        choosesAddress);
   }
 
   /**
@@ -159,7 +178,14 @@ public final class StartOptions {
    */
   public StartOptions withFirstTermFromClock(boolean enabled) {
     return new StartOptions(
-        yieldAfter, stretchUpTo, eligible, replicas, enabled, minimumFounders, replicaZone);
+        yieldAfter,
+        stretchUpTo,
+        eligible,
+        replicas,
+        enabled,
+        minimumFounders,
+        replicaZone,
+        choosesAddress);
   }
 
   /**
@@ -179,7 +205,14 @@ public final class StartOptions {
    */
   public StartOptions withMinimumFounders(int count) {
     return new StartOptions(
-        yieldAfter, stretchUpTo, eligible, replicas, firstTermFromClock, count, replicaZone);
+        yieldAfter,
+        stretchUpTo,
+        eligible,
+        replicas,
+        firstTermFromClock,
+        count,
+        replicaZone,
+        choosesAddress);
   }
 
   /**
@@ -205,7 +238,37 @@ public final class StartOptions {
         replicas,
         firstTermFromClock,
         minimumFounders,
-        Optional.of(zone));
+        Optional.of(zone),
+        choosesAddress);
+  }
+
+  /**
+   * Returns whether a replica without a cluster may move to another address of its machine that its
+   * list names.
+   *
+   * @return false by default, and if {@link io.github.election4j.ElectionBuilder#replicaAddress} is
+   *     set
+   */
+  public boolean choosesAddress() {
+    return choosesAddress;
+  }
+
+  /**
+   * Returns a copy of these options with another {@link #choosesAddress}.
+   *
+   * @param enabled whether the address of the plan is only a first choice
+   * @return changed options
+   */
+  public StartOptions withChoosesAddress(boolean enabled) {
+    return new StartOptions(
+        yieldAfter,
+        stretchUpTo,
+        eligible,
+        replicas,
+        firstTermFromClock,
+        minimumFounders,
+        replicaZone,
+        enabled);
   }
 
   @Override

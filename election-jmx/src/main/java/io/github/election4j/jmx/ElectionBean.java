@@ -6,7 +6,6 @@ package io.github.election4j.jmx;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
-import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import java.time.Duration;
@@ -26,7 +25,6 @@ final class ElectionBean extends NotificationBroadcasterSupport implements Elect
 
   private final Election election;
   private final String group;
-  private final String member;
   private final AtomicLong notifications = new AtomicLong();
 
   ElectionBean(Election election) {
@@ -36,9 +34,7 @@ final class ElectionBean extends NotificationBroadcasterSupport implements Elect
             Notification.class.getName(),
             "The member became the active leader, or lost the leadership"));
     this.election = election;
-    ElectionStatus status = election.status();
-    group = status.group();
-    member = status.memberId();
+    group = election.status().group();
   }
 
   void notify(String type, Instant at, long term, String message) {
@@ -48,7 +44,7 @@ final class ElectionBean extends NotificationBroadcasterSupport implements Elect
             this,
             notifications.incrementAndGet(),
             at.toEpochMilli(),
-            "%s: term %d: %s".formatted(member, term, message));
+            "%s: term %d: %s".formatted(getMember(), term, message));
     notification.setUserData(term);
     sendNotification(notification);
   }
@@ -60,7 +56,7 @@ final class ElectionBean extends NotificationBroadcasterSupport implements Elect
 
   @Override
   public String getMember() {
-    return member;
+    return election.status().memberId();
   }
 
   @Override

@@ -43,8 +43,10 @@ final class EventPrinter implements ElectionListener {
   /** Guards what follows, and the order of the lines. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** A replica's id is known only when its start returns. Until then its events are held. */
-  private String member = "";
+  /**
+   * A replica's id is known only when its start returns, so events are held. It may change later.
+   */
+  private Optional<Supplier<String>> member = Optional.empty();
 
   private final List<Runnable> held = new ArrayList<>();
   private Role role = Role.FOLLOWER;
@@ -59,10 +61,10 @@ final class EventPrinter implements ElectionListener {
     inForce = settings::timing;
   }
 
-  void setMember(String id) {
+  void setMember(Supplier<String> id) {
     lock.lock();
     try {
-      member = id;
+      member = Optional.of(id);
       held.forEach(Runnable::run);
       held.clear();
     } finally {
@@ -193,7 +195,8 @@ final class EventPrinter implements ElectionListener {
       }
     }
     String state = Values.word(role);
-    EventLine line = new EventLine(at, member, group, kind, term, leader, state, given);
+    EventLine line =
+        new EventLine(at, member.orElseThrow().get(), group, kind, term, leader, state, given);
     if (kind.isNeverDropped()) {
       lines.print(text(line));
     } else {

@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 public final class RunSubcommand extends Subcommand {
@@ -93,7 +94,7 @@ public final class RunSubcommand extends Subcommand {
           EventPrinter printer =
               new EventPrinter(
                   group, Optional.of(suffix).filter(text -> !json), lines, member.settings());
-          id.ifPresent(printer::setMember);
+          id.ifPresent(given -> printer.setMember(() -> given));
           member.listener(printer);
           printers.put(group, printer);
         });
@@ -167,8 +168,8 @@ public final class RunSubcommand extends Subcommand {
         String group = groups.next();
         EventPrinter printer = Objects.requireNonNull(printers.get(group));
         printer.useTimingOf(election::timing);
-        String id =
-            arguments.properties().value("id").orElseGet(() -> election.status().memberId());
+        Optional<String> given = arguments.properties().value("id");
+        Supplier<String> id = () -> given.orElseGet(() -> election.status().memberId());
         printer.setMember(id);
         Duration heartbeatInterval =
             Objects.requireNonNull(members.get(group)).settings().timing().heartbeatInterval();

@@ -35,6 +35,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs a program while the member leads. The leadership task returns only after the program has
@@ -178,7 +179,7 @@ public final class LeaderProgram implements AutoCloseable {
   }
 
   /** {@code heartbeatInterval} is the configured one. */
-  public void lead(String group, String id, Election member, Duration heartbeatInterval) {
+  public void lead(String group, Supplier<String> id, Election member, Duration heartbeatInterval) {
     RestartBackOff backOff = new RestartBackOff();
     try {
       member.whileLeader(
@@ -187,7 +188,7 @@ public final class LeaderProgram implements AutoCloseable {
             // holds.
             Run run;
             do {
-              run = new Run(group, id, member, leadership);
+              run = new Run(group, id.get(), member, leadership);
               run(run, leadership, heartbeatInterval, backOff);
             } while (run.over.join().kind() == Kind.TOO_LATE && leadership.isValid());
           });

@@ -247,7 +247,7 @@ class EventPrinterTest {
     EventPrinter printer =
         new EventPrinter(
             "g", json ? Optional.empty() : Optional.of(""), lines, ElectionSettings.DEFAULTS);
-    printer.setMember("a");
+    printer.setMember(() -> "a");
     return printer;
   }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
  */
 final class CampaignQueue {
 
-  private final Member self;
+  private final Supplier<Member> self;
   private final PeerDirectory peers;
   private final CampaignLimiter.Permit permit;
   private final Runnable onGranted;
@@ -36,7 +37,7 @@ final class CampaignQueue {
   CampaignQueue(
       DriverContext context,
       CampaignLimiter limiter,
-      Member self,
+      Supplier<Member> self,
       PeerDirectory peers,
       Runnable onGranted) {
     this.self = self;
@@ -57,7 +58,7 @@ final class CampaignQueue {
     waiting.put(peer.id(), send);
     Set<String> addresses =
         peers.current().stream().map(each -> each.member().address()).collect(Collectors.toSet());
-    permit.request(addresses, preferredMember().equals(self.id()), expiry);
+    permit.request(addresses, preferredMember().equals(self.get().id()), expiry);
   }
 
   /** Drops the waiting request for a peer, because a newer request takes its place. */
@@ -75,7 +76,7 @@ final class CampaignQueue {
 
   /** The voter of the highest priority that may be elected next; this member if none is higher. */
   private String preferredMember() {
-    Member preferred = self;
+    Member preferred = self.get();
     for (Peer peer : peers.current()) {
       Member member = peer.member();
       boolean competes = member.voter() && !peer.isGone() && !member.id().equals(lastLeader);

@@ -18,6 +18,7 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.RepetitionRules;
@@ -139,12 +140,12 @@ public final class GroupDriver {
 
     peers =
         new PeerDirectory(
-            machine.self().id(), machine.isReplica(), outputs.transport(), listener, log);
+            () -> machine.self().id(), machine.isReplica(), outputs.transport(), listener, log);
     stretcher =
         new Stretcher(environment.delays(), machine, settings.timing(), view, peers, listener);
     campaigns =
         new CampaignQueue(
-            context, environment.campaigns(), machine.self(), peers, this::onPermitGranted);
+            context, environment.campaigns(), machine::self, peers, this::onPermitGranted);
     heartbeats = new HeartbeatRepeater(view, platform, machine.leaseRenewal(), machineSettings);
     client =
         new PeerClient(
@@ -234,6 +235,19 @@ public final class GroupDriver {
   /** Runs a task between two steps, on a thread of the library. */
   public void executeAsync(Runnable task) {
     executor.executeAsync(task);
+  }
+
+  /**
+   * Takes the step of {@link Input.Moved} at once, and returns whether the machine has moved. The
+   * caller must be a task of {@link #inspect}.
+   */
+  public boolean move(NodeIdentity next) {
+    process(new Input.Moved(next));
+    boolean moved = machine.sender().identity() == next.identityHint();
+    if (moved) {
+      context.listener().onMoved(next.self());
+    }
+    return moved;
   }
 
   public boolean isReplica() {

@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.Effect;
@@ -82,4 +83,7 @@ public interface GroupListener {
 
   /** The transport has evidence that a peer is gone. On any thread. */
   void onEvidence(String peer, Evidence evidence);
+
+  /** This replica goes on at another address, and so with another id. */
+  default void onMoved(Member self) {}
 }

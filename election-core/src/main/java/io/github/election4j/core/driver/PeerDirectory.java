@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The other members and their addresses, by the newest configuration that the driver has seen. That
@@ -28,7 +29,7 @@ final class PeerDirectory {
   /** Removed members still get heartbeats. This is enough for the replacement of all members. */
   private static final int MAX_REMOVED = WireLimits.MAX_MEMBERS;
 
-  private final String self;
+  private final Supplier<String> self;
   private final boolean replica;
   private final Transport transport;
   private final GroupListener listener;
@@ -49,7 +50,11 @@ final class PeerDirectory {
   private Optional<List<Member>> announced = Optional.empty();
 
   PeerDirectory(
-      String self, boolean replica, Transport transport, GroupListener listener, MemberLog log) {
+      Supplier<String> self,
+      boolean replica,
+      Transport transport,
+      GroupListener listener,
+      MemberLog log) {
     this.self = self;
     this.replica = replica;
     this.transport = transport;
@@ -74,7 +79,9 @@ final class PeerDirectory {
     }
     configuration = newer;
     List<Member> members =
-        Configurations.of(newer).stream().filter(member -> !member.id().equals(self)).toList();
+        Configurations.of(newer).stream()
+            .filter(member -> !member.id().equals(self.get()))
+            .toList();
     Map<String, Member> kept = new LinkedHashMap<>();
     members.forEach(member -> kept.put(member.id(), member));
     peers.values().stream()
@@ -98,9 +105,9 @@ final class PeerDirectory {
    * between all of them would make each one's idle cost grow with their number.
    */
   private boolean needsConnection(Member peer) {
-    boolean votes = configuration.isVoter(self);
+    boolean votes = configuration.isVoter(self.get());
     return !replica
-        || leader.equals(self)
+        || leader.equals(self.get())
         || leader.equals(peer.id())
         || (votes && (peer.voter() || Configurations.isDiscoveryInProgress(configuration)));
   }

@@ -33,7 +33,7 @@ public final class MemberLog {
   private static final ThreadLocal<Boolean> SILENT = new ThreadLocal<>();
 
   private final String group;
-  private final String member;
+  private volatile String member;
   private final LongSupplier term;
 
   /** The log of a running member. {@code term} is read for each line. */
@@ -95,6 +95,11 @@ public final class MemberLog {
 
   public String member() {
     return member;
+  }
+
+  /** For a replica that has moved to another address. */
+  public void setMember(String id) {
+    member = id;
   }
 
   public void info(String line) {

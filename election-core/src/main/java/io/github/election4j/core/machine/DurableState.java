@@ -193,6 +193,11 @@ final class DurableState {
     ballotWrites = nextWrite();
   }
 
+  /** Takes the id and the incarnation of a new process. {@link #restart} must follow. */
+  void rename(String id, long incarnation) {
+    sender = new Sender(id, incarnation, sender.identity(), sender.priority());
+  }
+
   void setIncarnation(long incarnation) {
     sender = new Sender(sender.id(), incarnation, sender.identity(), sender.priority());
     ballotWrites = nextWrite();

@@ -33,7 +33,7 @@ import java.util.random.RandomGenerator;
  */
 public final class ElectionMachine {
 
-  private final Member self;
+  private Member self;
   private final RaftState state;
   private final DiscoveredBootstrap discoveredBootstrap;
   private final BootstrapRules bootstrap;
@@ -170,6 +170,7 @@ public final class ElectionMachine {
       case Input.FoundersChosen chosen -> onFoundersChosen(chosen, nowNanos);
       case Input.CaretakerWanted caretaker -> state.setCaretakerWanted(caretaker.wanted());
       case Input.Restarted restarted -> replicas.onRestarted(restarted.identity(), nowNanos);
+      case Input.Moved moved -> onMoved(moved.identity(), nowNanos);
       case Input.WallClockRead read -> state.onWallClockRead(read.millis());
       case Input.FoundersDiscovered discovered ->
           discoveredBootstrap.onDiscovered(discovered, nowNanos);
@@ -223,6 +224,12 @@ public final class ElectionMachine {
   private void onFoundersChosen(Input.FoundersChosen chosen, long nowNanos) {
     if (replicas.onFoundersChosen(chosen.founders(), nowNanos)) {
       campaign.pollForLeader(nowNanos);
+    }
+  }
+
+  private void onMoved(NodeIdentity identity, long nowNanos) {
+    if (replicas.onMoved(identity, nowNanos)) {
+      self = identity.self();
     }
   }
 
@@ -429,7 +436,7 @@ public final class ElectionMachine {
 
   /** The rule for {@link #view()} between steps. Unlike this machine it is safe for any thread. */
   public LeaseRenewal leaseRenewal() {
-    return new LeaseRenewal(state.self, state.settings);
+    return new LeaseRenewal(() -> state.self, state.settings);
   }
 
   /** Whether an input would change nothing: evidence matters only if it is about the leader. */
@@ -441,7 +448,7 @@ public final class ElectionMachine {
     };
   }
 
-  /** The member as it was started. */
+  /** The member as it was started, or as {@link Input.Moved} has left it. */
   public Member self() {
     return self;
   }

@@ -175,6 +175,12 @@ public sealed interface Input {
   /** A replica must leave its cluster, and go on as a new member. A leader ignores it. */
   record Restarted(long identity) implements Input {}
 
+  /**
+   * A replica goes on as a new process at another address. It ignores this if it has a cluster, or
+   * has taken a proposal.
+   */
+  record Moved(NodeIdentity identity) implements Input {}
+
   /** The node must forget its leader and wait as after a start. */
   record ResetRequested() implements Input {}
 

@@ -5,6 +5,7 @@
 package io.github.election4j.core.machine;
 
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /**
  * The rule by which confirmations of repeated heartbeats extend a published lease between two steps
@@ -16,11 +17,12 @@ import java.util.OptionalLong;
  */
 public final class LeaseRenewal {
 
-  private final String leader;
+  private final Supplier<String> leader;
   private final int minimumQuorum;
   private final long maxLeaseNanos;
 
-  public LeaseRenewal(String leader, MachineSettings settings) {
+  /** {@code leader} gives this member's id, which does not change while it has a configuration. */
+  public LeaseRenewal(Supplier<String> leader, MachineSettings settings) {
     this.leader = leader;
     this.minimumQuorum = settings.minimumQuorum();
     this.maxLeaseNanos = settings.leaseNanos(settings.maxPromiseNanos());
@@ -55,6 +57,6 @@ public final class LeaseRenewal {
 
   private long quorumMoment(NodeView view, Confirmations peers, long ownNanos, long neverNanos) {
     return Quorum.latestMoment(
-        view.cluster().configuration(), minimumQuorum, peers, leader, ownNanos, neverNanos);
+        view.cluster().configuration(), minimumQuorum, peers, leader.get(), ownNanos, neverNanos);
   }
 }

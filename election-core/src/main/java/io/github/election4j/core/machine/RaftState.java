@@ -30,7 +30,9 @@ import java.util.stream.Collectors;
  */
 final class RaftState {
 
-  final String self;
+  /** Changes only by {@link Input.Moved}. Volatile, because {@link LeaseRenewal} reads it. */
+  volatile String self;
+
   final String storage;
   final boolean replica;
   private final boolean firstTermFromClock;

@@ -91,6 +91,21 @@ final class ReplicaRules {
     }
   }
 
+  /**
+   * Goes on as a new process at another address, and returns whether it does. Safety: without a
+   * configuration this node has no vote and no lease, so nothing counts for the new id that was
+   * meant for the old one.
+   */
+  boolean onMoved(NodeIdentity next, long nowNanos) {
+    if (!state.replica || !state.configuration().equals(Configuration.NONE)) {
+      return false;
+    }
+    state.self = next.self().id();
+    state.durable.rename(state.self, next.incarnationHint());
+    installer.leaveCluster(next.identityHint(), nowNanos);
+    return true;
+  }
+
   NodeStatus status(long nowNanos) {
     return new NodeStatus(
         state.sender(),

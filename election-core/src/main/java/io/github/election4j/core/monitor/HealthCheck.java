@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  */
 final class HealthCheck {
 
-  private final Member self;
+  private final Supplier<Member> self;
   private final long identity;
   private final int minimumQuorum;
   private final Clock clock;
@@ -49,7 +49,7 @@ final class HealthCheck {
   private volatile Supplier<List<Caution>> cautions = List::of;
 
   HealthCheck(
-      Member self,
+      Supplier<Member> self,
       long identity,
       int minimumQuorum,
       Clock clock,
@@ -98,7 +98,7 @@ final class HealthCheck {
   List<PeerStatus> peers(NodeView view) {
     long now = clock.nanoTime();
     return view.cluster().configuration().members().stream()
-        .filter(member -> !member.id().equals(self.id()))
+        .filter(member -> !member.id().equals(self.get().id()))
         .map(member -> peer(member, now))
         .toList();
   }
@@ -128,7 +128,10 @@ final class HealthCheck {
   private int answering(Configuration configuration, List<PeerStatus> others) {
     long useful = others.stream().filter(peer -> peer.member().voter() && peer.isOfUse()).count();
     boolean hasVote =
-        configuration.member(self.id()).filter(own -> own.voter() && !isOtherDisk(own)).isPresent();
+        configuration
+            .member(self.get().id())
+            .filter(own -> own.voter() && !isOtherDisk(own))
+            .isPresent();
     return (int) useful + (hasVote ? 1 : 0);
   }
 
@@ -167,7 +170,7 @@ final class HealthCheck {
 
   /** The machine makes a voter an observer if it runs with another state directory. */
   private boolean hasLostVote(NodeView view) {
-    return view.role() == Role.OBSERVER && view.cluster().configuration().isVoter(self.id());
+    return view.role() == Role.OBSERVER && view.cluster().configuration().isVoter(self.get().id());
   }
 
   /**
@@ -259,7 +262,10 @@ final class HealthCheck {
       return (forHowLong.isEmpty() ? "" : "No leader" + forHowLong + ". ")
           + progress()
               .orElseGet(
-                  () -> replica ? "This replica has no cluster." : OperatorMessages.joiner(self));
+                  () ->
+                      replica
+                          ? "This replica has no cluster."
+                          : OperatorMessages.joiner(self.get()));
     }
     List<PeerStatus> others = peers(view);
     if (view.leader().isPresent()) {
@@ -287,7 +293,11 @@ final class HealthCheck {
   /** One sentence for each cause, each after a blank. */
   private String causes(NodeView view, Stream<PeerStatus> troubled) {
     boolean otherDisk =
-        view.cluster().configuration().member(self.id()).filter(this::isOtherDisk).isPresent();
+        view.cluster()
+            .configuration()
+            .member(self.get().id())
+            .filter(this::isOtherDisk)
+            .isPresent();
     return OperatorMessages.otherFounders(view)
         + troubled.map(peer -> " " + OperatorMessages.describe(peer)).collect(Collectors.joining())
         + (otherDisk ? " " + OperatorMessages.OWN_DISK : "");
@@ -297,6 +307,6 @@ final class HealthCheck {
     return Configurations.isDiscoveryInProgress(configuration)
         ? "'%s' leads term %d, but is not active until all %d initial members have stored the member list."
             .formatted(leader.id(), leader.term(), configuration.members().size())
-        : OperatorMessages.unreached(self, leader, configuration);
+        : OperatorMessages.unreached(self.get(), leader, configuration);
   }
 }

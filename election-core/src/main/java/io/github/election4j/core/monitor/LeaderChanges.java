@@ -13,6 +13,7 @@ import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.PeerRequest;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /**
  * Makes the log line for each new leader: who leads which term, how long this member knew no
@@ -41,7 +42,7 @@ final class LeaderChanges {
 
   private record Suspicion(Evidence evidence, long atNanos) {}
 
-  private final String self;
+  private final Supplier<String> self;
   private final LeaderSilence silence;
 
   /** The latest leader that was known. It stays while none is known. */
@@ -54,7 +55,7 @@ final class LeaderChanges {
   private Optional<String> ownReason = Optional.empty();
   private boolean handedOver;
 
-  LeaderChanges(String self, LeaderSilence silence) {
+  LeaderChanges(Supplier<String> self, LeaderSilence silence) {
     this.self = self;
     this.silence = silence;
   }
@@ -137,7 +138,7 @@ final class LeaderChanges {
   }
 
   private String reason(Leader old, long nowNanos) {
-    if (old.id().equals(self)) {
+    if (old.id().equals(self.get())) {
       return ownReason.orElse("it stepped down");
     }
     if (lastHeartbeat.isEmpty()) {

@@ -78,7 +78,7 @@ public final class Monitor implements GroupListener {
               Stream.of(Caution.Kind.values()).map(Caution.Kind::key))
           .toList();
 
-  private final Member self;
+  private volatile Member self;
   private final String group;
   private final Clock clock;
   private final MemberLog log;
@@ -124,15 +124,15 @@ public final class Monitor implements GroupListener {
             settings.timing().heartbeatInterval().toNanos(),
             thresholds::longLeaderSilenceNanos,
             clock.nanoTime());
-    leaderChanges = new LeaderChanges(self.id(), leaderSilence);
+    leaderChanges = new LeaderChanges(() -> self().id(), leaderSilence);
     metrics = new Metrics(clock);
     latency = new LatencyWarnings(machineSettings, clock::nanoTime, this::warn);
     health =
         new HealthCheck(
-            self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
+            this::self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
     silenceWarnings =
         new SilenceWarnings(
-            self,
+            this::self,
             thresholds::longSilenceNanos,
             peers,
             leaderSilence,
@@ -177,6 +177,11 @@ public final class Monitor implements GroupListener {
   }
 
   // ---- for readers
+
+  /** This member now. A replica may move to another address. */
+  public Member self() {
+    return self;
+  }
 
   public ElectionStatus status() {
     NodeView view = sources.view().current();
@@ -271,6 +276,12 @@ public final class Monitor implements GroupListener {
       case Effect.ReplyRefused refused -> metrics.onReplyRefused(refused.refusal());
       default -> {}
     }
+  }
+
+  @Override
+  public void onMoved(Member moved) {
+    self = moved;
+    log.setMember(moved.id());
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Warns of a peer that has not answered for long, of a leader that is not heard, and of an own
@@ -22,7 +23,7 @@ import java.util.function.LongSupplier;
  */
 final class SilenceWarnings {
 
-  private final Member self;
+  private final Supplier<Member> self;
   private final LongSupplier longSilenceNanos;
   private final PeerTable peers;
   private final LeaderSilence leaderSilence;
@@ -45,7 +46,7 @@ final class SilenceWarnings {
   private String configuredAddress;
 
   SilenceWarnings(
-      Member self,
+      Supplier<Member> self,
       LongSupplier longSilenceNanos,
       PeerTable peers,
       LeaderSilence leaderSilence,
@@ -59,7 +60,7 @@ final class SilenceWarnings {
     this.health = health;
     this.warnings = warnings;
     this.recoveries = recoveries;
-    configuredAddress = self.address();
+    configuredAddress = self.get().address();
   }
 
   /** Called once a second. */
@@ -95,10 +96,13 @@ final class SilenceWarnings {
 
   /** A member that listens at another address than the others call is heard, and hears nobody. */
   private void checkOwnAddress(Configuration configuration) {
-    Optional<ConfigurationMember> own = configuration.member(self.id());
-    String address = own.map(ConfigurationMember::address).orElse(self.address());
-    if (own.isPresent() && !own.get().isAt(configuredAddress) && !own.get().isAt(self.address())) {
-      warnings.accept("own address", OperatorMessages.otherAddress(self, configuration, address));
+    Optional<ConfigurationMember> own = configuration.member(self.get().id());
+    String address = own.map(ConfigurationMember::address).orElse(self.get().address());
+    if (own.isPresent()
+        && !own.get().isAt(configuredAddress)
+        && !own.get().isAt(self.get().address())) {
+      warnings.accept(
+          "own address", OperatorMessages.otherAddress(self.get(), configuration, address));
     }
     configuredAddress = address;
   }

@@ -44,12 +44,10 @@ final class AdminHandler {
 
   private final DefaultElection election;
   private final Components parts;
-  private final String self;
 
   AdminHandler(DefaultElection election) {
     this.election = election;
     parts = election.parts();
-    self = parts.self();
   }
 
   void receive(ControlRequest request, Origin origin, Answer answer) {
@@ -76,7 +74,7 @@ final class AdminHandler {
     long remainingNanos = parts.view().remainingNanos(view.term());
     boolean showAddresses = origin.loopback() || isOperator(origin);
     return new StatusReply(
-        new Sender(self, 0, ConfigurationMember.UNKNOWN_IDENTITY),
+        new Sender(parts.self(), 0, ConfigurationMember.UNKNOWN_IDENTITY),
         MemberRole.valueOf(view.role().name()),
         view.term(),
         view.leader().map(Leader::id),
@@ -101,7 +99,7 @@ final class AdminHandler {
     }
     ElectionStatus status = election.status();
     return new PeersReply(
-        self,
+        parts.self(),
         status.diagnosis().map(AdminHandler::clip),
         status.peers().stream().map(AdminHandler::report).toList(),
         ownReport().encode());
@@ -158,7 +156,7 @@ final class AdminHandler {
     if (!isAllowed(origin)) {
       String detail =
           "member '%s' accepts admin commands %s; this one came from %s"
-              .formatted(self, describeAllowed(), origin.address());
+              .formatted(parts.self(), describeAllowed(), origin.address());
       parts
           .log()
           .warning(
@@ -194,7 +192,7 @@ final class AdminHandler {
             leads(election.transferTo(transfer.successor(), timeout));
         case ControlRequest.ResetRequest ignored -> {
           election.reset();
-          yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(self));
+          yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(parts.self()));
         }
         case ControlRequest.UpdateMembersRequest update -> {
           election

@@ -26,12 +26,12 @@ import java.util.function.Supplier;
 /** Lets a thread wait for a driver, which itself never blocks. Not for use within a step. */
 final class BlockingDriver {
 
-  private final String self;
+  private final Supplier<String> self;
   private final GroupDriver driver;
   private final PublishedView view;
   private final Clock clock;
 
-  BlockingDriver(String self, GroupDriver driver, PublishedView view, Clock clock) {
+  BlockingDriver(Supplier<String> self, GroupDriver driver, PublishedView view, Clock clock) {
     this.self = self;
     this.driver = driver;
     this.view = view;
@@ -147,7 +147,8 @@ final class BlockingDriver {
                         .formatted(known.id(), known.address(), known.term()))
             .orElse("no leader is known at the moment; try again later");
     throw new NotLeaderException(
-        "member '%s' does not lead; its role is %s: %s".formatted(self, current.role(), advice),
+        "member '%s' does not lead; its role is %s: %s"
+            .formatted(self.get(), current.role(), advice),
         current.leader());
   }
 
@@ -160,7 +161,7 @@ final class BlockingDriver {
     return view.current()
         .cluster()
         .failure()
-        .map(reason -> "member '%s' has failed: %s".formatted(self, reason))
-        .orElse("member '%s' is closed".formatted(self));
+        .map(reason -> "member '%s' has failed: %s".formatted(self.get(), reason))
+        .orElse("member '%s' is closed".formatted(self.get()));
   }
 }

@@ -20,7 +20,6 @@ import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionPlan;
-import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.Transport;
 import java.time.Duration;
 
@@ -28,14 +27,13 @@ import java.time.Duration;
  * The parts of one election, wired together. The classes of this package use them; they use none.
  */
 record Components(
-    String self,
     ElectionSettings settings,
     Host host,
     MemberLog log,
     PublishedView view,
     ElectionThreads threads,
     EventDispatcher events,
-    NonBlockingTransport transport,
+    ReplaceableTransport transport,
     Monitor monitor,
     GroupDriver driver,
     BlockingDriver blocking) {
@@ -60,11 +58,12 @@ record Components(
         new ElectionThreads(
             platform, scheduler, host.observerLimiter(), log, users.threads(), host::release);
     EventDispatcher events = new EventDispatcher(threads, platform, log);
-    NonBlockingTransport transport =
-        anyTransport instanceof NonBlockingTransport nonBlocking
-            ? nonBlocking
-            : new BlockingTransport(
-                anyTransport, threads, scheduler, log, settings.timing().heartbeatInterval());
+    ReplaceableTransport transport =
+        new ReplaceableTransport(
+            anyTransport,
+            blocking ->
+                new BlockingTransport(
+                    blocking, threads, scheduler, log, settings.timing().heartbeatInterval()));
     long identity = machine.sender().identity();
     Monitor monitor =
         new Monitor(
@@ -90,9 +89,14 @@ record Components(
     monitor.sendWarningsTo(driver::warn);
     monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort);
     users.listeners().forEach(events::addListener);
-    BlockingDriver blocking = new BlockingDriver(self, driver, view, platform);
+    BlockingDriver blocking = new BlockingDriver(() -> monitor.self().id(), driver, view, platform);
     return new Components(
-        self, settings, host, log, view, threads, events, transport, monitor, driver, blocking);
+        settings, host, log, view, threads, events, transport, monitor, driver, blocking);
+  }
+
+  /** This member's id now. */
+  String self() {
+    return monitor.self().id();
   }
 
   Platform platform() {

@@ -6,6 +6,7 @@ package io.github.election4j.core.runtime;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
+import io.github.election4j.Member;
 import io.github.election4j.Recovered;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.BootstrapOptions;
@@ -37,6 +38,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Starts members: opens their store and transport, and closes both again if the start fails. */
 public final class CoreElectionEngine implements ElectionEngine {
@@ -111,7 +113,8 @@ public final class CoreElectionEngine implements ElectionEngine {
       election.shutdown().installHook();
     }
     parts.events().startObservers(plan.users().observers(), election);
-    Optional<Runnable> replica = options.replicas().map(list -> steer(plan, options, parts, list));
+    Optional<Runnable> replica =
+        options.replicas().map(list -> steer(plan, options, election, list));
     parts.blocking().start(options.eligible());
     Optional<String> failure = parts.view().current().cluster().failure();
     if (failure.isPresent()) {
@@ -132,26 +135,34 @@ public final class CoreElectionEngine implements ElectionEngine {
 
   /** Puts the policy of replicas above the driver, and returns what starts it. */
   private static Runnable steer(
-      ElectionPlan plan, StartOptions options, Components parts, ReplicaList list) {
-    ReplicaPolicy policy =
-        new ReplicaPolicy(
-            new ReplicaSettings(
-                plan.self(),
-                sourceOf(list),
-                list.toString(),
-                list.staleness().toNanos(),
-                options.minimumFounders(),
-                options.replicaZone(),
-                GroupDriver.machineSettings(plan.settings(), options)));
+      ElectionPlan plan, StartOptions options, DefaultElection election, ReplicaList list) {
+    Components parts = election.parts();
+    Function<Member, ReplicaPolicy> policies =
+        self ->
+            new ReplicaPolicy(
+                new ReplicaSettings(
+                    self,
+                    sourceOf(list),
+                    list.toString(),
+                    list.staleness().toNanos(),
+                    options.minimumFounders(),
+                    options.replicaZone(),
+                    GroupDriver.machineSettings(plan.settings(), options)));
     ReplicaLookups lookups = new ReplicaLookups(parts, list);
     ReplicaDriver replica =
         new ReplicaDriver(
-            policy,
+            policies.apply(plan.self()),
             parts.host().environment(),
             new ReplicaDriver.Parts(
                 parts.driver(), parts.view(), parts.transport(), parts.log(), lookups));
     parts.driver().setSteering(replica);
     parts.monitor().setReplica(replica);
+    if (options.choosesAddress() && !list.isFixed()) {
+      lookups.setListener(
+          new ReplicaMover(
+                  election, replica, plan.seams().transport(), policies, list.staleness().toNanos())
+              ::onListed);
+    }
     return () -> {
       lookups.start();
       replica.start();

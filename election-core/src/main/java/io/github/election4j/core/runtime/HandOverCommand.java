@@ -17,17 +17,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** {@code Election.resign} and {@code transferTo}: asks for a hand-over, and waits. */
 final class HandOverCommand {
 
-  private final String self;
+  private final Supplier<String> self;
   private final GroupDriver driver;
   private final BlockingDriver blocking;
   private final PublishedView published;
 
   HandOverCommand(Components parts) {
-    self = parts.self();
+    self = parts::self;
     driver = parts.driver();
     blocking = parts.blocking();
     published = parts.view();
@@ -42,7 +43,7 @@ final class HandOverCommand {
       throws InterruptedException, TimeoutException {
     NodeView before = blocking.requireLeader();
     long term = before.term();
-    if (successor.equals(Optional.of(self))) {
+    if (successor.equals(Optional.of(self.get()))) {
       // A caller that repeats a transfer whose reply was lost finds it done.
       return before.leader().orElseThrow(blocking::endedException);
     }

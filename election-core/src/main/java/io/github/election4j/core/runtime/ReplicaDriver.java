@@ -60,12 +60,13 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
       MemberLog log,
       Supplier<CompletableFuture<List<Member>>> lookup) {}
 
-  private final ReplicaPolicy policy;
   private final Parts parts;
   private final GroupDriver driver;
   private final Platform platform;
   private final Scheduler scheduler;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+  private ReplicaPolicy policy;
 
   /** The view that the last review was queued for. */
   private NodeView reviewed;
@@ -74,6 +75,10 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   private boolean started;
   private boolean reviewQueued;
+  private boolean leaving;
+
+  /** Between {@link #move} and {@link #start} no process exists for the others. */
+  private boolean moving;
 
   /** When the earliest scheduled review is due. */
   private OptionalLong dueNanos = OptionalLong.empty();
@@ -98,7 +103,36 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   /** Takes the first review. Call it once the transport serves, because others will call back. */
   public void start() {
-    scheduler.schedule(0, () -> update(() -> started = true));
+    scheduler.schedule(0, () -> update(this::onStarted));
+  }
+
+  private void onStarted() {
+    started = true;
+    moving = false;
+  }
+
+  /**
+   * Ends this replica as a process at its address, unless it has a configuration or is closing. It
+   * goes on at the next {@link #start}. Safety: {@code fresh} counts the uptime and the bootstrap
+   * wait from then, and gets no answer that its predecessor has asked for. The result does not
+   * complete if the member has ended.
+   */
+  CompletableFuture<Boolean> move(NodeIdentity next, ReplicaPolicy fresh) {
+    CompletableFuture<Boolean> result = new CompletableFuture<>();
+    driver.inspect(
+        status -> {
+          boolean moved = !leaving && driver.move(next);
+          if (moved) {
+            policy = fresh;
+            started = false;
+            moving = true;
+            lookup.cancel(false);
+            lookup = new CompletableFuture<>();
+            driver.setUnconfirmed(false);
+          }
+          result.complete(moved);
+        });
+    return result;
   }
 
   @Override
@@ -132,6 +166,10 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   @Override
   public boolean intercept(
       PeerRequest request, RequestHandler.Answer answer, Supplier<NodeStatus> status) {
+    if (moving) {
+      answer.refuse("it is moving to another address");
+      return true;
+    }
     Optional<Inquiry> inquiry = Inquiry.decode(request);
     if (inquiry.isPresent()) {
       answer.reply(
@@ -168,6 +206,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   public CompletableFuture<?> leave() {
     driver.executeAsync(
         () -> {
+          leaving = true;
           policy.leave();
           started = true;
           queueReview();
@@ -193,6 +232,9 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   private void review(NodeStatus status) {
     reviewQueued = false;
+    if (!started) {
+      return;
+    }
     try {
       long now = platform.nanoTime();
       Decision decision = policy.review(status, driver.isAnyTaskRunning(), wallMillis(), now);
@@ -251,6 +293,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   }
 
   private void ask(Member peer, PeerRequest request) {
+    ReplicaPolicy asking = policy;
     parts
         .transport()
         .send(
@@ -261,7 +304,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
               @Override
               public void replied(Reply reply) {
                 if (reply instanceof PeerReply fromPeer) {
-                  update(() -> policy.onReply(peer, fromPeer, wallMillis(), platform.nanoTime()));
+                  update(() -> asking.onReply(peer, fromPeer, wallMillis(), platform.nanoTime()));
                 } else {
                   failed(new IOException("its reply is no report"));
                 }
@@ -270,7 +313,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
               @Override
               public void failed(IOException reason) {
                 parts.log().debug(() -> "No report from %s: %s".formatted(peer.address(), reason));
-                update(() -> policy.onInquiryFailed(peer, PeerTroubles.describe(reason)));
+                update(() -> asking.onInquiryFailed(peer, PeerTroubles.describe(reason)));
               }
             });
   }

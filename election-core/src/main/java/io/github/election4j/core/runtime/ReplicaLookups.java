@@ -10,6 +10,7 @@ import io.github.election4j.spi.ReplicaList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -26,9 +27,16 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
   /** The result of the latest request. The policy makes one at a time. */
   private volatile CompletableFuture<List<Member>> pending = new CompletableFuture<>();
 
+  private volatile Consumer<List<Member>> listener = listed -> {};
+
   ReplicaLookups(Components parts, ReplicaList list) {
     this.parts = parts;
     this.list = list;
+  }
+
+  /** {@code answers} gets each answer that the policy gets, and must not block. */
+  void setListener(Consumer<List<Member>> answers) {
+    listener = answers;
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The end of a driver does not fail.
@@ -86,7 +94,10 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
 
   private void lookUp(CompletableFuture<List<Member>> result) {
     try {
-      result.complete(list.members());
+      List<Member> listed = list.members();
+      if (result.complete(listed)) {
+        listener.accept(listed);
+      }
     } catch (Throwable failure) {
       // Other languages throw checked exceptions too, and no lookup would follow an unfinished one.
       result.completeExceptionally(failure);

@@ -17,18 +17,19 @@ import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 
 /** What a transport calls. Requests of peers go to the driver, those of operators to the API. */
 final class RequestRouter implements RequestHandler {
 
-  private final String self;
+  private final Supplier<String> self;
   private final BlockingDriver blocking;
   private final PeerHandler peers;
   private final AdminHandler admin;
 
   RequestRouter(DefaultElection election) {
     Components parts = election.parts();
-    self = parts.self();
+    self = parts::self;
     blocking = parts.blocking();
     peers = new PeerHandler(parts.driver(), parts.settings(), parts.monitor(), parts.log());
     admin = new AdminHandler(election);
@@ -64,7 +65,7 @@ final class RequestRouter implements RequestHandler {
       return answer.get();
     } catch (ExecutionException refused) {
       throw new RequestRefusedException(
-          "member '%s': %s".formatted(self, requireNonNull(refused.getCause()).getMessage()));
+          "member '%s': %s".formatted(self.get(), requireNonNull(refused.getCause()).getMessage()));
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
       throw new RequestRefusedException("the member is closing");

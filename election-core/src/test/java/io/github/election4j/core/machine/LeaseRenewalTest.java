@@ -44,7 +44,7 @@ class LeaseRenewalTest {
   private static NodeView renew(NodeView view, int minimumQuorum, Map<String, Long> sentNanos) {
     Confirmations leaseEnds =
         (peer, never) -> sentNanos.containsKey(peer) ? sentNanos.get(peer) + LENGTH : never;
-    return new LeaseRenewal("a", settings(minimumQuorum)).renew(view, leaseEnds, NOW);
+    return new LeaseRenewal(() -> "a", settings(minimumQuorum)).renew(view, leaseEnds, NOW);
   }
 
   @Test

@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -363,6 +364,38 @@ class ReplicaRulesTest {
     for (MachineDriver node : List.of(elected, active, MachineDriver.following(1, "a", "b"))) {
       NodeStatus before = node.status();
       node.step(new Input.Restarted(OTHER_IDENTITY));
+      assertEquals(before, node.status());
+    }
+  }
+
+  // ---- moving
+
+  private static Input moveTo(String address) {
+    return new Input.Moved(NodeIdentity.ofReplica(Member.of(address, address), 99, 1234));
+  }
+
+  @Test
+  @DisplayName("A move gives a new id, incarnation and identity, for which no old proposal counts")
+  void moves() {
+    MachineDriver c = replica("c", "a");
+    Configuration old = proposal(c, "a", "c");
+    c.step(moveTo("e"));
+    assertEquals("e", c.status().sender().id());
+    assertEquals(99, c.status().sender().incarnation());
+    assertEquals(OTHER_IDENTITY, c.status().sender().identity());
+
+    poll(c, "a", 0, old);
+    assertEquals(Configuration.NONE, c.configuration());
+  }
+
+  @Test
+  @DisplayName(
+      "A replica with a proposal or a cluster ignores a move, as does a member with a disk")
+  void ignoresAMove() {
+    MachineDriver proposer = replica("a", "b").propose();
+    for (MachineDriver node : List.of(proposer, bound(), MachineDriver.following(1, "a", "b"))) {
+      NodeStatus before = node.status();
+      node.step(moveTo("e"));
       assertEquals(before, node.status());
     }
   }

@@ -31,7 +31,12 @@ class EligibilityReportTest {
   private final ManualPlatform clock = new ManualPlatform();
   private final HealthCheck health =
       new HealthCheck(
-          A, 77, 1, clock, new PeerTable(), new LeaderSilence(1, () -> 100, clock.nanoTime()));
+          () -> A,
+          77,
+          1,
+          clock,
+          new PeerTable(),
+          new LeaderSilence(1, () -> 100, clock.nanoTime()));
 
   private static NodeView view(Optional<Leader> leader, Member... members) {
     return new NodeView(

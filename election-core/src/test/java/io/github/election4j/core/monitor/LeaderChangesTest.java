@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class LeaderChangesTest {
 
   private final LeaderSilence silence = new LeaderSilence(nanos(50), () -> nanos(3_000), 0);
-  private final LeaderChanges changes = new LeaderChanges("a", silence);
+  private final LeaderChanges changes = new LeaderChanges(() -> "a", silence);
 
   private static long nanos(long millis) {
     return TimeUnit.MILLISECONDS.toNanos(millis);

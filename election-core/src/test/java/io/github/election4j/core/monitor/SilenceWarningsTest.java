@@ -47,11 +47,11 @@ class SilenceWarningsTest {
   private final List<String> recoveries = new ArrayList<>();
   private final SilenceWarnings silence =
       new SilenceWarnings(
-          SELF,
+          () -> SELF,
           () -> LONG_NANOS,
           peers,
           leader,
-          new HealthCheck(SELF, 77, 1, clock, peers, leader),
+          new HealthCheck(() -> SELF, 77, 1, clock, peers, leader),
           (topic, message) -> warnings.add(message),
           (topic, message) -> recoveries.add(message));
 
