@@ -4,6 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
+import io.github.election4j.settings.ReplicaIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class Table {
   private final List<List<String>> rows = new ArrayList<>();
 
   public Table row(Object... cells) {
-    rows.add(Stream.of(cells).map(Object::toString).toList());
+    rows.add(Stream.of(cells).map(Object::toString).map(ReplicaIds::asAddresses).toList());
     return this;
   }
 
@@ -71,7 +72,7 @@ public final class Table {
 
   public static String fit(String line, int indent) {
     StringBuilder text = new StringBuilder();
-    String rest = line;
+    String rest = ReplicaIds.asAddresses(line);
     while (rest.length() > WIDTH && indent <= RIGHTMOST_INDENT) {
       int end = rest.lastIndexOf(' ', WIDTH);
       if (end <= indent) {

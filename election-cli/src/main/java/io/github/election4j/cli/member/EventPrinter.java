@@ -18,6 +18,7 @@ import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.supervision.Message;
+import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.settings.SettingValues;
 import java.time.Duration;
 import java.time.Instant;
@@ -208,6 +209,7 @@ final class EventPrinter implements ElectionListener {
     return suffix
         .map(end -> line.member() + end)
         .map(who -> Timestamps.timeOfDay(line.at()) + "  " + who + "  " + line.toSentence())
+        .map(ReplicaIds::asAddresses)
         .orElseGet(line::toJson);
   }
 }

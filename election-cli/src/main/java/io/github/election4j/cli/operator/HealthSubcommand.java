@@ -16,6 +16,7 @@ import io.github.election4j.cli.console.TlsOptions;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.ClusterReport.Query;
+import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.wire.ConfigurationId;
@@ -71,7 +72,7 @@ public final class HealthSubcommand extends Subcommand {
               ? checkAll(member, named, groups, required)
               : check(member, first, MemberAnswer::query, required);
     }
-    terminal.print(PlainText.line(verdict.text()));
+    terminal.print(PlainText.line(ReplicaIds.asAddresses(verdict.text())));
     return verdict.healthy() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 

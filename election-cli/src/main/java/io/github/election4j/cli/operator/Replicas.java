@@ -9,6 +9,7 @@ import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.UsageException;
+import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.transport.socket.SocketTransport;
@@ -130,9 +131,10 @@ final class Replicas {
   }
 
   private static ConfigurationMember withAddress(ConfigurationMember member) {
-    return member.address().isEmpty() && isAddress(member.id())
+    String address = ReplicaIds.asAddresses(member.id());
+    return member.address().isEmpty() && isAddress(address)
         ? new ConfigurationMember(
-            member.id(), member.id(), member.priority(), member.voter(), member.identity())
+            member.id(), address, member.priority(), member.voter(), member.identity())
         : member;
   }
 }

@@ -14,6 +14,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.Timestamps;
 import io.github.election4j.cli.console.TlsOptions;
 import io.github.election4j.cli.console.UsageException;
+import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.spi.PropertyValues;
 import java.time.Duration;
 import java.time.Instant;
@@ -127,14 +128,17 @@ public final class StatusSubcommand extends Subcommand {
         if (page) {
           String time = Timestamps.timeOfDay(now).substring(0, 8);
           if (!known.isEmpty()) {
-            changes.forEach(change -> latest.addFirst(time + "  " + change));
+            changes.forEach(
+                change -> latest.addFirst(time + "  " + ReplicaIds.asAddresses(change)));
           }
           latest.subList(Math.min(latest.size(), HEIGHT), latest.size()).clear();
           terminal.redraw(page(report, time, latest));
         } else if (json && !changes.isEmpty()) {
           terminal.print(report.toJson());
         } else {
-          changes.forEach(change -> terminal.print(Timestamps.text(now) + "  " + change));
+          changes.forEach(
+              change ->
+                  terminal.print(Timestamps.text(now) + "  " + ReplicaIds.asAddresses(change)));
         }
         known = seen;
         new CountDownLatch(1).await(every.toNanos(), TimeUnit.NANOSECONDS);

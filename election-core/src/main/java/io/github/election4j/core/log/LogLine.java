@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.log;
 
+import io.github.election4j.settings.ReplicaIds;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -44,6 +45,6 @@ record LogLine(
   }
 
   String format() {
-    return source.prefix() + text.get();
+    return ReplicaIds.asAddresses(source.prefix() + text.get());
   }
 }
