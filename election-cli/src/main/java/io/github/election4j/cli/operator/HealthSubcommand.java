@@ -191,7 +191,7 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /** {@code ELECTION_MEMBERS} may name several members, but a probe checks one. */
-  private static Member member(Arguments arguments) throws UsageException {
+  private static Member member(Arguments arguments) throws UsageException, InterruptedException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     if (replicas.isPresent()) {
       return Replicas.own(replicas.get(), arguments);

@@ -15,18 +15,27 @@ import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.StatusReply;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Finds the replicas that an operator's command names. The methods block for lookups. */
 final class Replicas {
 
   /** A liveness probe must not fail, and restart all replicas, because the name service hangs. */
   private static final Duration PROBE_LOOKUP_TIMEOUT = Duration.ofMillis(500);
+
+  private static final int CONNECT_TIMEOUT_MILLIS = 500;
 
   private Replicas() {}
 
@@ -54,9 +63,40 @@ final class Replicas {
   /** A name without addresses stands for itself, and is reported like any unreachable member. */
   static List<Member> lookUp(ReplicaList list) {
     try {
-      return list.members();
+      return inFamilyInUse(list);
     } catch (UncheckedIOException unresolved) {
       return List.of(ReplicaList.memberAt(list.toString()));
+    }
+  }
+
+  /** Replicas that were given IPv6 addresses listen on those of a name that has both families. */
+  private static List<Member> inFamilyInUse(ReplicaList list) {
+    List<Member> usual = list.members();
+    List<Member> ipv6 = list.preferringIpv6().members();
+    return !ipv6.equals(usual) && anyListens(ipv6) && !anyListens(usual) ? ipv6 : usual;
+  }
+
+  private static boolean anyListens(List<Member> members) {
+    List<CompletableFuture<Boolean>> attempts =
+        members.stream()
+            .map(
+                each ->
+                    CompletableFuture.supplyAsync(() -> listens(each), Thread::startVirtualThread))
+            .toList();
+    return attempts.stream().anyMatch(CompletableFuture::join);
+  }
+
+  private static boolean listens(Member member) {
+    String address = member.address();
+    int colon = address.lastIndexOf(':');
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      socket.connect(
+          new InetSocketAddress(
+              address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
+          CONNECT_TIMEOUT_MILLIS);
+      return true;
+    } catch (IOException unreachable) {
+      return false;
     }
   }
 
@@ -90,7 +130,8 @@ final class Replicas {
   }
 
   /** The replica that a probe checks: the one that the options name, or that of this machine. */
-  static Member own(ReplicaList list, Arguments arguments) throws UsageException {
+  static Member own(ReplicaList list, Arguments arguments)
+      throws UsageException, InterruptedException {
     if (arguments.has("replica-address")) {
       return named(list, List.of(), arguments, "replica-address");
     }
@@ -108,7 +149,7 @@ final class Replicas {
     try {
       List<Member> local = list.onThisMachine(listed);
       if (local.size() == 1) {
-        return local.getFirst();
+        return locate(local.getFirst(), list, arguments);
       }
       found = "%s has %d addresses of this machine".formatted(list, local.size());
     } catch (UncheckedIOException unresolved) {
@@ -116,6 +157,50 @@ final class Replicas {
     }
     throw new UsageException(
         "the replica to ask is unknown: %s; name it with --replica-address".formatted(found));
+  }
+
+  /**
+   * A replica may be at another address of this machine than the {@code likely} one: it has not
+   * moved to its listed address yet, or it has moved and the name no longer resolves.
+   */
+  private static Member locate(Member likely, ReplicaList list, Arguments arguments)
+      throws UsageException, InterruptedException {
+    if (!list.isDnsName() || ReplicaListRules.isLoopback(likely.address())) {
+      return likely;
+    }
+    List<Member> candidates =
+        Stream.concat(Stream.of(likely), atInterfaces(list)).distinct().toList();
+    if (candidates.size() == 1) {
+      return likely;
+    }
+    try (Client client = Client.of(candidates, arguments, 1, 5)) {
+      return firstAnswering(
+          arguments.has("groups")
+              ? client.to(ClusterOptions.groups(arguments).getFirst())
+              : client);
+    }
+  }
+
+  private static Stream<Member> atInterfaces(ReplicaList list) {
+    try {
+      return NetworkInterface.networkInterfaces()
+          .flatMap(NetworkInterface::inetAddresses)
+          .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
+          .map(each -> each.getHostAddress().replaceFirst("%.*", ""))
+          .map(host -> ReplicaList.memberAt(list.spell(host)));
+    } catch (SocketException unavailable) {
+      return Stream.empty();
+    }
+  }
+
+  /** The first member of the client that answers as itself; the very first if none does. */
+  static Member firstAnswering(Client client) throws InterruptedException {
+    for (Member candidate : client.members()) {
+      if (MemberAnswer.query(candidate, client).status().isPresent()) {
+        return candidate;
+      }
+    }
+    return client.members().getFirst();
   }
 
   /** Members hide addresses from other machines, but the id of a replica is usually its address. */

@@ -5,13 +5,19 @@
 package io.github.election4j.cli.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
+import io.github.election4j.cli.event.EventKind;
+import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
 import io.github.election4j.cli.testkit.Golden;
+import io.github.election4j.spi.ReplicaList;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,17 +53,23 @@ class ReplicaNamesProcessTest {
             "127.255.0.1 proxy",
             "127.0.0.1 east",
             "127.0.0.2 east",
-            "127.0.0.3 west"));
+            "127.0.0.3 west",
+            "127.0.0.2 both",
+            "::1 both"));
   }
 
-  private Result election(String javaOptions, String line) throws Exception {
+  private ElectionImage start(String javaOptions, String line) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(ElectionImage.words(List.of(line.split(" "))));
     builder
         .environment()
         .put(
             "ELECTION_JAVA_OPTIONS",
             "-Djdk.net.hosts.file=%s %s".formatted(folder.resolve("hosts"), javaOptions));
-    try (ElectionImage command = ElectionImage.start(builder)) {
+    return ElectionImage.start(builder);
+  }
+
+  private Result election(String javaOptions, String line) throws Exception {
+    try (ElectionImage command = start(javaOptions, line)) {
       return command.awaitEnd();
     }
   }
@@ -134,5 +147,40 @@ class ReplicaNamesProcessTest {
         "a raised staleness", raised.messages().getFirst().replaceFirst(".*?WARNING ", ""));
     assertEquals("0ms", staleness(kept));
     assertTrue(kept.messages().isEmpty(), kept::toString);
+  }
+
+  @Test
+  @EnabledIf(value = "hasIpv6", disabledReason = "needs the address ::1")
+  @DisplayName(
+      "uses the IPv6 addresses of a name with both families if its own is one, and shows it")
+  void dualStack() throws Exception {
+    int port = LoopbackPorts.find(1).getFirst();
+    String list = "--replicas both:" + port;
+    String address = "[0:0:0:0:0:0:0:1]:" + port;
+    String id = ReplicaList.memberAt(address).id();
+    try (ElectionImage replica =
+        start("", "run --json --replica-address ::1 --replica-staleness 1s " + list)) {
+      replica.awaitLine(
+          line ->
+              EventLine.fromJson(line).kind() == EventKind.LEADERSHIP_GAINED && line.contains(id));
+
+      for (String line :
+          List.of("health --ready --replica-address ::1", "status", "members list")) {
+        Result result = election("", line + " --timeout 15s " + list);
+        assertEquals(0, result.status(), result::toString);
+        assertTrue(result.output().toString().contains(address), result::toString);
+        assertFalse(result.output().toString().contains(id), result::toString);
+      }
+      assertTrue(
+          election("", "status --json --timeout 15s " + list).output().toString().contains(id));
+
+      ElectionImage.signal("TERM", replica.process().pid());
+      String log = replica.awaitEnd().messages().toString();
+      assertTrue(log.contains("member=" + address) && !log.contains(id), log);
+    }
+  }
+
+  static boolean hasIpv6() throws IOException {
+    return NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
   }
 }

@@ -20,6 +20,7 @@ import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Loopback;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.Configuration;
@@ -34,7 +35,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -191,6 +194,68 @@ class ReplicasTest {
     running.addAll(Election.startAll(groups));
     assertEquals(2, running.stream().map(one -> one.status().memberId()).distinct().count());
     Await.until("both are led", () -> election("status --all --group g0 --group g7") == 0);
+  }
+
+  /**
+   * A replica that starts at {@code first}, and whose list has {@link #addresses} once published.
+   */
+  private ElectionBuilder listedLater(String first, CompletableFuture<?> published) {
+    return Election.builder()
+        .replicas(() -> published.isDone() ? addresses : List.of(first))
+        .replicaStaleness(Duration.ZERO)
+        .minimumFounders(2)
+        .timing(Timing.SHARED)
+        .rehearse(false);
+  }
+
+  @Test
+  @DisplayName(
+      "find all groups of a process that was first on another network at its listed address")
+  void secondNetwork() throws Exception {
+    list(3);
+    start(2);
+    running.add(replica().group("other").start());
+    running.add(replica().group("other").start());
+    String first = Loopback.freeAddress();
+    CompletableFuture<Void> published = new CompletableFuture<>();
+    running.add(listedLater(first, published).transport("socket").start());
+    running.add(listedLater(first, published).transport("socket").group("other").start());
+    List<Member> candidates =
+        Stream.of(addresses.getLast(), first).map(ReplicaList::memberAt).toList();
+    try (Client probe =
+        new Client(
+            candidates,
+            Optional.empty(),
+            "default",
+            true,
+            new Connections(Optional.empty()),
+            TIMEOUT)) {
+      assertEquals(first, Replicas.firstAnswering(probe).address());
+    }
+
+    published.complete(null);
+
+    Await.until(
+        "all vote",
+        () -> election("status --all --group default --group other") == 0,
+        this::printed);
+    assertEquals(
+        0, election("health --ready --replica-address " + addresses.getLast()), this::printed);
+  }
+
+  @Test
+  @DisplayName("find a replica that has moved while it listens on one port for any address")
+  void boundElsewhere() {
+    list(1);
+    List<String> first = List.of(Loopback.freeAddress());
+    AtomicBoolean started = new AtomicBoolean();
+    running.add(
+        replica()
+            .replicas(() -> started.getAndSet(true) ? addresses : first)
+            .transport(SocketTransport.builder().bind(list).build())
+            .start());
+
+    Await.until("it leads", () -> election("health --ready") == 0, this::printed);
   }
 
   @Test
