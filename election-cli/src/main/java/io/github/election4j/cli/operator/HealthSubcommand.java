@@ -17,6 +17,7 @@ import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.ClusterReport.Query;
 import io.github.election4j.report.StatusFlags;
+import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.wire.ConfigurationId;
@@ -74,7 +75,7 @@ public final class HealthSubcommand extends Subcommand {
               ? checkAll(member, named, groups, required)
               : check(member, first, MemberAnswer::query, required);
     }
-    terminal.print(PlainText.line(verdict.text()));
+    terminal.print(PlainText.line(ReplicaIds.asAddresses(verdict.text())));
     return verdict.healthy() ? EXIT_DONE : EXIT_NOT_DONE;
   }
 
@@ -222,7 +223,7 @@ public final class HealthSubcommand extends Subcommand {
   }
 
   /** {@code ELECTION_MEMBERS} may name several members, but a probe checks one. */
-  private static Member member(Arguments arguments) throws UsageException {
+  private static Member member(Arguments arguments) throws UsageException, InterruptedException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     if (replicas.isPresent()) {
       return Replicas.own(replicas.get(), arguments);

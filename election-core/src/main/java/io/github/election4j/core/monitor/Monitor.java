@@ -31,6 +31,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.Caution;
+import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
@@ -81,7 +82,7 @@ public final class Monitor implements GroupListener {
   /** The gauge of {@link #isStalled}. Only a replica has it, and programs rely on that. */
   private static final String STALLED = "replica-stalled";
 
-  private final Member self;
+  private volatile Member self;
   private final String group;
   private final Clock clock;
   private final MemberLog log;
@@ -128,15 +129,15 @@ public final class Monitor implements GroupListener {
             settings.timing().heartbeatInterval().toNanos(),
             thresholds::longLeaderSilenceNanos,
             clock.nanoTime());
-    leaderChanges = new LeaderChanges(self.id(), leaderSilence);
+    leaderChanges = new LeaderChanges(() -> self().id(), leaderSilence);
     metrics = new Metrics(clock);
     latency = new LatencyWarnings(machineSettings, clock::nanoTime, this::warn);
     health =
         new HealthCheck(
-            self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
+            this::self, sources.identity(), settings.minimumQuorum(), clock, peers, leaderSilence);
     silenceWarnings =
         new SilenceWarnings(
-            self,
+            this::self,
             thresholds::longSilenceNanos,
             peers,
             leaderSilence,
@@ -182,6 +183,11 @@ public final class Monitor implements GroupListener {
   }
 
   // ---- for readers
+
+  /** This member now. A replica may move to another address. */
+  public Member self() {
+    return self;
+  }
 
   public ElectionStatus status() {
     NodeView view = sources.view().current();
@@ -235,7 +241,9 @@ public final class Monitor implements GroupListener {
   }
 
   public ElectionHealth health() {
-    return HealthCheck.withTasks(health.health(sources.view().current()), tasks.get());
+    ElectionHealth found =
+        HealthCheck.withTasks(health.health(sources.view().current()), tasks.get());
+    return new ElectionHealth(found.condition(), ReplicaIds.asAddresses(found.detail()));
   }
 
   /**
@@ -250,7 +258,7 @@ public final class Monitor implements GroupListener {
 
   /** Why no leader is known, or why the known leader does not reach this member. */
   public String describe() {
-    return health.describe(sources.view().current());
+    return ReplicaIds.asAddresses(health.describe(sources.view().current()));
   }
 
   /** Empty if the transport throws, because a status must never fail. */
@@ -285,6 +293,12 @@ public final class Monitor implements GroupListener {
       case Effect.ReplyRefused refused -> metrics.onReplyRefused(refused.refusal());
       default -> {}
     }
+  }
+
+  @Override
+  public void onMoved(Member moved) {
+    self = moved;
+    log.setMember(moved.id());
   }
 
   @Override

@@ -45,12 +45,10 @@ final class AdminHandler {
 
   private final DefaultElection election;
   private final Components parts;
-  private final String self;
 
   AdminHandler(DefaultElection election) {
     this.election = election;
     parts = election.parts();
-    self = parts.self();
   }
 
   void receive(ControlRequest request, Origin origin, Answer answer) {
@@ -78,7 +76,7 @@ final class AdminHandler {
     boolean showAddresses = origin.loopback() || isOperator(origin);
     StatusFlags flags = new StatusFlags(parts.monitor().isStalled());
     return new StatusReply(
-        new Sender(self, flags.encode(), ConfigurationMember.UNKNOWN_IDENTITY),
+        new Sender(parts.self(), flags.encode(), ConfigurationMember.UNKNOWN_IDENTITY),
         MemberRole.valueOf(view.role().name()),
         view.term(),
         view.leader().map(Leader::id),
@@ -103,7 +101,7 @@ final class AdminHandler {
     }
     ElectionStatus status = election.status();
     return new PeersReply(
-        self,
+        parts.self(),
         status.diagnosis().map(AdminHandler::clip),
         status.peers().stream().map(AdminHandler::report).toList(),
         ownReport().encode());
@@ -160,7 +158,7 @@ final class AdminHandler {
     if (!isAllowed(origin)) {
       String detail =
           "member '%s' accepts admin commands %s; this one came from %s"
-              .formatted(self, describeAllowed(), origin.address());
+              .formatted(parts.self(), describeAllowed(), origin.address());
       parts
           .log()
           .warning(
@@ -196,7 +194,7 @@ final class AdminHandler {
             leads(election.transferTo(transfer.successor(), timeout));
         case ControlRequest.ResetRequest ignored -> {
           election.reset();
-          yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(self));
+          yield reply(Outcome.DONE, "member '%s' waits for an election".formatted(parts.self()));
         }
         case ControlRequest.UpdateMembersRequest update -> {
           election
