@@ -153,12 +153,17 @@ final class Search {
         : "";
   }
 
-  /** Whether the cluster is full, or this replica has heard no leader for the bootstrap wait. */
+  /**
+   * Whether the cluster is full, or this replica has heard no leader for the bootstrap wait. One
+   * that its own list does not name is set up wrongly, and must not replace pods that work.
+   */
   boolean isStalled(Review review) {
+    boolean waitedInVain =
+        book.self().isListed()
+            && review.nowNanos - state.leaderSinceNanos()
+                > settings.bootstrapWaitNanos() + STALL_MARGIN_NANOS;
     return review.status.leader().isEmpty()
-        && (review.nowNanos - state.leaderSinceNanos()
-                > settings.bootstrapWaitNanos() + STALL_MARGIN_NANOS
-            || clusters.leader(review).filter(Search::isFull).isPresent());
+        && (waitedInVain || clusters.leader(review).filter(Search::isFull).isPresent());
   }
 
   private static boolean isFull(Address leader) {

@@ -200,6 +200,10 @@ class ReplicaPolicyTest extends PlayedReplicas {
   @DisplayName(
       "is stalled after the bootstrap wait without a leader, and at once by a full cluster")
   void stalls() {
+    listed = "b";
+    search(30);
+    assertFalse(stalled);
+    pass(1, time -> following('b', "abc"));
     listed = "ab";
     search(15);
     assertFalse(stalled);
