@@ -181,6 +181,6 @@ class ReplicaNamesProcessTest {
   }
 
   static boolean hasIpv6() throws IOException {
-    return NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null;
+    return NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null;
   }
 }
