@@ -38,7 +38,7 @@ public record Inquiry(
     /** The leader's list has omitted the callee for the staleness. */
     UNLISTED(1),
 
-    /** A member has crashed at the callee's address, which the leader's list has not dropped. */
+    /** A member has ended at the callee's address, and the leader cannot look its list up. */
     VACANCY(2);
 
     private final long code;

@@ -15,6 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a replica does while it leads: it keeps the members, and resigns if it is not eligible. */
 final class LeaderPolicy {
@@ -30,11 +33,13 @@ final class LeaderPolicy {
   private final ReplicaState state;
   private final Inquiries inquiries;
   private final AddressBook book;
+  private final Lookups lookups;
   private final MemberChoice members;
   private final OutageCautions outages;
 
   /**
-   * When the member at each address was last seen as crashed, until the address has a member again.
+   * When the member at each address was last seen as closing or crashed, until the address has a
+   * member again.
    */
   private final Map<Member, Long> vacancies = new LinkedHashMap<>();
 
@@ -45,7 +50,9 @@ final class LeaderPolicy {
       ReplicaSettings settings,
       ReplicaState state,
       AddressBook book,
+      Lookups lookups,
       Inquiries inquiries) {
+    this.lookups = lookups;
     this.term = term;
     this.settings = settings;
     this.state = state;
@@ -59,15 +66,17 @@ final class LeaderPolicy {
     return term;
   }
 
-  /** Returns the delay until the next review. */
-  long review(Review review, boolean mustResign) {
+  /**
+   * Returns the delay until the next review. It asks the {@code wrongClocks} until they are right.
+   */
+  long review(Review review, boolean mustResign, List<Address> wrongClocks) {
     NodeStatus status = review.status;
     NodeStatus.Leading leading = status.leading().orElseThrow();
     List<ConfigurationMember> wanted = members.choose(status, state.isLeaving(), review.nowNanos);
     List<Address> crashed = members.crashedMembers(status, review.nowNanos);
     List<Address> unlisted = members.unlistedMembers(status);
-    updateVacancies(crashed, review);
-    inquiries.askAsLeader(notices(unlisted, status), review);
+    updateVacancies(wanted, crashed, review);
+    inquiries.askAsLeader(notices(unlisted, wrongClocks, status), review);
     cautions =
         new ArrayList<>(
             state.isLeaving() ? List.of() : outages.find(wanted, crashed, review.nowNanos));
@@ -87,7 +96,8 @@ final class LeaderPolicy {
         : Lookups.INTERVAL_NANOS;
   }
 
-  private void updateVacancies(List<Address> crashed, Review review) {
+  private void updateVacancies(
+      List<ConfigurationMember> wanted, List<Address> crashed, Review review) {
     Configuration current = review.status.configuration();
     vacancies
         .entrySet()
@@ -95,24 +105,33 @@ final class LeaderPolicy {
             each ->
                 current.names(each.getKey().id())
                     || review.nowNanos - each.getValue() > MAX_VACANCY_NANOS);
-    crashed.forEach(address -> vacancies.put(address.member, review.nowNanos));
-    vacancies
-        .keySet()
-        .removeIf(member -> book.latestLookup().isPresent() && !book.of(member).isInLatestList());
+    Set<String> staying = wanted.stream().map(ConfigurationMember::id).collect(Collectors.toSet());
+    Stream.concat(
+            crashed.stream(),
+            current.members().stream().filter(each -> !staying.contains(each.id())).map(book::of))
+        .forEach(address -> vacancies.put(address.member, review.nowNanos));
+    if (book.latestLookup().isPresent() && lookups.failure().isEmpty()) {
+      vacancies.keySet().removeIf(member -> !book.of(member).isInLatestList());
+    }
   }
 
   /**
    * The addresses that this leader asks although they are members or unlisted, and what it tells
    * them.
    */
-  private Map<Address, Inquiry.Notice> notices(List<Address> unlisted, NodeStatus status) {
+  private Map<Address, Inquiry.Notice> notices(
+      List<Address> unlisted, List<Address> wrongClocks, NodeStatus status) {
     Map<Address, Inquiry.Notice> notices = new HashMap<>();
+    wrongClocks.forEach(address -> notices.put(address, Inquiry.Notice.NONE));
     if (status.leading().orElseThrow().active()) {
       members
           .unreportedMembers(status)
           .forEach(address -> notices.put(address, Inquiry.Notice.NONE));
     }
-    vacancies.keySet().forEach(member -> notices.put(book.of(member), Inquiry.Notice.VACANCY));
+    // While this list works, a process without one is more likely the first of a new application.
+    if (lookups.failure().isPresent()) {
+      vacancies.keySet().forEach(member -> notices.put(book.of(member), Inquiry.Notice.VACANCY));
+    }
     unlisted.forEach(address -> notices.put(address, Inquiry.Notice.UNLISTED));
     return notices;
   }
@@ -125,11 +144,17 @@ final class LeaderPolicy {
   private boolean isNeeded(List<ConfigurationMember> wanted, Review review) {
     NodeStatus status = review.status;
     boolean othersChange = !others(wanted).equals(others(status.configuration().members()));
-    boolean early =
-        review.nowNanos - state.leadsIneligibleSinceNanos() < status.timing().maxElectionNanos();
-    return status.leading().orElseThrow().active()
-        ? early && (othersChange || members.awaitsReply(status, review.nowNanos))
-        : early || (status.caretakerWanted() && !state.isLeaving()) || othersChange;
+    long ledNanos = review.nowNanos - state.leadsIneligibleSinceNanos();
+    boolean early = ledNanos < status.timing().maxElectionNanos();
+    boolean awaitsReply = members.awaitsReply(status, review.nowNanos);
+    if (status.leading().orElseThrow().active()) {
+      return early && (othersChange || awaitsReply);
+    }
+    // With stretched times, a leader that leaves would use up the time for which its vote is kept.
+    return othersChange
+        || (state.isLeaving()
+            ? ledNanos < settings.machine().timing().maxElectionNanos() || (early && awaitsReply)
+            : early || status.caretakerWanted());
   }
 
   private List<ConfigurationMember> others(List<ConfigurationMember> all) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -47,6 +48,9 @@ final class MemberChoice {
 
   private ConfigurationId configuration = ConfigurationId.NONE;
   private long configuredNanos;
+
+  /** The number of other voters when this leader began to leave. */
+  private OptionalInt otherVotersAtClose = OptionalInt.empty();
 
   /** The candidates among which no move was found. The search is too costly for each review. */
   private List<VoterChoice.Candidate> withoutMove = List.of();
@@ -89,6 +93,9 @@ final class MemberChoice {
       configuration = current.id();
       configuredNanos = nowNanos;
       withoutMove = List.of();
+    }
+    if (leaving && otherVotersAtClose.isEmpty()) {
+      otherVotersAtClose = OptionalInt.of(current.voterCount() - 1);
     }
     List<Candidate> staying = new ArrayList<>();
     Departing voters = new Departing(new ArrayList<>(), new ArrayList<>());
@@ -147,8 +154,9 @@ final class MemberChoice {
     if (leaving && available > 0) {
       // This leader may be killed at any moment, and the others must then have the majority that a
       // crash would have left them. So it only replaces voters, or makes one if there is no other.
-      count = Math.max(1, stayingVoters + departing.closing.size());
+      count = Math.max(1, otherVotersAtClose.orElseThrow());
       stillNeeded = departing.closing;
+      kept = List.of();
     } else if (!departing.closing.isEmpty()
         && staying.stream().allMatch(each -> each.responsive || !each.member.voter())) {
       // A closing voter goes before an observer gets its vote. The observer may be closing too, and

@@ -191,12 +191,8 @@ public final class ReplicaPolicy {
     if (status.leading().isPresent()) {
       LeaderPolicy leader = leaderPolicyFor(status.term());
       lookups.lookUpEvery(Lookups.INTERVAL_NANOS, review);
-      delayNanos = OptionalLong.of(leader.review(review, restarts.isPending()));
+      delayNanos = OptionalLong.of(leader.review(review, restarts.isPending(), wrongClocks));
       cautions.addAll(leader.cautions());
-      // Asked again, so that the caution ends when a clock is corrected.
-      inquiries.ask(
-          wrongClocks.stream().filter(each -> each.freshReport(nowNanos).isEmpty()).toList(),
-          review);
     } else if (isSettledFollower(review)) {
       lookups.pause();
     } else {
@@ -219,7 +215,7 @@ public final class ReplicaPolicy {
 
   private LeaderPolicy leaderPolicyFor(long term) {
     if (leaderPolicy.filter(policy -> policy.term() == term).isEmpty()) {
-      leaderPolicy = Optional.of(new LeaderPolicy(term, settings, state, book, inquiries));
+      leaderPolicy = Optional.of(new LeaderPolicy(term, settings, state, book, lookups, inquiries));
     }
     return leaderPolicy.orElseThrow();
   }
@@ -253,15 +249,25 @@ public final class ReplicaPolicy {
   /** An ineligible voter campaigns while a caller is eligible, or wants to join or to leave. */
   private void updateCaretaker(Review review) {
     NodeStatus status = review.status;
+    List<Inquiry> calls =
+        book.others().flatMap(address -> address.freshInquiry(review.nowNanos).stream()).toList();
     boolean called =
-        book.others()
-            .flatMap(address -> address.freshInquiry(review.nowNanos).stream())
-            .anyMatch(
-                inquiry -> inquiry.eligible() || inquiry.wantsChangeOf(status.configuration()));
+        calls.stream()
+            .anyMatch(call -> call.eligible() || call.wantsChangeOf(status.configuration()));
+    // A voter that closes keeps its vote for one failover only, so there is no time to wait.
+    boolean urgent =
+        !state.isLeaving()
+            && state.isLeaderlessFor(0, review.nowNanos)
+            && calls.stream()
+                .anyMatch(
+                    call ->
+                        !call.wantsMembership()
+                            && status.configuration().isVoter(call.caller().id()));
     boolean wanted =
         !status.eligible()
             && called
             && (state.isLeaderlessForLong(review)
+                || urgent
                 || (status.caretakerWanted() && status.leading().isPresent()));
     if (wanted != status.caretakerWanted()) {
       review.submit(new Input.CaretakerWanted(wanted));

@@ -104,11 +104,25 @@ final class UnconfirmedJoin {
     boolean refuted =
         unconfirmed
             && (clusters.isAnyShown()
+                || (review.nowNanos != withoutListNanos && canNobodyConfirm(review))
                 || review.nowNanos - withoutListNanos > 2 * settings.bootstrapWaitNanos());
     return refuted
         ? Optional.of(
             "it had joined while %s could not be looked up, and that does not show the cluster to be this application's"
                 .formatted(settings.listName()))
         : Optional.empty();
+  }
+
+  /** Whether every other member has been replaced, or is unconfirmed too. */
+  private boolean canNobodyConfirm(Review review) {
+    return review.status.configuration().members().stream()
+        .filter(member -> !member.id().equals(settings.self().id()))
+        .allMatch(
+            member ->
+                book.of(member)
+                    .freshReport(review.nowNanos)
+                    .filter(
+                        report -> report.isUnconfirmed() || report.identity() != member.identity())
+                    .isPresent());
   }
 }

@@ -73,6 +73,9 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   private CompletableFuture<List<Member>> lookup = new CompletableFuture<>();
 
+  /** Only the result of a lookup that began at this count is taken. */
+  private long abandonedLookups;
+
   private boolean started;
   private boolean reviewQueued;
   private boolean leaving;
@@ -126,8 +129,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
             policy = fresh;
             started = false;
             moving = true;
-            lookup.cancel(false);
-            lookup = new CompletableFuture<>();
+            abandonLookup();
             driver.setUnconfirmed(false);
           }
           result.complete(moved);
@@ -271,18 +273,23 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
   private void lookUp() {
-    lookup.cancel(false);
-    CompletableFuture<List<Member>> next = parts.lookup().get();
-    lookup = next;
-    next.whenComplete(
+    abandonLookup();
+    long number = abandonedLookups;
+    lookup = parts.lookup().get();
+    lookup.whenComplete(
         (listed, failure) ->
             // The lookup's thread has run code of the application, and must take no step.
-            scheduler.schedule(0, () -> update(() -> onLookup(next, listed, failure))));
+            scheduler.schedule(0, () -> update(() -> onLookup(number, listed, failure))));
   }
 
   /** Safety: the policy would take the answer of an earlier lookup for a later one's. */
-  private void onLookup(CompletableFuture<?> ended, List<Member> listed, Throwable failure) {
-    if (!ended.equals(lookup)) {
+  private void abandonLookup() {
+    abandonedLookups++;
+    lookup.cancel(false);
+  }
+
+  private void onLookup(long number, List<Member> listed, Throwable failure) {
+    if (number != abandonedLookups) {
       return;
     }
     if (failure == null) {

@@ -57,6 +57,30 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
+  @DisplayName("that leaves as the leader replaces a voter that crashes meanwhile")
+  void replacesCrashedVoter() {
+    listed = "abcd";
+    policy.leave();
+    pass(5, time -> leading("abcD", "bd", time));
+    assertEquals("bd", wanted());
+    pass(1, time -> leading("abD", "bd", time));
+    assertEquals("bd", wanted());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "abc, false"})
+  @DisplayName("that leads invites a process at a former member's address only while lookups fail")
+  void invites(String list, boolean invites) {
+    listed = list;
+    member('c', Report.State.LEAVING, 0);
+    pass(1, time -> leading("abc", "bc", time));
+    reports.remove('c');
+    pass(5, time -> leading("aB", "b", time));
+    assertEquals(invites, sentTo('c').getLast().notice() == Inquiry.Notice.VACANCY);
+    assertTrue(sentTo('c').size() <= 15, () -> sentTo('c').size() + " inquiries");
+  }
+
+  @Test
   @DisplayName("that leads removes a closing voter before it gives an observer the vote")
   void removesClosingVoterFirst() {
     listed = "abcd";
@@ -143,7 +167,7 @@ class OutagesTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({"'', VACANCY, true", "'', NONE, false", "ay, VACANCY, false"})
-  @DisplayName("joins without its list only in the place of a crashed member, and only ineligible")
+  @DisplayName("joins without its list only in the place of a former member, and only ineligible")
   void joinsUnconfirmed(String list, Inquiry.Notice notice, boolean joins) {
     listed = list;
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));

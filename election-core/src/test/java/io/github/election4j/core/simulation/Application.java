@@ -34,7 +34,7 @@ final class Application {
   private final Map<Long, Integer> founders;
 
   private Consumer<Pod> onFirstCandidate = pod -> {};
-  private Runnable onMembersChanged = () -> {};
+  private Consumer<Configuration> onMembersChanged = members -> {};
   private long activeTerm;
   private long activeOrigin;
 
@@ -61,7 +61,7 @@ final class Application {
   }
 
   /** Tells a listener, in place of the one before, of each configuration that a leader writes. */
-  void whenMembersChange(Runnable listener) {
+  void whenMembersChange(Consumer<Configuration> listener) {
     onMembersChanged = listener;
   }
 
@@ -146,7 +146,7 @@ final class Application {
       onFirstCandidate.accept(pod);
     }
     if (event instanceof ElectionEvent.MembersChanged && pod.isLeader()) {
-      onMembersChanged.run();
+      onMembersChanged.accept(members);
     }
     if (event instanceof ElectionEvent.TaskOverrun) {
       // Such a leader releases nothing, so the next one is elected as after a crash.

@@ -88,6 +88,10 @@ final class Drills {
     if (random.nextBoolean()) {
       stretchTimes();
     }
+    if (!killed && random.nextInt(3) == 0) {
+      stopBesideIneligible();
+      return;
+    }
     Pod leader = application.leader().orElseThrow();
     Configuration before = leader.configuration();
     List<Pod> stopped =
@@ -97,13 +101,14 @@ final class Drills {
             .toList();
     boolean survives =
         killed ? hasQuorumWithout(stopped, before) : stopped.size() < before.members().size();
+    boolean atChange = killed && random.nextBoolean();
     long killNanos =
-        random.nextLong(random.nextBoolean() ? 30 * MILLISECOND : plan.maxTaskEndNanos());
-    for (Pod pod : stopped) {
-      pod.terminate(killed ? killNanos : plan.closeNanos() + SECOND, failoverNanos());
-    }
-    if (killed && random.nextBoolean()) {
-      killAtChange(stopped, random.nextInt(1, 4));
+        killed && !atChange
+            ? random.nextLong(random.nextBoolean() ? 30 * MILLISECOND : plan.maxTaskEndNanos())
+            : plan.closeNanos() + SECOND;
+    stopped.forEach(pod -> pod.terminate(killNanos, failoverNanos()));
+    if (atChange) {
+      killAtChange(stopped, before.voterCount());
     }
     if (survives) {
       awaitLeaderOf(before, stopped, plan.closeNanos());
@@ -114,19 +119,41 @@ final class Drills {
    * A change of members takes milliseconds, so a kill at a random time would seldom come between
    * two.
    */
-  private void killAtChange(List<Pod> closing, int number) {
-    Runnable kill =
-        () ->
-            closing.stream()
-                .filter(pod -> pod.process().isPresent())
-                .forEach(pod -> pod.lose(false, failoverNanos()));
-    int[] changes = {0};
+  private void killAtChange(List<Pod> closing, int voters) {
     application.whenMembersChange(
-        () -> {
-          if (++changes[0] == number) {
-            timeline.after(0, kill);
+        members -> {
+          if (members.voterCount() != voters && random.nextInt(3) != 0) {
+            timeline.after(
+                0,
+                () ->
+                    closing.stream()
+                        .filter(pod -> pod.process().isPresent())
+                        .forEach(pod -> pod.lose(false, failoverNanos())));
           }
         });
+  }
+
+  /** The others must elect a caretaker, with the vote of the leader that closes. */
+  private void stopBesideIneligible() {
+    Pod leader = application.leader().orElseThrow();
+    Configuration before = leader.configuration();
+    List<ReplicaHosts.Replica> others =
+        pods.all().stream()
+            .filter(pod -> !pod.equals(leader))
+            .flatMap(pod -> pod.process().stream())
+            .toList();
+    int count = pods.all().size();
+    others.forEach(process -> process.setEligible(false));
+    timeline.runUntil(timeline.now() + SECOND);
+    pods.scale(count - 1);
+    leader.terminate(plan.closeNanos() + SECOND, failoverNanos());
+    await(
+        () -> leader.process().isEmpty(),
+        plan.closeNanos() + 2 * SECOND,
+        Invariant.MEMBERS_IN_TIME);
+    others.forEach(process -> process.setEligible(true));
+    awaitLeaderOf(before, List.of(), 0);
+    pods.scale(count);
   }
 
   private void stretchTimes() {

@@ -105,7 +105,7 @@ final class PlatformFaults {
       case SWAP_ADDRESSES -> swapAddresses(target, nanos);
       case TAKE_OVER_ADDRESS -> {
         pod.lose(false, 0);
-        otherThan(target).list.breakFor(nanos);
+        applications.forEach(application -> application.list.breakFor(nanos));
         timeline.after(MILLISECOND, () -> otherThan(target).pods.addAt(pod.host));
       }
       case SCALE_TO_ZERO -> {

@@ -94,7 +94,9 @@ public record ReplicaPlan(
     /** Lets the pods of two applications take each other's addresses, twice. */
     SWAP_ADDRESSES,
 
-    /** A pod is killed, and one of the other application, whose list is down, gets its address. */
+    /**
+     * A pod is killed, and while all lists are down, one of the other application gets its address.
+     */
     TAKE_OVER_ADDRESS,
 
     SCALE_TO_ZERO,
