@@ -126,8 +126,9 @@ class ReplicasTest {
   void led() throws Exception {
     list(4);
     start(4);
-    String leader = SocketTransport.findLeader("default", list, TIMEOUT).address();
+    // A first leader may be replaced while four members start in one process.
     Await.until("all vote", () -> election("status --all") == 0);
+    String leader = SocketTransport.findLeader("default", list, TIMEOUT).address();
     assertTrue(printed().startsWith("ADDRESS ROLE "), this::printed);
     assertPrinted(leader + " leads ");
     assertPrinted(" 3 of 3 ");

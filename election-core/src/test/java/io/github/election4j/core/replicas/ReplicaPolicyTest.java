@@ -160,10 +160,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
                             new ReportDetails(
                                 0, 0, wallMillis() + hours * hourMillis, false, false, 0))));
     search(1);
-    assertEquals(
-        wallMillis() + median * hourMillis,
-        policy.firstTermMillis(cluster(founders), wallMillis(), now),
-        1);
+    long offsetMillis = policy.firstTermMillis(cluster(founders), wallMillis(), now) - wallMillis();
+    assertTrue(Math.abs(offsetMillis - median * hourMillis) <= 1, offsetMillis + " ms");
     assertEquals(
         List.of(Caution.Kind.CLOCKS_DIFFER), cautions.stream().map(Caution::kind).toList());
   }

@@ -7,6 +7,7 @@ package io.github.election4j.core.simulation;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.simulation.Pods.Pod;
 import io.github.election4j.core.simulation.ReplicaHosts.Replica;
@@ -34,7 +35,7 @@ final class Application {
   private final Map<Long, Integer> founders;
 
   private Consumer<Pod> onFirstCandidate = pod -> {};
-  private Consumer<Configuration> onMembersChanged = members -> {};
+  private Consumer<List<Member>> onMembersChanged = members -> {};
   private long activeTerm;
   private long activeOrigin;
 
@@ -61,7 +62,7 @@ final class Application {
   }
 
   /** Tells a listener, in place of the one before, of each configuration that a leader writes. */
-  void whenMembersChange(Consumer<Configuration> listener) {
+  void whenMembersChange(Consumer<List<Member>> listener) {
     onMembersChanged = listener;
   }
 
@@ -145,8 +146,8 @@ final class Application {
                   .isPresent();
       onFirstCandidate.accept(pod);
     }
-    if (event instanceof ElectionEvent.MembersChanged && pod.isLeader()) {
-      onMembersChanged.accept(members);
+    if (event instanceof ElectionEvent.MembersChanged changed && pod.isLeader()) {
+      onMembersChanged.accept(changed.members());
     }
     if (event instanceof ElectionEvent.TaskOverrun) {
       // Such a leader releases nothing, so the next one is elected as after a crash.

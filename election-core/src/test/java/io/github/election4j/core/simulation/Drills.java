@@ -7,6 +7,7 @@ package io.github.election4j.core.simulation;
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
+import io.github.election4j.Member;
 import io.github.election4j.core.simulation.Pods.Pod;
 import io.github.election4j.wire.Configuration;
 import java.util.List;
@@ -43,25 +44,27 @@ final class Drills {
   }
 
   void run() {
-    int[] counts = {2, 3, 3, 4, 5, 6, 9};
-    int count = counts[random.nextInt(counts.length)];
-    pods.scale(count);
     if (random.nextInt(4) == 0) {
-      correctBrokenImage(count);
+      correctBrokenImage(random.nextInt(2, 5));
     }
     for (int drill = 0; drill < DRILLS; drill++) {
-      settle();
-      int kind = random.nextInt(6);
-      site.hosts().trace("platform", "drill " + kind);
-      switch (kind) {
-        case 0, 1 -> stop(true);
-        case 2 -> stop(false);
-        case 3 -> loseNode();
-        case 4 -> admitDuringHandOver();
-        default -> restartWithoutList();
+      switch (random.nextInt(7)) {
+        case 0, 1, 2 -> drill("stop and kill", List.of(3, 3, 4, 4, 5, 6), () -> stop(true));
+        case 3 -> drill("stop", List.of(2, 2, 2, 3, 5), () -> stop(false));
+        case 4 -> drill("lose a node", List.of(3, 6, 9, 9), this::loseNode);
+        case 5 -> drill("admit", List.of(1, 3), this::admitDuringHandOver);
+        default -> drill("restart", List.of(3, 4), this::restartWithoutList);
       }
     }
     settle();
+  }
+
+  /** {@code counts} are the numbers of pods at which the drill is most likely to go wrong. */
+  private void drill(String name, List<Integer> counts, Runnable steps) {
+    pods.scale(counts.get(random.nextInt(counts.size())));
+    settle();
+    site.hosts().trace("platform", "drill: " + name);
+    steps.run();
   }
 
   /** Afterwards every process is older than the staleness, and votes have had time to move. */
@@ -75,6 +78,7 @@ final class Drills {
   /** The pods of the first deployment are listed and never answer. The probe gates each step. */
   private void correctBrokenImage(int count) {
     pods.setImageBroken(true);
+    pods.scale(count);
     timeline.runUntil(timeline.now() + SECOND);
     pods.setImageBroken(false);
     pods.roll(1);
@@ -94,13 +98,19 @@ final class Drills {
     }
     Pod leader = application.leader().orElseThrow();
     Configuration before = leader.configuration();
+    Pod observer =
+        pods.all().stream()
+            .filter(pod -> !before.isVoter(pod.id))
+            .findFirst()
+            .orElseGet(application::anyPod);
     List<Pod> stopped =
-        Stream.of(random.nextInt(4) == 0 ? application.anyPod() : leader, application.anyPod())
-            .limit(random.nextInt(3) == 0 ? 2 : 1)
+        Stream.of(
+                random.nextInt(3) == 0 ? application.anyPod() : leader,
+                random.nextBoolean() ? observer : application.anyPod())
+            .limit(killed && random.nextBoolean() ? 2 : 1)
             .distinct()
             .toList();
-    boolean survives =
-        killed ? hasQuorumWithout(stopped, before) : stopped.size() < before.members().size();
+    boolean survives = !killed || hasQuorumWithout(stopped, before);
     boolean atChange = killed && random.nextBoolean();
     long killNanos =
         killed && !atChange
@@ -122,7 +132,7 @@ final class Drills {
   private void killAtChange(List<Pod> closing, int voters) {
     application.whenMembersChange(
         members -> {
-          if (members.voterCount() != voters && random.nextInt(3) != 0) {
+          if (members.stream().filter(Member::voter).count() != voters && random.nextInt(3) != 0) {
             timeline.after(
                 0,
                 () ->

@@ -37,7 +37,7 @@ class EveryInputIsDrawnTest {
   /**
    * Founders find one another in runs of their own, GatheringTest, and so do replicas,
    * ReplicaSimulationTest. {@code LeaseExpired} needs a reader beside a preempted step, which only
-   * the byte-level simulation has.
+   * the byte-level simulation has. {@code Moved} needs real addresses: see ReplicaMoverTest.
    */
   private static final Set<String> DRAWN_ELSEWHERE =
       Set.of(
@@ -48,7 +48,8 @@ class EveryInputIsDrawnTest {
           "FoundersChosen",
           "MembersChosen",
           "CaretakerWanted",
-          "Restarted");
+          "Restarted",
+          "Moved");
 
   /** All founders are given the same members here, and a successor is rarely found unfit. */
   private static final Set<Verdict> RARE =
