@@ -281,15 +281,19 @@ class RecipesTest {
       "the variables of the unit and of the Compose file for a Java program start a member")
   void variables(String language, String prefix) throws IOException {
     String address = "127.0.0.1:" + freePorts().get("7400");
+    String unused = "127.0.0.1:" + freePorts().get("7400");
     Pattern assignment = Pattern.compile(prefix + "(ELECTION_\\w+)=(.*)");
     Map<String, String> variables = new HashMap<>();
     for (MarkdownBlock block : MarkdownBlock.read(Path.of("deployment.md"))) {
       if (block.language().equals(language)) {
-        // Without the other machines, so that the member calls nobody.
+        // Without the other machines. The Compose file needs two founders, so it gets a second
+        // port.
         String text =
             block
                 .text()
-                .replaceAll("(10\\.0\\.0\\.1|report):7400.*", address)
+                .replaceAll("10\\.0\\.0\\.1:7400.*", address)
+                .replaceAll("report:7400.*", address + "," + unused)
+                .replace("${COMPOSE_PROJECT_NAME}", "shop")
                 .replace("/var/lib/report", folder.toString());
         assignment.matcher(text).results().forEach(it -> variables.put(it.group(1), it.group(2)));
       }
