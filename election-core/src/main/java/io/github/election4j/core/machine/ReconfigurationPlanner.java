@@ -10,7 +10,6 @@ import io.github.election4j.MembershipRules;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -166,15 +165,11 @@ final class ReconfigurationPlanner {
         : new Step(withPriority(target.priority()));
   }
 
-  /**
-   * Voters that must leave, then those that become observers, without the leader. One that leaves
-   * may be stopped at any moment, so no majority must come to depend on it.
-   */
+  /** Voters that must leave or become observers, without the leader. */
   private List<ConfigurationMember> leavers() {
     return current.members().stream()
         .filter(
             member -> member.voter() && !member.id().equals(leader) && !isWantedVoter(member.id()))
-        .sorted(Comparator.comparing(member -> wanted.containsKey(member.id())))
         .toList();
   }
 

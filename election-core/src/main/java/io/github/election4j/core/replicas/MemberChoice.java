@@ -157,11 +157,13 @@ final class MemberChoice {
       count = Math.max(1, otherVotersAtClose.orElseThrow());
       stillNeeded = departing.closing;
       kept = List.of();
-    } else if (!departing.closing.isEmpty()
-        && staying.stream().allMatch(each -> each.responsive || !each.member.voter())) {
-      // A closing voter goes before an observer gets its vote. The observer may be closing too, and
-      // the kill of both would cost a majority that had needed only one of them.
-      count = Math.min(count, Math.max(1, stayingVoters));
+    } else if (!departing.closing.isEmpty()) {
+      // A closing voter may be killed at any moment, so it goes before any other vote is taken or
+      // given: an observer may be closing too. Only a majority that needs a newcomer gets one
+      // first.
+      boolean allAnswer =
+          staying.stream().allMatch(each -> each.responsive || !each.member.voter());
+      count = allAnswer ? stayingVoters : Math.max(count, stayingVoters);
     }
     List<Address> voters = chooseVoters(staying, count, leaving, nowNanos);
     List<ConfigurationMember> wanted = new ArrayList<>();

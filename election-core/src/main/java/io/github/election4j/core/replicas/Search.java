@@ -11,12 +11,15 @@ import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What a replica does while it follows no leader: it looks for one, or bootstraps a cluster. */
 final class Search {
 
   /** A list of founders that has not elected by then is dropped. One of them has probably ended. */
   private static final long MAX_PROPOSAL_NANOS = 10_000_000_000L;
+
+  private static final long MIN_PROPOSAL_INTERVAL_NANOS = 500_000_000;
 
   /** An admission or a bootstrap that needs the whole bootstrap wait is over within this time. */
   private static final long STALL_MARGIN_NANOS = 5_000_000_000L;
@@ -28,6 +31,7 @@ final class Search {
   private final Inquiries inquiries;
   private final OwnClusters clusters;
   private final ReplicaBootstrap bootstrap;
+  private OptionalLong proposedNanos = OptionalLong.empty();
 
   Search(
       ReplicaSettings settings,
@@ -75,7 +79,11 @@ final class Search {
 
   private void propose(boolean proposer, Review review) {
     List<ConfigurationMember> founders = proposer ? bootstrap.founders(review.nowNanos) : List.of();
+    if (!founders.isEmpty() && !review.status.isBootstrapping() && hasJustProposed(review)) {
+      return;
+    }
     if (!founders.isEmpty()) {
+      proposedNanos = OptionalLong.of(review.nowNanos);
       review.submit(new Input.FoundersChosen(founders));
     } else if (review.status.isBootstrapping()
         && review.nowNanos - state.originSinceNanos() > MAX_PROPOSAL_NANOS) {
@@ -90,6 +98,15 @@ final class Search {
               "This replica bootstraps a cluster of one, because %s has no other address. If other replicas run, the name hides them, and each will lead. Set minimumFounders (--minimum-founders) to 2 unless one replica is intended."
                   .formatted(settings.listName())));
     }
+  }
+
+  /**
+   * The machine drops a proposal at the first reply that shows a cluster. Until a report shows that
+   * too, each such reply would cause a new proposal, and each proposal several replies.
+   */
+  private boolean hasJustProposed(Review review) {
+    return proposedNanos.isPresent()
+        && review.nowNanos - proposedNanos.getAsLong() < MIN_PROPOSAL_INTERVAL_NANOS;
   }
 
   /** Whether a replica without a cluster may take a configuration that records its identity. */

@@ -87,6 +87,8 @@ class OutagesTest extends PlayedReplicas {
     member('c', Report.State.LEAVING, 0);
     pass(1, time -> leading("abcD", "bcd", time));
     assertEquals("abD", wanted());
+    pass(1, time -> leading("abc", "", time));
+    assertEquals("ab", wanted());
   }
 
   @ParameterizedTest

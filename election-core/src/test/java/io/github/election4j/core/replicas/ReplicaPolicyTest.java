@@ -216,6 +216,19 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
+  @DisplayName("repeats a proposal that the machine has dropped only after a pause")
+  void pausesBetweenProposals() {
+    listed = "ab";
+    reports('b', Report.State.EMPTY, Optional.empty());
+    search(12);
+    actions.clear();
+    for (int i = 0; i < 100; i++) {
+      review(without(Configuration.NONE));
+    }
+    assertTrue(count(Decision.Submit.class) <= 1, actions::toString);
+  }
+
+  @Test
   @DisplayName("counts an address that a partial answer has named for the staleness")
   void remembersPartialAnswers() {
     reports('b', Report.State.EMPTY, Optional.empty());
