@@ -192,4 +192,17 @@ class OutagesTest extends PlayedReplicas {
     review(ineligible);
     assertEquals(joins, policy.accepts(cluster("Ab"), "b", ineligible));
   }
+
+  @ParameterizedTest
+  @CsvSource({"abc, true, false", "ay, false, true", "'', false, false"})
+  @DisplayName("that has joined without its list is confirmed by it, or starts again")
+  void endsUnconfirmed(String list, boolean confirmed, boolean restarts) {
+    reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
+    calls('b', true, Inquiry.Notice.VACANCY, without(Configuration.NONE));
+    search(1);
+    listed = list;
+    pass(30, time -> following('b', "abc"));
+    assertEquals(confirmed, actions.contains(new Decision.SetUnconfirmed(false)));
+    assertEquals(restarts, count(Decision.Restart.class) > 0);
+  }
 }

@@ -192,6 +192,7 @@ final class Drills {
 
   /** The controller replaces the leader's pod while its task ends. */
   private void admitDuringHandOver() {
+    timeline.runUntil(Math.max(timeline.now(), application.list.brokenUntil()));
     Pod leader = application.leader().orElseThrow();
     List<Pod> before = pods.all();
     leader.terminate(plan.closeNanos() + SECOND, 0);

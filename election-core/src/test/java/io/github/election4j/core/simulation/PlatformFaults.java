@@ -102,7 +102,14 @@ final class PlatformFaults {
       case ROLL -> target.pods.roll(random.nextInt(1, 4));
       case REUSE_ADDRESSES -> reuseAddresses(target, Set.of(), nanos);
       case STRAND -> strand(target, nanos);
-      case SWAP_ADDRESSES -> swapAddresses(target, nanos);
+      case SWAP_ADDRESSES -> {
+        if (plan.has(Quirk.ADDRESSES_RETURN) && nanos > SECOND) {
+          target.list.alsoList(otherThan(target).list, nanos);
+          otherThan(target).list.alsoList(target.list, nanos);
+        } else {
+          swapAddresses(target, nanos);
+        }
+      }
       case TAKE_OVER_ADDRESS -> {
         pod.lose(false, 0);
         applications.forEach(application -> application.list.breakFor(nanos));

@@ -74,7 +74,10 @@ public record ReplicaPlan(
     /** A cluster needs two founders. */
     TWO_FOUNDERS,
 
-    /** Addresses pass to the other application and back at once, which breaks an assumption. */
+    /**
+     * Addresses pass to the other application and back at once, and at times the lists name both
+     * applications. Each breaks an assumption, so replicas may join the wrong cluster.
+     */
     ADDRESSES_RETURN
   }
 

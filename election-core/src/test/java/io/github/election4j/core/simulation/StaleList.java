@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The name service of replicas. Each answer is the list of some moment within the staleness. */
 final class StaleList {
@@ -30,6 +31,8 @@ final class StaleList {
 
   private long brokenUntil;
   private long callerAloneUntil;
+  private List<StaleList> alsoListed = List.of();
+  private long alsoListedUntil;
   private Set<Integer> cutOff = Set.of();
 
   StaleList(Site site) {
@@ -48,8 +51,18 @@ final class StaleList {
     brokenUntil = Math.max(brokenUntil, timeline.now() + nanos);
   }
 
+  long brokenUntil() {
+    return brokenUntil;
+  }
+
   void listCallerAloneFor(long nanos) {
     callerAloneUntil = Math.max(callerAloneUntil, timeline.now() + nanos);
+  }
+
+  /** As with a selector that matches another application's pods too. */
+  void alsoList(StaleList other, long nanos) {
+    alsoListed = List.of(other);
+    alsoListedUntil = timeline.now() + nanos;
   }
 
   /** Only a list that lies depends on partitions. */
@@ -89,7 +102,13 @@ final class StaleList {
     if (timeline.now() < callerAloneUntil) {
       return List.of(caller);
     }
-    List<Integer> listed = history.floorEntry(time).getValue();
+    List<Integer> listed =
+        Stream.concat(
+                Stream.of(this),
+                alsoListed.stream().filter(other -> timeline.now() < alsoListedUntil))
+            .flatMap(list -> list.history.floorEntry(time).getValue().stream())
+            .distinct()
+            .toList();
     return switch (plan.source()) {
       case NAME -> listed;
       case FIXED -> IntStream.range(0, plan.hosts()).boxed().toList();
