@@ -79,6 +79,12 @@ public final class MemberReport {
     this.cautions = List.copyOf(cautions);
   }
 
+  /** Without cautions. */
+  public MemberReport(
+      Map<String, Long> counters, Optional<Times> times, List<String> ineligibility) {
+    this(counters, times, ineligibility, List.of());
+  }
+
   /** Reads the numbers of a {@code PeersReply}, also of a member that reports only counters. */
   public static MemberReport decode(Map<String, Long> numbers) {
     Optional<Times> times =

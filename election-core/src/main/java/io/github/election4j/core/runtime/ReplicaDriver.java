@@ -120,7 +120,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
    * wait from then, and gets no answer that its predecessor has asked for. The result does not
    * complete if the member has ended.
    */
-  CompletableFuture<Boolean> move(NodeIdentity next, ReplicaPolicy fresh) {
+  public CompletableFuture<Boolean> move(NodeIdentity next, ReplicaPolicy fresh) {
     CompletableFuture<Boolean> result = new CompletableFuture<>();
     driver.inspect(
         status -> {

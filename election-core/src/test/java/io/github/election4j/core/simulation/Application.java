@@ -96,7 +96,7 @@ final class Application {
    */
   void scaleForCalm() {
     ReplicaPlan plan = site.plan();
-    if (plan.source() != ReplicaPlan.Source.NAME) {
+    if (plan.source() == ReplicaPlan.Source.FIXED || plan.source() == ReplicaPlan.Source.LYING) {
       pods.scale(plan.hosts());
     } else if (pods.all().isEmpty() || !plan.isOrderly()) {
       pods.scale(

@@ -37,7 +37,7 @@ class EveryInputIsDrawnTest {
   /**
    * Founders find one another in runs of their own, GatheringTest, and so do replicas,
    * ReplicaSimulationTest. {@code LeaseExpired} needs a reader beside a preempted step, which only
-   * the byte-level simulation has. {@code Moved} needs real addresses: see ReplicaMoverTest.
+   * the byte-level simulation has.
    */
   private static final Set<String> DRAWN_ELSEWHERE =
       Set.of(

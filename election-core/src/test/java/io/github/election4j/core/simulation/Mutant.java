@@ -31,6 +31,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     EMPTY_START,
     SURVIVORS,
     REPLICAS,
+    MOVING_REPLICAS,
     ATTACK,
     EXPLORATION
   }

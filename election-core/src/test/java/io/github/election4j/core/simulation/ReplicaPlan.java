@@ -54,6 +54,12 @@ public record ReplicaPlan(
   public enum Source {
     /** Names the pods of a moment within the staleness. */
     NAME,
+    /**
+     * As {@link #NAME}, but each process starts at an address that nobody reaches, and moves when a
+     * lookup names its host. Only the simulation of messages does that.
+     */
+    LATE_NAME,
+
     /** Always names all addresses. */
     FIXED,
     /** Names only the caller's side of a partition, which breaks the assumption. */
@@ -187,6 +193,22 @@ public record ReplicaPlan(
   /** Partitions that last, and a list that hides the other side. */
   public static ReplicaPlan lying() {
     return of(Source.LYING, SECOND, Set.of(), Fault.PARTITION);
+  }
+
+  /** Two applications whose processes move to their listed addresses. */
+  static ReplicaPlan moving() {
+    List<Fault> faults =
+        List.of(Fault.KILL, Fault.ROLL, Fault.SCALE, Fault.SWAP_ADDRESSES, Fault.PARTITION);
+    return new ReplicaPlan(
+        7,
+        2,
+        Source.LATE_NAME,
+        2 * SECOND,
+        Set.of(),
+        faults,
+        4 * SECOND,
+        settings(false),
+        Duration.ofMillis(150));
   }
 
   /** One application with seven addresses, for tests that choose the rest. */

@@ -70,6 +70,15 @@ class ReplicaSimulationTest {
   }
 
   @Test
+  @DisplayName("keep the invariants if each process first has to move to its listed address")
+  void move() {
+    for (long seed = 1; seed <= Long.getLong("replicas.runs", DEFAULT_RUNS) / 5; seed++) {
+      ReplicaRun run = new ReplicaRun(ReplicaPlan.moving(), seed);
+      assertEquals(Optional.empty(), run.violation().map(Violation::getMessage), run::report);
+    }
+  }
+
+  @Test
   @DisplayName("have two leaders if the list hides the other side of a partition")
   void overlapIfListLies() {
     assertTrue(

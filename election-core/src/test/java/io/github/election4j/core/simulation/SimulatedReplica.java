@@ -28,6 +28,7 @@ import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.runtime.ReplicaDriver;
 import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Speaker;
@@ -39,6 +40,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +48,8 @@ import java.util.function.Consumer;
 
 /** One process of a {@link ReplicaRun}: the real machine, driver, policy and close. */
 final class SimulatedReplica implements ReplicaHosts.Replica {
+
+  private static final String UNREACHABLE = "192.168.0.";
 
   private final ReplicaRun run;
   private final int host;
@@ -61,11 +65,15 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   private boolean listening = true;
 
+  /** Whether it is still at the address of its start, where no call arrives. */
+  private boolean moving;
+
   SimulatedReplica(ReplicaRun run, ReplicaHosts.Launch launch) {
     this.run = run;
     host = launch.host();
     exclusivity = run.exclusivities.get(launch.application());
-    Member self = run.memberAt(host);
+    moving = run.plan.source() == ReplicaPlan.Source.LATE_NAME;
+    Member self = moving ? ReplicaList.memberAt(UNREACHABLE + host) : run.memberAt(host);
     platform = new SimulatedPlatform(run.timeline(), run.clocks.get(host), run.random.split());
     platform.jumpWallClock(launch.wallOffsetNanos());
     settings = run.plan.machineSettings();
@@ -99,9 +107,12 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     handler = new PeerHandler(driver, run.plan.settings(), monitor, log);
     replica =
         new ReplicaDriver(
-            new ReplicaPolicy(launch.settings()),
+            new ReplicaPolicy(
+                moving
+                    ? run.plan.settingsOf(host, self, launch.settings().stalenessNanos())
+                    : launch.settings()),
             environment,
-            new ReplicaDriver.Parts(driver, view, wire, log, launch.lookup()));
+            new ReplicaDriver.Parts(driver, view, wire, log, () -> lookUp(launch)));
     driver.setSteering(replica);
     monitor.setReplica(replica);
   }
@@ -111,6 +122,35 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     driver.start(true);
     Registration unused = driver.addTask(leadership -> {}, false);
     replica.start();
+  }
+
+  /** Plays the part of {@code ReplicaMover}, which blocks while it binds the address. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A lookup that fails moves nothing.
+  private CompletableFuture<List<Member>> lookUp(ReplicaHosts.Launch launch) {
+    CompletableFuture<List<Member>> result = launch.lookup().get();
+    result.thenAccept(
+        listed -> {
+          if (moving && listed.contains(run.memberAt(host))) {
+            platform.runAfter(Nanos.MILLISECOND, () -> move(launch));
+          }
+        });
+    return result;
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The move does not fail.
+  private void move(ReplicaHosts.Launch launch) {
+    NodeIdentity next =
+        NodeIdentity.ofReplica(
+            run.memberAt(host), platform.wallTime().toEpochMilli(), platform.nextSecret());
+    replica
+        .move(next, new ReplicaPolicy(launch.settings()))
+        .thenAccept(
+            moved -> {
+              if (moved) {
+                moving = false;
+                replica.start();
+              }
+            });
   }
 
   private void onEvent(ElectionEvent event, Consumer<ElectionEvent> events) {
@@ -151,7 +191,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   }
 
   boolean isListening() {
-    return listening;
+    return listening && !moving;
   }
 
   @Override
@@ -263,6 +303,9 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
           .after(
               timeout.toNanos(),
               () -> result.complete(() -> receiver.failed(new SocketTimeoutException("no reply"))));
+      if (member.id().startsWith(UNREACHABLE)) {
+        return;
+      }
       int to = run.hostOf(member);
       Consumer<Runnable> back = outcome -> run.carry(to, host, () -> result.complete(outcome));
       RequestHandler.Answer answer =

@@ -110,7 +110,7 @@ final class StaleList {
             .distinct()
             .toList();
     return switch (plan.source()) {
-      case NAME -> listed;
+      case NAME, LATE_NAME -> listed;
       case FIXED -> IntStream.range(0, plan.hosts()).boxed().toList();
       case LYING ->
           listed.stream().filter(host -> cutOff.contains(host) == cutOff.contains(caller)).toList();
