@@ -190,7 +190,7 @@ final class PlatformFaults {
             .map(pod -> pod.host)
             .filter(host -> !stranded.contains(host))
             .collect(Collectors.toCollection(TreeSet::new));
-    target.pods.roll(old.size());
+    target.pods.roll(Math.max(1, old.size()));
     later(
         SECOND,
         () -> {
