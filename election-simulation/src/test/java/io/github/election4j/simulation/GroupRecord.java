@@ -37,15 +37,19 @@ record GroupRecord(
   record Exchange(String responder, Request request, Reply reply) {}
 
   static GroupRecord of(RunContext run, ElectionSettings settings, List<NodeClock> clocks) {
-    return of(run, settings, clocks, true, new HashSet<>());
+    return of(run, settings, clocks, true, new PromiseLedger(), new HashSet<>());
   }
 
-  /** Applications that reach each other share their {@code exchanges}. */
+  /**
+   * Applications that reach each other share {@code promises} and {@code exchanges}, because a
+   * replica of one can be a member of the other's cluster.
+   */
   static GroupRecord of(
       RunContext run,
       ElectionSettings settings,
       List<NodeClock> clocks,
       boolean exclusive,
+      PromiseLedger promises,
       Set<Exchange> exchanges) {
     List<Member> hosts =
         IntStream.range(0, clocks.size())
@@ -55,7 +59,7 @@ record GroupRecord(
         settings,
         new Exclusivity(new Roster(hosts), run.timeline(), clocks, exclusive),
         new BallotHistory(run.findings(), settings.group()),
-        new PromiseLedger(),
+        promises,
         exchanges,
         new LinkedHashMap<>());
   }

@@ -46,11 +46,17 @@ final class ReplicaCluster implements ReplicaHosts {
     network = new Network(run, plan.hosts());
     names = new NameService(run);
     Set<GroupRecord.Exchange> exchanges = new HashSet<>();
+    PromiseLedger promises = new PromiseLedger();
     groups =
         Stream.generate(
                 () ->
                     GroupRecord.of(
-                        run, plan.settings(), clocks, plan.demandsExclusivity(), exchanges))
+                        run,
+                        plan.settings(),
+                        clocks,
+                        plan.demandsExclusivity(),
+                        promises,
+                        exchanges))
             .limit(plan.applications())
             .toList();
     orchestrator = new Orchestrator(plan, run.timeline(), random, this);
