@@ -133,10 +133,12 @@ final class MemberChoice {
   boolean awaitsReply(NodeStatus status, long nowNanos) {
     return status.configuration().members().stream()
         .filter(member -> !member.id().equals(status.sender().id()))
-        .anyMatch(
-            member ->
-                follower(member, status).isEmpty()
-                    && nowNanos - knownSince(member) < status.timing().maxElectionNanos());
+        .anyMatch(member -> isAwaited(member, status, nowNanos));
+  }
+
+  private boolean isAwaited(ConfigurationMember member, NodeStatus status, long nowNanos) {
+    return follower(member, status).isEmpty()
+        && nowNanos - knownSince(member) < status.timing().maxElectionNanos();
   }
 
   private List<ConfigurationMember> assign(
@@ -161,9 +163,13 @@ final class MemberChoice {
       // A closing voter may be killed at any moment, so it goes before any other vote is taken or
       // given: an observer may be closing too. Only a majority that needs a newcomer gets one
       // first.
-      boolean allAnswer =
-          staying.stream().allMatch(each -> each.responsive || !each.member.voter());
-      count = allAnswer ? stayingVoters : Math.max(count, stayingVoters);
+      List<Candidate> quiet =
+          staying.stream().filter(each -> each.member.voter() && !each.responsive).toList();
+      if (quiet.stream().anyMatch(each -> isAwaited(each.member, status, nowNanos))) {
+        // A new leader cannot tell yet whether the majority needs one.
+        return status.configuration().members();
+      }
+      count = quiet.isEmpty() ? stayingVoters : Math.max(count, stayingVoters);
     }
     List<Address> voters = chooseVoters(staying, count, leaving, nowNanos);
     List<ConfigurationMember> wanted = new ArrayList<>();
