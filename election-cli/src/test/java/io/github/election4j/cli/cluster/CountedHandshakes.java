@@ -50,7 +50,8 @@ final class CountedHandshakes {
     KeyStore keys = KeyStore.getInstance("PKCS12");
     keys.load(null, null);
     keys.setKeyEntry("own", own.key(), PASSWORD, new Certificate[] {own.certificate()});
-    KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("PKIX");
+    // "PKIX" decrypts the key in each handshake, which exceeds the time limit on a busy machine.
+    KeyManagerFactory keyManagers = KeyManagerFactory.getInstance("SunX509");
     keyManagers.init(keys, PASSWORD);
     KeyStore trusted = KeyStore.getInstance("PKCS12");
     trusted.load(null, null);
