@@ -57,7 +57,7 @@ class SpringRecipeTest {
   private static final String VOTE = "/actuator/health/readiness/electionVote";
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final Duration PERIOD = Duration.ofMillis(200);
-  private static final Duration RUN_TIME = Duration.ofSeconds(10);
+  private static final Duration RUN_TIME = Duration.ofSeconds(5);
   private static final Duration REQUEST_TIME = Duration.ofSeconds(15);
 
   /** Longer than the lease and the longest election timeout of the timing {@code wide}. */
@@ -182,7 +182,7 @@ class SpringRecipeTest {
 
   @Test
   @Order(5)
-  @DisplayName("SIGTERM lets a run of 10 s finish, and the next leader's run starts after it")
+  @DisplayName("SIGTERM lets a run of 5 s finish, and the next leader's run starts after it")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARun() throws Exception {
     Call run = nextRunOn("a");
@@ -198,7 +198,7 @@ class SpringRecipeTest {
 
   @Test
   @Order(6)
-  @DisplayName("SIGTERM lets a run of 10 s finish on a virtual thread too")
+  @DisplayName("SIGTERM lets a run of 5 s finish on a virtual thread too")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARunOnAVirtualThread() throws Exception {
     Call run = nextRunOn(WITH_VIRTUAL_THREADS);
