@@ -111,7 +111,7 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Says what was expected and what to do, if the list cannot be right. Blocks for lookups, for at
+   * Returns the fault of the list and its remedy; empty if it has none. Blocks for lookups, for at
    * most {@link #PATIENCE}.
    *
    * @param onLoopback whether the user runs the replicas on loopback on purpose

@@ -174,7 +174,7 @@ class ReplicasTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LOOPBACK", "NONE"})
-  @DisplayName("pass --ready-or-stalled for a replica that has waited in vain, whoever may ask")
+  @DisplayName("pass --ready-or-stalled for a stalled replica, whatever allow-admin says")
   void stalled(AllowAdmin allowed) {
     list(2);
     Election first = replica().allowAdmin(allowed).start();

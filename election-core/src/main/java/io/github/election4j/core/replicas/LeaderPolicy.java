@@ -67,7 +67,8 @@ final class LeaderPolicy {
   }
 
   /**
-   * Returns the delay until the next review. It asks the {@code wrongClocks} until they are right.
+   * Returns the delay until the next review. The replicas at {@code wrongClocks} are asked again,
+   * so that the caution ends once their clocks are corrected.
    */
   long review(Review review, boolean mustResign, List<Address> wrongClocks) {
     NodeStatus status = review.status;

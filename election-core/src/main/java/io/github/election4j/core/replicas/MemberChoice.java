@@ -166,7 +166,7 @@ final class MemberChoice {
       List<Candidate> quiet =
           staying.stream().filter(each -> each.member.voter() && !each.responsive).toList();
       if (quiet.stream().anyMatch(each -> isAwaited(each.member, status, nowNanos))) {
-        // A new leader cannot tell yet whether the majority needs one.
+        // A voter's first reply is still due, so it is unknown whether a newcomer is needed.
         return status.configuration().members();
       }
       count = quiet.isEmpty() ? stayingVoters : Math.max(count, stayingVoters);

@@ -34,7 +34,7 @@ final class ReplicaState {
     }
   }
 
-  /** What has changed since the status before. */
+  /** Whether the identity, and the leader or its term, differ from the previous status. */
   record Changes(boolean identity, boolean leader) {}
 
   Changes observe(NodeStatus status, long nowNanos) {

@@ -115,7 +115,7 @@ final class ReplicaMover {
         MOVING.unlock();
       }
     } catch (IOException | RuntimeException | Error failure) {
-      // The member may have no open transport, and would wait for a leader for ever.
+      // A failed move may leave no open transport, so the member fails: no leader could reach it.
       parts.log().warning("The move to another address failed", failure);
       parts
           .driver()

@@ -40,7 +40,7 @@ enum Event {
   FOUNDERS(14),
   /** A replica is told to start again as a new member, once. It counts as a crash. */
   RESTART(15),
-  /** An ineligible replica is wanted as a caretaker, or one that was wanted is no longer. */
+  /** Toggles whether an ineligible replica is wanted as a caretaker. */
   CARETAKER(16);
 
   private static final List<Event> ALL = List.of(values());

@@ -66,7 +66,7 @@ public record ReplicaPlan(
     LYING
   }
 
-  /** What is so for a whole run. */
+  /** A property of the platform that holds for a whole run. */
   public enum Quirk {
     /** Some processes have a fifth of the staleness, and lists that are so fresh. */
     MIXED_STALENESS,
