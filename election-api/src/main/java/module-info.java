@@ -46,6 +46,7 @@
  *
  * @uses io.github.election4j.spi.ElectionEngine runs the elections; exactly one
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number
+ * @uses io.github.election4j.spi.PodSource lists the pods of replicas on Kubernetes; at most one
  * @uses io.github.election4j.spi.TransportProvider carries the messages; chosen as described above
  */
 @SuppressWarnings("module") // The modules of the core and the command are built after this one.
@@ -62,5 +63,6 @@ module io.github.election4j {
 
   uses io.github.election4j.spi.ElectionEngine;
   uses io.github.election4j.spi.ElectionObserverProvider;
+  uses io.github.election4j.spi.PodSource;
   uses io.github.election4j.spi.TransportProvider;
 }
