@@ -183,8 +183,13 @@ public final class ElectionBuilder {
    * #replicaAddress} is on loopback; and a fixed list that has one address in two spellings, or a
    * name with several addresses.
    *
-   * @param addresses one {@code NAME:PORT}, which stands for all addresses of that DNS name, or a
-   *     fixed list such as {@code 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}
+   * <p>On Kubernetes, prefer a list of pods. It has no staleness, so a first leader takes seconds.
+   * It needs the artifact {@code election-kubernetes}, and a Role that may list the pods of the
+   * namespace.
+   *
+   * @param addresses one {@code NAME:PORT}, which stands for all addresses of that DNS name; a
+   *     fixed list such as {@code 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}; or the pods that
+   *     match a label selector, and their port, as in {@code kubernetes:app=report:7400}
    * @return this builder
    */
   public ElectionBuilder replicas(String addresses) {
@@ -247,10 +252,10 @@ public final class ElectionBuilder {
    * Sets how far the list of replicas may lag behind the running processes, through all caches. The
    * bootstrap of a cluster waits this long. A value that is too short can make two leaders active.
    *
-   * @param longest by default 0 for a fixed list and 70 s for a supplier. For a DNS name it is 40 s
-   *     more than the JVM's address cache ({@code networkaddress.cache.ttl}, counted as 30 s at
-   *     least), so usually 70 s too. A value below the cache time that the JVM's properties state
-   *     is raised to it, with a warning
+   * @param longest by default 0 for a fixed list and for pods, and 70 s for a supplier. For a DNS
+   *     name it is 40 s more than the JVM's address cache ({@code networkaddress.cache.ttl},
+   *     counted as 30 s at least), so usually 70 s too. A value below the cache time that the JVM's
+   *     properties state is raised to it, with a warning
    * @return this builder
    */
   public ElectionBuilder replicaStaleness(Duration longest) {

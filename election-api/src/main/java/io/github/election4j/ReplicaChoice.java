@@ -5,9 +5,11 @@
 package io.github.election4j;
 
 import io.github.election4j.settings.AddressCache;
+import io.github.election4j.settings.HostLookups;
 import io.github.election4j.settings.OwnAddresses;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Settings;
+import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.ReplicaList;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,8 +82,8 @@ final class ReplicaChoice {
   Optional<Checked> check(Function<String, Optional<String>> addressFault, Faults faults) {
     int before = faults.all().size();
     Optional<ReplicaList> list = list(faults);
-    text.filter(given -> list.isPresent()).stream()
-        .flatMap(given -> entries(list.orElseThrow()).stream())
+    list.stream()
+        .flatMap(given -> ReplicaListRules.entriesOf(given).stream())
         .forEach(
             entry ->
                 addressFault.apply(entry).ifPresent(fault -> faults.add("replicas", entry, fault)));
@@ -150,7 +152,9 @@ final class ReplicaChoice {
 
   private void checkFounders(int count, Optional<ReplicaList> list, Faults faults) {
     int listed =
-        list.filter(ReplicaList::isFixed).map(fixed -> entries(fixed).size()).orElse(count);
+        list.filter(ReplicaList::isFixed)
+            .map(fixed -> ReplicaListRules.entriesOf(fixed).size())
+            .orElse(count);
     if (count < 1 || count > Settings.MAX_FOUNDERS) {
       faults.add("minimumFounders", count, "expected 1 to " + Settings.MAX_FOUNDERS);
     } else if (count > listed) {
@@ -161,10 +165,6 @@ final class ReplicaChoice {
     }
   }
 
-  private static List<String> entries(ReplicaList parsed) {
-    return List.of(parsed.toString().split(",", -1));
-  }
-
   private Optional<ReplicaList> list(Faults faults) {
     try {
       ReplicaList list =
@@ -173,10 +173,20 @@ final class ReplicaChoice {
           && faults.requireBounds("replicaStaleness", staleness.get(), Duration.ZERO)) {
         list = list.withStaleness(staleness.get());
       }
-      return Optional.of(list.withStaleness(list.staleness()));
+      return Optional.of(list.withStaleness(list.staleness()))
+          .filter(parsed -> hasOwnPod(parsed, faults));
     } catch (IllegalArgumentException | IllegalStateException invalid) {
       faults.add("replicas", text.orElse("a supplier"), String.valueOf(invalid.getMessage()));
       return Optional.empty();
+    }
+  }
+
+  private static boolean hasOwnPod(ReplicaList list, Faults faults) {
+    try {
+      return !list.isPods() || list.ownPod().isPresent();
+    } catch (UncheckedIOException noPod) {
+      faults.add("replicas", list.toString(), "expected to run in a pod: " + noPod.getMessage());
+      return false;
     }
   }
 
@@ -212,9 +222,21 @@ final class ReplicaChoice {
 
   private static List<Member> lookUp(ReplicaList list) {
     try {
-      return list.members();
+      return list.isPods() ? lookUpOwnPod(list) : list.members();
     } catch (UncheckedIOException notPublishedYet) {
       return List.of();
     }
+  }
+
+  /** A pod's own host name resolves to its address, so most starts need not wait for a request. */
+  private static List<Member> lookUpOwnPod(ReplicaList list) {
+    PodSource.OwnPod own = list.ownPod().orElseThrow();
+    if (own.name().equals(HostLookups.hostName())) {
+      return List.of();
+    }
+    return list.pods().stream()
+        .filter(pod -> pod.uid().equals(own.uid()))
+        .map(pod -> ReplicaList.memberAt(pod.address()))
+        .toList();
   }
 }

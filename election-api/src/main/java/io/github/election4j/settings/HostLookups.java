@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  * Looks names up in the background, so that a name service that hangs delays no caller for long.
  * All elections of a process share one lookup of a name at a time. Thread-safe.
  */
-final class HostLookups {
+public final class HostLookups {
 
   static final HostLookups SYSTEM = new HostLookups(HostLookups::query, System::nanoTime);
 
@@ -112,7 +112,7 @@ final class HostLookups {
   }
 
   /** The name of this machine; empty if it is unknown. Outside Linux it takes a lookup. */
-  static String hostName() {
+  public static String hostName() {
     try {
       Path ofKernel = Path.of("/proc/sys/kernel/hostname");
       return Files.isReadable(ofKernel)

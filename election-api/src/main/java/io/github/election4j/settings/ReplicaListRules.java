@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Finds the faults by which a DNS name or a fixed list cannot name each replica exactly once. A
@@ -89,15 +88,17 @@ public final class ReplicaListRules {
 
   ReplicaListRules(ReplicaList list, HostLookups lookups, Supplier<String> hostName) {
     this.isDnsName = list.isDnsName();
-    this.entries =
-        Stream.of(list.toString().split(",", -1))
-            .flatMap(text -> Entry.parse(text).stream())
-            .toList();
+    this.entries = entriesOf(list).stream().flatMap(text -> Entry.parse(text).stream()).toList();
     this.lookups = lookups;
     this.hostName = hostName;
   }
 
-  /** The list of a supplier has no faults. */
+  /** The addresses that the user has written: those of a fixed list, or the DNS name. */
+  public static List<String> entriesOf(ReplicaList list) {
+    return list.isFixed() || list.isDnsName() ? List.of(list.toString().split(",", -1)) : List.of();
+  }
+
+  /** A supplier and a list of pods have no faults. */
   public static ReplicaListRules of(ReplicaList list) {
     return new ReplicaListRules(list, HostLookups.SYSTEM, HostLookups::hostName);
   }

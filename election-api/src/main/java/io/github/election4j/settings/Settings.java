@@ -61,8 +61,8 @@ public final class Settings {
           new Setting(
                   IDENTITY,
                   "replicas NAME:PORT",
-                  "run a replica, without --id, --member and --state; a DNS name, or a"
-                      + " comma-separated list of HOST:PORT")
+                  "run a replica, without --id, --member and --state; a DNS name, a"
+                      + " comma-separated list of HOST:PORT, or kubernetes:SELECTOR:PORT")
               .variable("ELECTION_REPLICAS"),
           new Setting(BEHAVIOUR, "replica-address HOST:PORT", "the address of this replica")
               .reads(text -> text, ElectionBuilder::replicaAddress)

@@ -106,7 +106,7 @@ public final class ElectionProperties {
   private static boolean hasSeveralLocal(String text) {
     try {
       ReplicaList list = ReplicaList.parse(text);
-      return !list.isDnsName() && list.onThisMachine(list.members()).size() > 1;
+      return list.isFixed() && list.onThisMachine(list.members()).size() > 1;
     } catch (IllegalArgumentException reportedByBuilder) {
       return false;
     }

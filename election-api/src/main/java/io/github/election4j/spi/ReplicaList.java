@@ -32,8 +32,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The source of the addresses of all replicas: a DNS name, a fixed list, or a supplier. Immutable.
- * The engine and tools use it; programs call {@link io.github.election4j.ElectionBuilder#replicas}.
+ * The source of the addresses of all replicas: a DNS name, a fixed list, the pods of a label
+ * selector, or a supplier. Immutable. The engine and tools use it; programs call {@link
+ * io.github.election4j.ElectionBuilder#replicas}.
  *
  * @since 0.1
  */
@@ -45,31 +46,52 @@ public final class ReplicaList {
   private final String description;
   private final Supplier<? extends Collection<String>> addresses;
   private final boolean fixed;
-  private final Optional<String> dnsPort;
+
+  /** The port of all replicas, for a DNS name and for pods. */
+  private final Optional<String> sharedPort;
+
+  private final Optional<PodList> podList;
   private final Optional<Duration> staleness;
 
   private ReplicaList(
       String description,
       Supplier<? extends Collection<String>> addresses,
       boolean fixed,
-      Optional<String> dnsPort,
+      Optional<String> sharedPort,
+      Optional<PodList> podList,
       Optional<Duration> staleness) {
     this.description = description;
     this.addresses = addresses;
     this.fixed = fixed;
-    this.dnsPort = dnsPort;
+    this.sharedPort = sharedPort;
+    this.podList = podList;
     this.staleness = staleness;
   }
 
   /**
-   * Reads one {@code NAME:PORT}, which stands for all addresses of that DNS name, or a fixed list
-   * of addresses that are separated by commas. Looks no name up.
+   * Reads one {@code NAME:PORT}, which stands for all addresses of that DNS name, a fixed list of
+   * addresses that are separated by commas, or {@code kubernetes:SELECTOR:PORT}. Looks nothing up.
    *
    * @param text the name or the list; not null
    * @return the source of addresses
-   * @throws IllegalArgumentException if an entry is empty, has a blank, or occurs twice
+   * @throws IllegalArgumentException if an entry is empty, has a blank, or occurs twice; or if pods
+   *     are named, and no {@link PodSource} is installed
    */
   public static ReplicaList parse(String text) {
+    return PodList.parse(text.strip()).map(ReplicaList::of).orElseGet(() -> parseAddresses(text));
+  }
+
+  private static ReplicaList of(PodList pods) {
+    return new ReplicaList(
+        pods.toString(),
+        () -> pods.lookUp().stream().map(PodSource.Pod::address).toList(),
+        false,
+        Optional.of(Integer.toString(pods.port())),
+        Optional.of(pods),
+        Optional.of(Duration.ZERO));
+  }
+
+  private static ReplicaList parseAddresses(String text) {
     List<String> entries = Stream.of(text.split(",", -1)).map(String::strip).toList();
     Set<String> ids = new HashSet<>();
     for (String entry : entries) {
@@ -88,12 +110,22 @@ public final class ReplicaList {
     Matcher name = NAME_AND_PORT.matcher(description);
     if (!name.matches()) {
       return new ReplicaList(
-          description, () -> entries, true, Optional.empty(), Optional.of(Duration.ZERO));
+          description,
+          () -> entries,
+          true,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.of(Duration.ZERO));
     }
     String host = name.group(1);
     String port = name.group(2);
     return new ReplicaList(
-        description, () -> resolve(host, port), false, Optional.of(port), Optional.empty());
+        description,
+        () -> resolve(host, port),
+        false,
+        Optional.of(port),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -107,6 +139,7 @@ public final class ReplicaList {
         "the supplier of replicas",
         requireNonNull(supplier, "supplier"),
         false,
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -168,15 +201,36 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns an address as this list would spell it. For a DNS name that is an IP address with a
-   * port, so the host is looked up, and the port may be left out.
+   * Looks the pods up. Blocks for the request to the API server.
    *
-   * @param address an address, or for a DNS name a host; not null
-   * @return the address; unchanged unless this is a DNS name
+   * @return each pod once, with the address that {@link #members} would have for it
+   * @throws UncheckedIOException if the API server gives no list
+   * @throws java.util.NoSuchElementException unless this {@linkplain #isPods lists pods}
+   */
+  public List<PodSource.Pod> pods() {
+    return podList.orElseThrow().lookUp();
+  }
+
+  /**
+   * Returns the pod of this process, without a request to the API server.
+   *
+   * @return empty unless this {@linkplain #isPods lists pods}
+   * @throws UncheckedIOException if this process runs in no pod, or its pod has no credentials
+   */
+  public Optional<PodSource.OwnPod> ownPod() {
+    return podList.map(PodList::ownPod);
+  }
+
+  /**
+   * Returns an address as this list would spell it. For a DNS name and for pods that is an IP
+   * address with a port, so the host is looked up, and the port may be left out.
+   *
+   * @param address an address, or for a DNS name and for pods a host; not null
+   * @return the address; unchanged for a fixed list and for a supplier
    * @throws UncheckedIOException if the host cannot be resolved
    */
   public String spell(String address) {
-    if (dnsPort.isEmpty()) {
+    if (sharedPort.isEmpty()) {
       return address;
     }
     int colon = address.lastIndexOf(':');
@@ -184,12 +238,12 @@ public final class ReplicaList {
         colon > 0 && (address.indexOf(':') == colon || address.charAt(colon - 1) == ']');
     return hasPort
         ? resolve(address.substring(0, colon), address.substring(colon + 1)).getFirst()
-        : resolve(address, dnsPort.get()).getFirst();
+        : resolve(address, sharedPort.get()).getFirst();
   }
 
   /**
-   * Returns the replicas that may run on this machine. A new pod or container is not in its DNS
-   * name yet, so the address of its host name counts if no listed one is local. Blocks for lookups.
+   * Returns the replicas that may run on this machine. A new pod or container is not listed yet, so
+   * the address of its host name counts if no listed one is local. Blocks for lookups.
    *
    * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
    * @return in the given order; empty if there is none
@@ -198,14 +252,14 @@ public final class ReplicaList {
   public List<Member> onThisMachine(List<Member> listed) {
     List<Member> local =
         listed.stream().filter(member -> OwnAddresses.isLocal(member.address())).toList();
-    if (!local.isEmpty() || !isDnsName()) {
+    if (!local.isEmpty() || sharedPort.isEmpty()) {
       return local;
     }
     try {
       InetAddress host = InetAddress.getLocalHost();
       return host.isLoopbackAddress()
           ? List.of()
-          : List.of(memberAt(text(host, dnsPort.orElseThrow())));
+          : List.of(memberAt(text(host, sharedPort.orElseThrow())));
     } catch (UnknownHostException unknown) {
       throw new UncheckedIOException(
           "cannot resolve the host name: " + unknown.getMessage(), unknown);
@@ -215,16 +269,25 @@ public final class ReplicaList {
   /**
    * Returns whether the addresses come from a DNS name.
    *
-   * @return false for a fixed list and for a supplier
+   * @return false for a fixed list, for pods and for a supplier
    */
   public boolean isDnsName() {
-    return dnsPort.isPresent();
+    return sharedPort.isPresent() && !isPods();
+  }
+
+  /**
+   * Returns whether the addresses are those of pods, from the API server of Kubernetes.
+   *
+   * @return true for {@code kubernetes:SELECTOR:PORT}
+   */
+  public boolean isPods() {
+    return podList.isPresent();
   }
 
   /**
    * Returns whether the addresses are a fixed list, which also names processes that do not run.
    *
-   * @return false for a DNS name and for a supplier
+   * @return false for a DNS name, for pods and for a supplier
    */
   public boolean isFixed() {
     return fixed;
@@ -233,8 +296,8 @@ public final class ReplicaList {
   /**
    * Returns how far an answer may lag behind the running processes.
    *
-   * @return by default 0 for a fixed list, and 70 s for a supplier. For a DNS name it is 40 s more
-   *     than the JVM's address cache, which counts as 30 s at least
+   * @return by default 0 for a fixed list and for pods, and 70 s for a supplier. For a DNS name it
+   *     is 40 s more than the JVM's address cache, which counts as 30 s at least
    * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses without an
    *     end
    */
@@ -257,21 +320,26 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns a copy that takes the IPv6 addresses of a DNS name with both families, where this list
-   * takes the IPv4 ones. Call it before {@link #checkedBy}, because the copy has no checks.
+   * Returns a copy that takes the IPv6 addresses of a DNS name or a pod with both families, where
+   * this list takes the IPv4 ones. Call it before {@link #checkedBy}, because the copy has no
+   * checks.
    *
-   * @return the changed source; this one unless it is a DNS name
+   * @return the changed source; this one for a fixed list and for a supplier
    */
   public ReplicaList preferringIpv6() {
+    if (isPods()) {
+      return of(podList.orElseThrow().preferringIpv6()).withStaleness(staleness());
+    }
     if (!isDnsName()) {
       return this;
     }
     String host = description.substring(0, description.lastIndexOf(':'));
     return new ReplicaList(
         description,
-        () -> resolve(host, dnsPort.orElseThrow(), Inet6Address.class),
+        () -> resolve(host, sharedPort.orElseThrow(), Inet6Address.class),
         fixed,
-        dnsPort,
+        sharedPort,
+        podList,
         staleness);
   }
 
@@ -292,7 +360,7 @@ public final class ReplicaList {
           }
           return listed.stream().map(Member::address).toList();
         };
-    return new ReplicaList(description, checked, fixed, dnsPort, staleness);
+    return new ReplicaList(description, checked, fixed, sharedPort, podList, staleness);
   }
 
   /**
@@ -302,7 +370,8 @@ public final class ReplicaList {
    * @return the changed source
    */
   public ReplicaList withStaleness(Duration longest) {
-    return new ReplicaList(description, addresses, fixed, dnsPort, Optional.of(longest));
+    return new ReplicaList(
+        description, addresses, fixed, sharedPort, podList, Optional.of(longest));
   }
 
   /** Returns the name or the list, for messages. */

@@ -23,6 +23,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.LeaseMargin;
 import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.runtime.ReplicaDriver;
 import io.github.election4j.spi.NonBlockingTransport;
@@ -30,7 +31,6 @@ import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.RequestHeader;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -143,7 +143,7 @@ final class SimulatedMember {
   }
 
   /** Makes it a replica. Call it before {@link #start}. */
-  void steer(ReplicaPolicy policy, Supplier<CompletableFuture<List<Member>>> lookup) {
+  void steer(ReplicaPolicy policy, Supplier<CompletableFuture<Listing>> lookup) {
     ReplicaDriver steering =
         new ReplicaDriver(
             policy,

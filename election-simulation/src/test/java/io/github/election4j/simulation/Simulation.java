@@ -10,6 +10,7 @@ import io.github.election4j.core.simulation.Violation;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
+import java.util.random.RandomGenerator;
 
 /**
  * Runs one seed; a negative one runs replicas. Public, so that the loader of a planted fault can
@@ -22,7 +23,9 @@ public final class Simulation implements LongFunction<Outcome> {
   @Override
   public Outcome apply(long seed) {
     if (seed < 0) {
-      return runReplicas(seed, ReplicaPlan.draw(new Dice(seed).split()));
+      RandomGenerator random = new Dice(seed).split();
+      return runReplicas(
+          seed, seed % 3 == 0 ? ReplicaPlan.drawForPods(random) : ReplicaPlan.draw(random));
     }
     RunContext run = RunContext.of(seed);
     Cluster cluster = new Cluster(run);

@@ -7,6 +7,7 @@ package io.github.election4j.cli.console;
 import io.github.election4j.Member;
 import io.github.election4j.MembershipRules;
 import io.github.election4j.cli.console.Options.Option;
+import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ElectionProperties;
@@ -17,6 +18,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -140,12 +142,15 @@ public final class ClusterOptions {
     try {
       ReplicaList list = ReplicaList.parse(String.join(",", PropertyValues.list(text)));
       SocketTransport transport = new SocketTransport();
-      if (PropertyValues.list(list.toString()).stream()
+      if (ReplicaListRules.entriesOf(list).stream()
           .allMatch(entry -> transport.addressFault(entry).isEmpty())) {
         return list;
       }
     } catch (IllegalArgumentException invalid) {
-      // The exception below names the expected form.
+      if (text.strip().toLowerCase(Locale.ROOT).matches("kubernetes:\\D.*")) {
+        throw new IllegalArgumentException(
+            String.valueOf(invalid.getMessage()).replaceFirst("^expected ", ""), invalid);
+      }
     }
     throw new IllegalArgumentException(
         "one NAME:PORT, or different addresses without ids, as in 10.0.0.1:7400,10.0.0.2:7400");

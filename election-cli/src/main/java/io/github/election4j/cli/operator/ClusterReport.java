@@ -30,10 +30,22 @@ import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Combines the answers of all members: the leader, and the number of voters that agree. */
-record ClusterReport(List<MemberAnswer> answers) {
+/**
+ * Combines the answers of all members: the leader, and the number of voters that agree.
+ *
+ * @param podNames by the ids of their replicas
+ */
+record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
 
   private static final int MAX_ROUNDS = 3;
+
+  ClusterReport(List<MemberAnswer> answers) {
+    this(answers, Map.of());
+  }
+
+  ClusterReport withPodNames(Map<String, String> names) {
+    return new ClusterReport(answers, names);
+  }
 
   /** The requests for one member. */
   interface Query {
@@ -222,15 +234,29 @@ record ClusterReport(List<MemberAnswer> answers) {
   }
 
   private String describe(Claim claim) {
-    return claim.describe(nameOf(claim));
+    return claim.describe(
+        podOf(claim.claim().sender().id()).map(pod -> pod + "/").orElse("") + nameOf(claim));
+  }
+
+  private Optional<String> podOf(String id) {
+    return Optional.ofNullable(podNames.get(id));
   }
 
   String toText() {
     Table table = new Table();
-    Object[] heading = {"ID", "ADDRESS", "ROLE", "TERM", "LEADER", "CONFIG", "LEASE", "TRIP"};
+    Object[] heading = {
+      podNames.isEmpty() ? "ID" : "POD",
+      "ADDRESS",
+      "ROLE",
+      "TERM",
+      "LEADER",
+      "CONFIG",
+      "LEASE",
+      "TRIP"
+    };
     // The id of a replica repeats its address.
-    int first = isOfReplicas() ? 1 : 0;
-    Stream.concat(Stream.<Object[]>of(heading), answers.stream().map(MemberAnswer::cells))
+    int first = isOfReplicas() && podNames.isEmpty() ? 1 : 0;
+    Stream.concat(Stream.<Object[]>of(heading), answers.stream().map(this::cells))
         .forEach(cells -> table.row(Arrays.copyOfRange(cells, first, cells.length)));
     List<String> remarks = new ArrayList<>();
     remedies().forEach((remedy, ids) -> remarks.add(ids + ": " + remedy));
@@ -252,6 +278,14 @@ record ClusterReport(List<MemberAnswer> answers) {
     text.append(Table.fit(conclusion()));
     remarks.forEach(remark -> text.append('\n').append(Table.fit(remark, 2)));
     return text.toString();
+  }
+
+  private Object[] cells(MemberAnswer answer) {
+    Object[] cells = answer.cells();
+    if (!podNames.isEmpty()) {
+      cells[0] = podOf(answer.member().id()).orElse("-");
+    }
+    return cells;
   }
 
   private Map<String, String> membersByTimes() {
@@ -288,6 +322,15 @@ record ClusterReport(List<MemberAnswer> answers) {
     Json json = new Json().put("leader", leader.map(claim -> claim.claim().sender().id()));
     leader.ifPresent(claim -> json.put("term", claim.claim().term()));
     leader.filter(claim -> isOfReplicas()).ifPresent(claim -> json.put("address", nameOf(claim)));
-    return json.put("members", answers.stream().map(MemberAnswer::json).toList());
+    leader
+        .flatMap(claim -> podOf(claim.claim().sender().id()))
+        .ifPresent(pod -> json.put("pod", pod));
+    return json.put("members", answers.stream().map(this::json).toList());
+  }
+
+  private Json json(MemberAnswer answer) {
+    Json json = answer.json();
+    podOf(answer.member().id()).ifPresent(pod -> json.put("pod", pod));
+    return json;
   }
 }

@@ -11,6 +11,7 @@ import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.settings.ReplicaListRules;
+import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.ConfigurationMember;
@@ -24,9 +25,12 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the replicas that an operator's command names. The methods block for lookups. */
@@ -49,6 +53,13 @@ final class Replicas {
    * because a test may have chosen it.
    */
   static void check(ReplicaList list, Arguments arguments) throws UsageException {
+    try {
+      Optional<PodSource.OwnPod> unused = list.ownPod();
+    } catch (UncheckedIOException noPod) {
+      throw new UsageException(
+          "%s is '%s'; expected to run in one of the pods, as with kubectl exec: %s"
+              .formatted(arguments.source("replicas"), list, noPod.getMessage()));
+    }
     ReplicaListRules rules = ReplicaListRules.of(list);
     Optional<String> fault =
         rules
@@ -60,12 +71,44 @@ final class Replicas {
     fault.ifPresent(arguments::warn);
   }
 
-  /** A name without addresses stands for itself, and is reported like any unreachable member. */
+  /**
+   * A name without addresses stands for itself, and is reported like any unreachable member.
+   * Without a list of pods, the replica of this pod is asked, which names the others.
+   */
   static List<Member> lookUp(ReplicaList list) {
+    List<Member> listed;
     try {
-      return inFamilyInUse(list);
+      listed = inFamilyInUse(list);
     } catch (UncheckedIOException unresolved) {
-      return List.of(ReplicaList.memberAt(list.toString()));
+      listed = List.of();
+    }
+    if (!listed.isEmpty()) {
+      return listed;
+    }
+    return List.of(list.isPods() ? inThisPod(list) : ReplicaList.memberAt(list.toString()));
+  }
+
+  private static Member inThisPod(ReplicaList list) {
+    Member loopback = ReplicaList.memberAt(list.spell("127.0.0.1"));
+    try {
+      return list.onThisMachine(List.of()).stream().findFirst().orElse(loopback);
+    } catch (UncheckedIOException unresolved) {
+      return loopback;
+    }
+  }
+
+  /** The names of the pods by the ids of their replicas; none for another kind of list. */
+  static Map<String, String> podNames(Optional<ReplicaList> list, Consumer<String> warnings) {
+    try {
+      return list.filter(ReplicaList::isPods).map(ReplicaList::pods).orElse(List.of()).stream()
+          .collect(
+              Collectors.toMap(
+                  pod -> ReplicaList.memberAt(pod.address()).id(),
+                  PodSource.Pod::name,
+                  (one, other) -> one + "," + other));
+    } catch (UncheckedIOException failed) {
+      warnings.accept("the pods cannot be listed: " + failed.getMessage());
+      return Map.of();
     }
   }
 
@@ -100,7 +143,9 @@ final class Replicas {
     }
   }
 
-  /** The replica that an option names by its address or its id. It need not be listed yet. */
+  /**
+   * The replica that an option names by its address, its id or its pod. It need not be listed yet.
+   */
   static Member named(ReplicaList list, List<Member> listed, Arguments arguments, String option)
       throws UsageException {
     return arguments.required(
@@ -111,11 +156,11 @@ final class Replicas {
     String expected = "the address of a replica, such as 10.0.0.1:7400";
     Member member;
     try {
-      member = ReplicaList.memberAt(list.spell(text));
+      member = ReplicaList.memberAt(podAddress(list, text).orElseGet(() -> list.spell(text)));
     } catch (UncheckedIOException unresolved) {
       throw new IllegalArgumentException(expected + ": " + unresolved.getMessage(), unresolved);
     }
-    if (!list.isDnsName()) {
+    if (list.isFixed()) {
       return ClusterOptions.find(list.members(), member.id())
           .orElseThrow(() -> new IllegalArgumentException("one of " + list));
     }
@@ -123,6 +168,15 @@ final class Replicas {
       throw new IllegalArgumentException(expected);
     }
     return member;
+  }
+
+  private static Optional<String> podAddress(ReplicaList list, String name) {
+    return list.isPods() && name.matches("[^:]*[a-z][^:]*")
+        ? list.pods().stream()
+            .filter(pod -> pod.name().equals(name))
+            .map(PodSource.Pod::address)
+            .findFirst()
+        : Optional.empty();
   }
 
   private static boolean isAddress(String text) {
@@ -135,13 +189,7 @@ final class Replicas {
     if (arguments.has("replica-address")) {
       return named(list, List.of(), arguments, "replica-address");
     }
-    List<Member> listed =
-        list.isDnsName()
-            ? CompletableFuture.supplyAsync(list::members, Thread::startVirtualThread)
-                .orTimeout(PROBE_LOOKUP_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
-                .exceptionally(unresolved -> List.of())
-                .join()
-            : list.members();
+    List<Member> listed = listedForProbe(list);
     if (arguments.has("id")) {
       return named(list, listed, arguments, "id");
     }
@@ -159,13 +207,26 @@ final class Replicas {
         "the replica to ask is unknown: %s; name it with --replica-address".formatted(found));
   }
 
+  /** Probes of all pods would load the API server, so they rely on the host name. */
+  private static List<Member> listedForProbe(ReplicaList list) {
+    if (list.isPods()) {
+      return List.of();
+    }
+    return list.isFixed()
+        ? list.members()
+        : CompletableFuture.supplyAsync(list::members, Thread::startVirtualThread)
+            .orTimeout(PROBE_LOOKUP_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+            .exceptionally(unresolved -> List.of())
+            .join();
+  }
+
   /**
    * A replica may be at another address of this machine than the {@code likely} one: it has not
    * moved to its listed address yet, or it has moved and the name no longer resolves.
    */
   private static Member locate(Member likely, ReplicaList list, Arguments arguments)
       throws UsageException, InterruptedException {
-    if (!list.isDnsName() || ReplicaListRules.isLoopback(likely.address())) {
+    if (list.isFixed() || ReplicaListRules.isLoopback(likely.address())) {
       return likely;
     }
     List<Member> candidates =

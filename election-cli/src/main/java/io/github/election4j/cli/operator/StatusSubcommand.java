@@ -91,7 +91,9 @@ public final class StatusSubcommand extends Subcommand {
       terminal.print(arguments.has("json") ? report.toJson() : report.toText());
       return report.isHealthy() ? EXIT_DONE : EXIT_NOT_DONE;
     }
-    ClusterReport report = ClusterReport.survey(client);
+    ClusterReport report =
+        ClusterReport.survey(client)
+            .withPodNames(Replicas.podNames(client.replicas(), arguments::warn));
     if (!all) {
       terminal.print(arguments.has("json") ? report.toJson() : report.toText());
       return report.leader().isPresent() ? EXIT_DONE : EXIT_NOT_DONE;
@@ -117,7 +119,9 @@ public final class StatusSubcommand extends Subcommand {
       Map<String, String> known = Map.of();
       List<String> latest = new ArrayList<>();
       while (terminal.isRead()) {
-        ClusterReport report = ClusterReport.survey(client.with(targets, client.timeout()));
+        ClusterReport report =
+            ClusterReport.survey(client.with(targets, client.timeout()))
+                .withPodNames(Replicas.podNames(client.replicas(), failure -> {}));
         targets = withFound(targets, report);
         client.connections().keepOnly(targets);
         Instant now = Instant.now();

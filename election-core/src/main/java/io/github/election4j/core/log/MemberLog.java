@@ -5,11 +5,15 @@
 package io.github.election4j.core.log;
 
 import io.github.election4j.core.log.LogLine.Source;
+import io.github.election4j.settings.ReplicaIds;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The log of one member of one group: INFO for a change of leader and for a recovery, WARNING for
@@ -32,9 +36,13 @@ public final class MemberLog {
   /** Whether the current thread's lines are discarded. See {@link #passOnSilence}. */
   private static final ThreadLocal<Boolean> SILENT = new ThreadLocal<>();
 
+  private static final Pattern IP_ADDRESS =
+      Pattern.compile("(?<![\\w./])(?:[\\d.]{7,15}|\\[[0-9a-f:]{2,39}]):\\d++");
+
   private final String group;
   private volatile String member;
   private final LongSupplier term;
+  private volatile Map<String, String> podNames = Map.of();
 
   /** The log of a running member. {@code term} is read for each line. */
   public MemberLog(String group, String member, LongSupplier term) {
@@ -55,7 +63,9 @@ public final class MemberLog {
 
   /** Returns a log whose lines show {@code pastTerm} instead of the current term. */
   public MemberLog inTerm(long pastTerm) {
-    return new MemberLog(group, member, () -> pastTerm);
+    MemberLog past = new MemberLog(group, member, () -> pastTerm);
+    past.podNames = podNames;
+    return past;
   }
 
   /**
@@ -102,6 +112,36 @@ public final class MemberLog {
     member = id;
   }
 
+  /** The names of pods by their addresses, for {@link #withNames} and all later lines. */
+  public void setPodNames(Map<String, String> names) {
+    podNames = names;
+  }
+
+  /** Shows each replica in a text by its address, and a pod as {@code NAME/ADDRESS}. */
+  public String withNames(String text) {
+    return withNames(text, podNames);
+  }
+
+  private static String withNames(String text, Map<String, String> names) {
+    String plain = ReplicaIds.asAddresses(text);
+    return names.isEmpty()
+        ? plain
+        : IP_ADDRESS
+            .matcher(plain)
+            .replaceAll(
+                found ->
+                    Matcher.quoteReplacement(
+                        names.containsKey(found.group())
+                            ? names.get(found.group()) + "/" + found.group()
+                            : found.group()));
+  }
+
+  /** The log thread calls {@code text} later, when the address may be another pod's. */
+  private Supplier<String> withPresentNames(Supplier<String> text) {
+    Map<String, String> names = podNames;
+    return names.isEmpty() ? text : () -> withNames(text.get(), names);
+  }
+
   public void info(String line) {
     info(line, line);
   }
@@ -120,7 +160,9 @@ public final class MemberLog {
    * program that prints the events can switch off.
    */
   public void event(String topic, String line) {
-    addOrCount(topic, new LogLine(Level.INFO, source(), () -> line, Optional.empty(), true));
+    addOrCount(
+        topic,
+        new LogLine(Level.INFO, source(), withPresentNames(() -> line), Optional.empty(), true));
   }
 
   public void warning(String line) {
@@ -163,7 +205,7 @@ public final class MemberLog {
   }
 
   private LogLine lineOf(Level level, Supplier<String> text, Optional<Throwable> cause) {
-    return new LogLine(level, source(), text, cause, false);
+    return new LogLine(level, source(), withPresentNames(text), cause, false);
   }
 
   private Source source() {

@@ -31,7 +31,6 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.Caution;
-import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
@@ -243,7 +242,7 @@ public final class Monitor implements GroupListener {
   public ElectionHealth health() {
     ElectionHealth found =
         HealthCheck.withTasks(health.health(sources.view().current()), tasks.get());
-    return new ElectionHealth(found.condition(), ReplicaIds.asAddresses(found.detail()));
+    return new ElectionHealth(found.condition(), log.withNames(found.detail()));
   }
 
   /**
@@ -258,7 +257,7 @@ public final class Monitor implements GroupListener {
 
   /** Why no leader is known, or why the known leader does not reach this member. */
   public String describe() {
-    return ReplicaIds.asAddresses(health.describe(sources.view().current()));
+    return log.withNames(health.describe(sources.view().current()));
   }
 
   /** Empty if the transport throws, because a status must never fail. */

@@ -5,6 +5,8 @@
 package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.PodSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -20,6 +22,12 @@ final class Address {
   private OptionalLong listedNanos = OptionalLong.empty();
 
   private boolean inLatestList;
+
+  /** When the first of the answers came that have omitted it since it was last named. */
+  private OptionalLong omittedNanos = OptionalLong.empty();
+
+  /** The pods that the latest answer has at this address. */
+  private List<PodSource.Pod> pods = List.of();
 
   /** The latest of the lookups that have named it. */
   private Optional<Lookup> naming = Optional.empty();
@@ -55,6 +63,9 @@ final class Address {
   /** For how long, at least, that process had been here when its latest report came. */
   private long uptimeNanos;
 
+  /** For how long it had had its identity then. */
+  private long identityNanos;
+
   /** When the first of the present reports came that show one identity to be empty. */
   private OptionalLong emptySinceNanos = OptionalLong.empty();
 
@@ -71,7 +82,9 @@ final class Address {
 
   // ---- the list
 
-  void onListed(Lookup lookup, long nowNanos) {
+  void onListed(Lookup lookup, List<PodSource.Pod> podsHere, long nowNanos) {
+    pods = podsHere;
+    omittedNanos = OptionalLong.empty();
     listedNanos = OptionalLong.of(nowNanos);
     naming = Optional.of(lookup);
     inLatestList = true;
@@ -80,14 +93,17 @@ final class Address {
   /**
    * A lookup has omitted it, so it is unlisted unless the list has named it after {@code cutNanos}.
    */
-  void onOmitted(long cutNanos) {
+  void onOmitted(long cutNanos, long nowNanos) {
+    omittedNanos = inLatestList ? OptionalLong.of(nowNanos) : omittedNanos;
     inLatestList = false;
+    pods = List.of();
     if (listedNanos.isPresent() && listedNanos.getAsLong() - cutNanos <= 0) {
       listedNanos = OptionalLong.empty();
     }
   }
 
   void forgetListing() {
+    pods = List.of();
     inLatestList = false;
     naming = Optional.empty();
     listedNanos = OptionalLong.empty();
@@ -100,6 +116,17 @@ final class Address {
 
   boolean isInLatestList() {
     return inLatestList;
+  }
+
+  /** Whether the answers have begun to omit it within a time. */
+  boolean wasOmittedWithin(long nanos, long nowNanos) {
+    return omittedNanos.isPresent() && nowNanos - omittedNanos.getAsLong() < nanos;
+  }
+
+  /** Whether the latest answer names the pod of the process that has last reported here. */
+  boolean namesPodOfReport() {
+    Optional<String> uid = report.flatMap(Report::podUid);
+    return pods.stream().anyMatch(pod -> uid.equals(Optional.of(pod.uid())));
   }
 
   // ---- its reports
@@ -152,8 +179,7 @@ final class Address {
       metNanos = nowNanos;
       emptySinceNanos = OptionalLong.empty();
     }
-    long identityNanos =
-        next.details().map(ReportDetails::identityNanos).orElse(nowNanos - metNanos);
+    identityNanos = next.details().map(ReportDetails::identityNanos).orElse(nowNanos - metNanos);
     if (next.state() != Report.State.EMPTY || identityNanos < waitNanos) {
       emptySinceNanos = OptionalLong.empty();
     } else if (emptySinceNanos.isEmpty()) {
@@ -183,6 +209,11 @@ final class Address {
 
   long uptimeNanos() {
     return uptimeNanos;
+  }
+
+  /** For how long the process of the latest report has had its identity, if it still does. */
+  long identityNanos(long nowNanos) {
+    return identityNanos + (nowNanos - reportNanos);
   }
 
   /** The latest report, however old. */

@@ -6,6 +6,7 @@ package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.spi.PodSource;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.WireLimits;
@@ -33,6 +34,12 @@ final class AddressBook {
   private Optional<Lookup> latest = Optional.empty();
   private int latestSize;
 
+  /** When the first answer came, or the first since {@link #forgetList}. */
+  private long firstAnswerNanos;
+
+  /** The node of this replica's pod, once an answer has shown that pod. */
+  private Optional<String> node = Optional.empty();
+
   AddressBook(ReplicaSettings settings) {
     this.settings = settings;
     self = new Address(settings.self());
@@ -52,23 +59,41 @@ final class AddressBook {
     return latestSize;
   }
 
+  Optional<String> node() {
+    return node;
+  }
+
   /**
-   * Takes the result of a lookup. An empty one is a fault of the name service, and changes nothing.
-   * Safety: an omitted address stays listed for the bootstrap wait, because a leader there may have
-   * shown a lease.
+   * Takes the answer of a lookup. An address that it omits stays listed for the bootstrap wait,
+   * because the next answer may come from a cache that still has it.
    */
-  void onListed(List<Member> listed, long startedNanos, long nowNanos) {
-    if (listed.isEmpty()) {
-      return;
+  void onListed(Listing answer, long startedNanos, long nowNanos) {
+    Set<String> ids = answer.members().stream().map(Member::id).collect(Collectors.toSet());
+    Map<String, List<PodSource.Pod>> pods = answer.podsById();
+    Optional<PodSource.Pod> own =
+        pods.getOrDefault(self.id(), List.of()).stream().filter(this::isOwn).findFirst();
+    if (settings.listsPods() && own.isEmpty()) {
+      // Safety: the record of an ended pod may still have this address. Once that record is gone,
+      // nothing would show this process to the others.
+      ids.remove(self.id());
     }
-    Set<String> ids = listed.stream().map(Member::id).collect(Collectors.toSet());
+    node = own.map(PodSource.Pod::node).or(() -> node);
     Lookup lookup = new Lookup(startedNanos, ids.contains(self.id()));
-    listed.forEach(member -> of(member).onListed(lookup, nowNanos));
-    addresses.values().stream()
-        .filter(address -> !ids.contains(address.id()))
-        .forEach(address -> address.onOmitted(startedNanos - settings.bootstrapWaitNanos()));
+    answer.members().forEach(this::of);
+    for (Address address : addresses.values()) {
+      if (ids.contains(address.id())) {
+        address.onListed(lookup, pods.getOrDefault(address.id(), List.of()), nowNanos);
+      } else {
+        address.onOmitted(startedNanos - settings.bootstrapWaitNanos(), nowNanos);
+      }
+    }
+    firstAnswerNanos = latest.isEmpty() ? nowNanos : firstAnswerNanos;
     latest = Optional.of(lookup);
     latestSize = ids.size();
+  }
+
+  private boolean isOwn(PodSource.Pod pod) {
+    return settings.pod().filter(own -> own.uid().equals(pod.uid())).isPresent();
   }
 
   /** Drops all answers, for a replica that stops looking up and would later act on old ones. */
@@ -79,12 +104,27 @@ final class AddressBook {
   }
 
   /**
+   * Whether this replica may found or join a cluster. Safety: a pod that the API server has not
+   * recorded yet is in nobody's list, so others could bootstrap beside it (design, section 8 rule
+   * 9, Pods).
+   */
+  boolean mayTakePart() {
+    return !settings.listsPods() || self.isInLatestList();
+  }
+
+  /**
    * Whether the list shows that the process of an address's latest report is of this application
    * (design, section 8 rule 7, Applications). A stale list may name an address that another
-   * application has taken since. So the process must have been there for the staleness, or its own
-   * list must name both addresses too.
+   * application has taken since. So the list must name the process's pod, or the process must have
+   * been there for the staleness, or its own list must name both addresses too.
    */
   boolean showsAsOwn(Address address) {
+    if (!mayTakePart()) {
+      return false;
+    }
+    if (isKnownByPod(address)) {
+      return address.namesPodOfReport();
+    }
     boolean listsBoth =
         address.report().flatMap(Report::details).filter(ReportDetails::listsBoth).isPresent();
     return address.isListed()
@@ -93,6 +133,26 @@ final class AddressBook {
             .namingBeforeReport()
             .filter(lookup -> mustName(lookup, address) || (listsBoth && lookup.namesSelf()))
             .isPresent();
+  }
+
+  /** As {@link #showsAsOwn}, and the latest answer has the address. */
+  boolean showsAsOwnNow(Address address) {
+    return address.isInLatestList() && showsAsOwn(address);
+  }
+
+  /**
+   * Whether the latest answer has this address, unless for another pod than the one that reports
+   * there.
+   */
+  boolean namesProcess(Address address) {
+    return address.isInLatestList() && (!isKnownByPod(address) || address.namesPodOfReport());
+  }
+
+  /**
+   * False for a replica with another kind of list, as during a rolling update to a list of pods.
+   */
+  private boolean isKnownByPod(Address address) {
+    return settings.listsPods() && address.report().flatMap(Report::podUid).isPresent();
   }
 
   /** Whether the list would name the process of an address's latest report if it were ours. */
@@ -109,7 +169,11 @@ final class AddressBook {
 
   /** Whether a complete answer names this replica, and no recent one has named an address. */
   private boolean isOmitted(Address address) {
-    return self.isInLatestList() && !TRUNCATED_SIZES.contains(latestSize) && !address.isListed();
+    return self.isInLatestList() && !mayBeCutOff() && !address.isListed();
+  }
+
+  private boolean mayBeCutOff() {
+    return !settings.listsPods() && TRUNCATED_SIZES.contains(latestSize);
   }
 
   /** Whether the process of the latest report had run for the staleness when a lookup began. */
@@ -172,6 +236,51 @@ final class AddressBook {
     return addresses.values().stream().filter(Address::isListed).toList();
   }
 
+  /**
+   * The addresses that a bootstrap needs, this replica's included (design, section 8 rule 5). The
+   * argument needs only those of the latest answer.
+   */
+  List<Address> neededForBootstrap(long nowNanos) {
+    return addresses.values().stream()
+        .filter(each -> isNeededForBootstrap(each, nowNanos))
+        .toList();
+  }
+
+  /**
+   * Safety: a leader at an omitted address may have shown a lease until just before that answer.
+   * And if the answer is partial, a process there may still run.
+   */
+  private boolean isNeededForBootstrap(Address address, long nowNanos) {
+    boolean answers = address.freshReport(nowNanos).isPresent() && showsAsOwn(address);
+    return address.isInLatestList()
+        || address.wasOmittedWithin(settings.leaseWaitNanos(), nowNanos)
+        || (address.isListed() && (mayBeCutOff() || answers));
+  }
+
+  /**
+   * Whether a leader that had ended before the first answer, and so was never listed, may have a
+   * lease.
+   */
+  boolean mayHaveMissedLease(long nowNanos) {
+    return settings.source() != ReplicaSettings.Source.FIXED_LIST
+        && nowNanos - firstAnswerNanos < settings.leaseWaitNanos();
+  }
+
+  /** Whether the latest answer has the addresses of these members, and no other. */
+  boolean namesExactly(Configuration members) {
+    return latestSize == members.members().size()
+        && members.members().stream().allMatch(member -> of(member).isInLatestList());
+  }
+
+  /** Whether a process calls, and the latest answer does not name both it and this replica. */
+  boolean hasUnnamedCaller(long nowNanos) {
+    return others()
+        .anyMatch(
+            address ->
+                address.freshInquiry(nowNanos).isPresent()
+                    && !(self.isInLatestList() && namesProcess(address)));
+  }
+
   void forgetUnused(Configuration members, long nowNanos) {
     addresses
         .values()
@@ -179,6 +288,7 @@ final class AddressBook {
             address ->
                 !address.equals(self)
                     && !members.names(address.id())
-                    && address.isUnused(nowNanos));
+                    && address.isUnused(nowNanos)
+                    && !isNeededForBootstrap(address, nowNanos));
   }
 }

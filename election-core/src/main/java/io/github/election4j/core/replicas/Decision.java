@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.wire.PeerRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -17,6 +18,7 @@ import java.util.OptionalLong;
  * @param left whether a closing member is no longer needed
  * @param progress what a replica without a cluster waits for; otherwise empty text
  * @param stalled whether waiting will not make it a member with a leader, unless other pods go
+ * @param podNames the name of the pod at each address, as far as it is known
  */
 public record Decision(
     List<Action> actions,
@@ -24,7 +26,8 @@ public record Decision(
     boolean left,
     String progress,
     List<Caution> cautions,
-    boolean stalled) {
+    boolean stalled,
+    Map<String, String> podNames) {
 
   /** Something for the caller to do. None blocks. */
   public sealed interface Action {}

@@ -130,7 +130,7 @@ final class LeaderPolicy {
           .forEach(address -> notices.put(address, Inquiry.Notice.NONE));
     }
     // While this list works, a process without one is more likely the first of a new application.
-    if (lookups.failure().isPresent()) {
+    if (lookups.failure().isPresent() && !settings.listsPods()) {
       vacancies.keySet().forEach(member -> notices.put(book.of(member), Inquiry.Notice.VACANCY));
     }
     unlisted.forEach(address -> notices.put(address, Inquiry.Notice.UNLISTED));
@@ -177,7 +177,7 @@ final class LeaderPolicy {
   /** The other leader gives way only if its own list names this one, so this may last. */
   private Optional<Caution> secondCluster(Review review) {
     return book.others()
-        .filter(address -> address.isInLatestList() && book.showsAsOwn(address))
+        .filter(book::showsAsOwnNow)
         .filter(
             address ->
                 address

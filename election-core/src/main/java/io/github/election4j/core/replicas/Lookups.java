@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.replicas;
 
-import io.github.election4j.Member;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,7 +14,20 @@ final class Lookups {
   static final long INTERVAL_NANOS = 1_000_000_000;
 
   /** For a lookup that a bootstrap waits for. */
-  static final long URGENT_INTERVAL_NANOS = 20_000_000;
+  private static final long URGENT_INTERVAL_NANOS = 20_000_000;
+
+  /**
+   * The longest interval between requests to the API server while a replica waits for something.
+   */
+  private static final long MAX_WAITING_INTERVAL_NANOS = 10_000_000_000L;
+
+  /** That interval is one part in so many of the time for which nothing has changed. */
+  private static final int BACKOFF_SHARE = 4;
+
+  /**
+   * For a leader whose list of pods agrees with its members. A new pod calls, and so ends the rest.
+   */
+  private static final long RESTING_INTERVAL_NANOS = 20_000_000_000L;
 
   private static final long MIN_TIMEOUT_NANOS = 5_000_000_000L;
 
@@ -25,7 +37,7 @@ final class Lookups {
   private static final long MAX_TIMEOUT_NANOS = 300_000_000_000L;
 
   private final AddressBook book;
-  private final String listName;
+  private final ReplicaSettings settings;
 
   /**
    * Twice what the latest lookup has taken or was given, so a list that is only slow gets through.
@@ -36,12 +48,48 @@ final class Lookups {
   private OptionalLong startedNanos = OptionalLong.empty();
   private Optional<String> failure = Optional.empty();
 
-  Lookups(AddressBook book, String listName) {
-    this.listName = listName;
+  private Optional<String> warnedFailure = Optional.empty();
+  private Listing latest = Listing.ofAddresses(List.of());
+
+  /** Since when the answers have been the same, and this replica has waited for another. */
+  private OptionalLong unchangedSinceNanos = OptionalLong.empty();
+
+  Lookups(AddressBook book, ReplicaSettings settings) {
+    this.settings = settings;
     this.book = book;
   }
 
-  void lookUpEvery(long intervalNanos, Review review) {
+  /** Starts a lookup if one is due. */
+  void lookUp(Review review) {
+    lookUpEvery(settings.listsPods() ? intervalOfApiServer(review) : INTERVAL_NANOS, review);
+  }
+
+  /** As {@link #lookUp}, but at once unless the latest lookup has failed. */
+  void lookUpUrgently(Review review) {
+    if (failure.isPresent()) {
+      lookUp(review);
+    } else {
+      lookUpEvery(URGENT_INTERVAL_NANOS, review);
+    }
+  }
+
+  /** No cache protects the API server, and each answer grows with the number of replicas. */
+  private long intervalOfApiServer(Review review) {
+    long now = review.nowNanos;
+    if (book.hasUnnamedCaller(now)) {
+      return INTERVAL_NANOS;
+    }
+    if (review.status.leading().isPresent() && book.namesExactly(review.status.configuration())) {
+      unchangedSinceNanos = OptionalLong.empty();
+      return RESTING_INTERVAL_NANOS;
+    }
+    unchangedSinceNanos = OptionalLong.of(unchangedSinceNanos.orElse(now));
+    long unchangedNanos = now - unchangedSinceNanos.getAsLong();
+    return Math.clamp(unchangedNanos / BACKOFF_SHARE, INTERVAL_NANOS, MAX_WAITING_INTERVAL_NANOS);
+  }
+
+  private void lookUpEvery(long intervalNanos, Review review) {
+    warnOfFailure(review);
     if (inFlight && review.nowNanos - startedNanos.orElseThrow() >= timeoutNanos) {
       long seconds = timeoutNanos / 1_000_000_000;
       onFailure("a lookup has not returned within %d s".formatted(seconds));
@@ -50,7 +98,7 @@ final class Lookups {
           new Decision.Warn(
               "lookup hangs",
               "A lookup of %s has not returned within %d s, so it is interrupted and repeated. Until one returns, no cluster is bootstrapped. Check the name service, or give the supplier a timeout."
-                  .formatted(listName, seconds)));
+                  .formatted(settings.listName(), seconds)));
     }
     if (!inFlight
         && (startedNanos.isEmpty()
@@ -61,15 +109,36 @@ final class Lookups {
     }
   }
 
+  /** A DNS name fails in every start, until it is published. The API server should never fail. */
+  private void warnOfFailure(Review review) {
+    if (settings.listsPods() && failure.isPresent() && !failure.equals(warnedFailure)) {
+      review.add(
+          new Decision.Warn(
+              "lookup fails",
+              "A running cluster goes on, but no replica can join or bootstrap one, because a lookup of %s has failed: %s"
+                  .formatted(settings.listName(), failure.get())));
+    }
+    warnedFailure = failure;
+  }
+
   private void adjustTimeout(long tookNanos) {
     timeoutNanos = Math.clamp(2 * tookNanos, MIN_TIMEOUT_NANOS, MAX_TIMEOUT_NANOS);
   }
 
-  void onListed(List<Member> listed, long nowNanos) {
-    inFlight = false;
+  /** An empty answer is a fault of the name service, and changes nothing, unless it lists pods. */
+  void onListed(Listing answer, long nowNanos) {
     adjustTimeout(nowNanos - startedNanos.orElseThrow());
-    failure = listed.isEmpty() ? Optional.of("it is empty") : Optional.empty();
-    book.onListed(listed, startedNanos.orElseThrow(), nowNanos);
+    if (answer.members().isEmpty() && !settings.listsPods()) {
+      onFailure("it is empty");
+      return;
+    }
+    inFlight = false;
+    failure = Optional.empty();
+    if (!answer.equals(latest)) {
+      latest = answer;
+      unchangedSinceNanos = OptionalLong.empty();
+    }
+    book.onListed(answer, startedNanos.orElseThrow(), nowNanos);
   }
 
   void onFailure(String reason) {
@@ -87,6 +156,7 @@ final class Lookups {
    */
   void pause() {
     book.forgetList();
+    unchangedSinceNanos = OptionalLong.empty();
     if (!inFlight) {
       startedNanos = OptionalLong.empty();
     }

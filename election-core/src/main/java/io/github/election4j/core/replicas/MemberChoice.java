@@ -322,6 +322,9 @@ final class MemberChoice {
 
   /** Whether the list names a process, or is stale and may not name it yet. */
   private boolean canName(Address address) {
+    if (settings.listsPods()) {
+      return book.namesProcess(address);
+    }
     return settings.stalenessNanos() > 0 ? !book.showsAsForeign(address) : address.isListed();
   }
 

@@ -37,7 +37,7 @@ final class OwnClusters {
   void update(long nowNanos) {
     shownNanos.values().removeIf(nanos -> nowNanos - nanos > keptNanos);
     book.others()
-        .filter(address -> address.isInLatestList() && book.showsAsOwn(address))
+        .filter(book::showsAsOwnNow)
         .flatMap(address -> address.freshReport(nowNanos).stream())
         .filter(Report::hasCluster)
         .forEach(report -> shownNanos.put(report.origin(), nowNanos));

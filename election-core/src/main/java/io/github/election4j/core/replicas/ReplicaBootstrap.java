@@ -31,8 +31,8 @@ final class ReplicaBootstrap {
    * Whether this replica has the lowest listed address. Only that one proposes, and asks all
    * others.
    */
-  boolean isProposer() {
-    List<Address> listed = book.listed();
+  boolean isProposer(long nowNanos) {
+    List<Address> listed = book.neededForBootstrap(nowNanos);
     return !listed.isEmpty() && listed.getFirst().equals(book.self());
   }
 
@@ -43,8 +43,8 @@ final class ReplicaBootstrap {
    * that it omits.
    */
   List<ConfigurationMember> founders(long nowNanos) {
-    List<Address> listed = book.listed();
-    if (!isProposer() || obstacle(nowNanos).isPresent()) {
+    List<Address> listed = book.neededForBootstrap(nowNanos);
+    if (!isProposer(nowNanos) || obstacle(nowNanos).isPresent()) {
       return List.of();
     }
     long lookupNanos = book.latestLookup().orElseThrow().startedNanos();
@@ -70,23 +70,27 @@ final class ReplicaBootstrap {
    */
   boolean accepts(Configuration founders, String sender) {
     int count = founders.members().size();
-    return book.others().anyMatch(address -> address.id().equals(sender) && address.isListed())
+    return book.others()
+            .anyMatch(
+                address ->
+                    address.id().equals(sender)
+                        && (settings.listsPods() ? book.showsAsOwn(address) : address.isListed()))
         && count >= settings.minimumFounders()
         && book.reporters(founders).count() >= Math.min(OTHER_CLOCKS, count - 1);
   }
 
   /** Whether only a lookup is missing, which begins after the last report. */
   boolean needsLookup(long nowNanos) {
-    return isProposer() && obstacle(nowNanos).isEmpty() && founders(nowNanos).isEmpty();
+    return isProposer(nowNanos) && obstacle(nowNanos).isEmpty() && founders(nowNanos).isEmpty();
   }
 
   /**
    * What a bootstrap waits for, as the end of a sentence. Empty if this replica knows of nothing.
    */
   Optional<String> obstacle(long nowNanos) {
-    List<Address> listed = book.listed();
+    List<Address> listed = book.neededForBootstrap(nowNanos);
     if (!book.self().isInLatestList()) {
-      return Optional.of("until the list names its own address, " + book.self().member.address());
+      return Optional.of(untilListed());
     }
     if (listed.size() > WireLimits.MAX_MEMBERS) {
       return Optional.of(
@@ -107,9 +111,42 @@ final class ReplicaBootstrap {
         .findFirst()
         .or(
             () ->
+                listed.stream().allMatch(Address::isEmpty)
+                    ? Optional.empty()
+                    : Optional.of(
+                        "until every listed process has run for %d s"
+                            .formatted(settings.bootstrapWaitSeconds())))
+        .or(
+            () ->
+                book.mayHaveMissedLease(nowNanos)
+                    ? Optional.of("until any lease from before its first lookup has expired")
+                    : Optional.empty())
+        .or(
+            () ->
                 listed.stream().anyMatch(ReplicaBootstrap::isEligible)
                     ? Optional.empty()
                     : Optional.of("until a listed process is eligible"));
+  }
+
+  private String untilListed() {
+    String address = book.self().member.address();
+    return settings
+        .pod()
+        .map(
+            pod ->
+                "until the list shows its own pod, %s, at %s. For that the pod must match the selector, and all its containers must have started"
+                    .formatted(pod.name(), address))
+        .orElse("until the list names its own address, " + address);
+  }
+
+  /** The time until the bootstrap wait of every process is over, as far as they have reported. */
+  long remainingWaitNanos(long nowNanos) {
+    return book.neededForBootstrap(nowNanos).stream()
+        .filter(address -> !address.isEmpty() && address.silence(nowNanos).isEmpty())
+        .filter(address -> address.report().filter(report -> !report.hasCluster()).isPresent())
+        .mapToLong(address -> settings.bootstrapWaitNanos() - address.identityNanos(nowNanos))
+        .max()
+        .orElse(0);
   }
 
   private Optional<String> obstacleAt(Address address) {
@@ -118,8 +155,12 @@ final class ReplicaBootstrap {
     // Safety: another application may have taken an address that only earlier answers have named.
     if (!address.isInLatestList() && !book.showsAsOwn(address)) {
       return Optional.of(
-          "until the list has omitted %s for %d s"
-              .formatted(name, settings.bootstrapWaitSeconds()));
+          "until the list has omitted %s for %d s".formatted(name, settings.leaseWaitSeconds()));
+    }
+    if (address.isInLatestList() && !book.namesProcess(address)) {
+      return Optional.of(
+          "until the list has the pod that now answers at %s, or drops the one that had this address"
+              .formatted(name));
     }
     if (report.flatMap(Report::leader).isPresent()) {
       return Optional.of(
@@ -132,10 +173,6 @@ final class ReplicaBootstrap {
       return Optional.of(
           "for %s, which has a cluster without a leader, or is closing".formatted(name));
     }
-    return address.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "until every listed process has run for %d s"
-                .formatted(settings.bootstrapWaitSeconds()));
+    return Optional.empty();
   }
 }

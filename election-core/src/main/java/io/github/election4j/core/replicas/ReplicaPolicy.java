@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.spi.PodSource;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.Sender;
@@ -36,6 +37,7 @@ public final class ReplicaPolicy {
   private final UnconfirmedJoin join;
   private final Restarts restarts;
   private final WallClocks clocks;
+  private final PodNames podNames = new PodNames();
   private Optional<LeaderPolicy> leaderPolicy = Optional.empty();
 
   /** Why this replica has started again, until it is a member. */
@@ -44,7 +46,7 @@ public final class ReplicaPolicy {
   public ReplicaPolicy(ReplicaSettings settings) {
     this.settings = settings;
     book = new AddressBook(settings);
-    lookups = new Lookups(book, settings.listName());
+    lookups = new Lookups(book, settings);
     clusters = new OwnClusters(book, settings);
     inquiries = new Inquiries(book, state, clusters, settings);
     search = new Search(settings, state, book, lookups, inquiries, clusters);
@@ -55,9 +57,10 @@ public final class ReplicaPolicy {
 
   // ---- inputs
 
-  /** The lookup in flight has returned these replicas. */
-  public void onListed(List<Member> listed, long nowNanos) {
-    lookups.onListed(listed, nowNanos);
+  /** The lookup in flight has returned. */
+  public void onListed(Listing answer, long nowNanos) {
+    lookups.onListed(answer, nowNanos);
+    podNames.onListed(answer);
   }
 
   public void onLookupFailed(String reason) {
@@ -135,7 +138,7 @@ public final class ReplicaPolicy {
       reported = full ? Report.State.FULL : Report.State.IN_CLUSTER;
     } else {
       reported =
-          identityNanos < settings.bootstrapWaitNanos()
+          identityNanos < settings.bootstrapWaitNanos() || !book.mayTakePart()
               ? Report.State.STARTING
               : Report.State.EMPTY;
     }
@@ -153,7 +156,8 @@ public final class ReplicaPolicy {
                 wallMillis,
                 book.namesSelfAnd(caller),
                 join.isUnconfirmed(),
-                settings.zoneHash())));
+                settings.zoneHash(book.node()),
+                settings.pod().map(PodSource.OwnPod::uid))));
   }
 
   private void observe(NodeStatus status, long nowNanos) {
@@ -190,11 +194,11 @@ public final class ReplicaPolicy {
     OptionalLong delayNanos = OptionalLong.empty();
     if (status.leading().isPresent()) {
       LeaderPolicy leader = leaderPolicyFor(status.term());
-      lookups.lookUpEvery(Lookups.INTERVAL_NANOS, review);
+      lookups.lookUp(review);
       delayNanos = OptionalLong.of(leader.review(review, restarts.isPending(), wrongClocks));
       cautions.addAll(leader.cautions());
     } else if (isSettledFollower(review)) {
-      lookups.pause();
+      delayNanos = follow(review);
     } else {
       search.review(review);
       restarts.restartIfDue(tasksRunning, review);
@@ -210,7 +214,22 @@ public final class ReplicaPolicy {
         state.isLeaving() && (hasLeft(status) || isAbandoned(review)),
         progress(review),
         cautions,
-        search.isStalled(review));
+        search.isStalled(review),
+        podNames.byAddress());
+  }
+
+  /** A follower rests. Only a voter lists the pods when one has joined, to know it by its name. */
+  private OptionalLong follow(Review review) {
+    Configuration members = review.status.configuration();
+    podNames.keepOnly(members);
+    if (settings.listsPods()
+        && members.isVoter(settings.self().id())
+        && !podNames.hasAll(members)) {
+      lookups.lookUp(review);
+      return OptionalLong.of(Lookups.INTERVAL_NANOS);
+    }
+    lookups.pause();
+    return OptionalLong.empty();
   }
 
   private LeaderPolicy leaderPolicyFor(long term) {

@@ -6,6 +6,7 @@ package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.spi.PodSource;
 import java.util.Optional;
 
 /**
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param listName what messages call the list
  * @param minimumFounders the fewest replicas that bootstrap a cluster
  * @param zone the failure domain that the user has named
+ * @param pod the pod of this process, if the list is one of {@link Source#PODS}
  */
 public record ReplicaSettings(
     Member self,
@@ -22,13 +24,19 @@ public record ReplicaSettings(
     long stalenessNanos,
     int minimumFounders,
     Optional<String> zone,
+    Optional<PodSource.OwnPod> pod,
     MachineSettings machine) {
 
-  /** The kind of list. Only messages depend on it. */
+  /** The kind of list. The rules differ only for {@link #PODS} (design, section 8 rule 9). */
   public enum Source {
     DNS_NAME,
     FIXED_LIST,
-    SUPPLIER
+    SUPPLIER,
+    PODS
+  }
+
+  boolean listsPods() {
+    return source == Source.PODS;
   }
 
   /**
@@ -44,9 +52,22 @@ public record ReplicaSettings(
     return Math.ceilDiv(bootstrapWaitNanos(), 1_000_000_000L);
   }
 
-  /** Stands for the zone on the wire: nine digits at most, and 0 for none. */
-  int zoneHash() {
-    return zone.map(name -> 1 + Math.floorMod(name.hashCode(), 999_999_999)).orElse(0);
+  /** After this time, no lease that a leader has shown before is valid. */
+  long leaseWaitNanos() {
+    return withDrift(machine.maxPromiseNanos());
+  }
+
+  long leaseWaitSeconds() {
+    return Math.ceilDiv(leaseWaitNanos(), 1_000_000_000L);
+  }
+
+  /**
+   * Stands for the zone, or else for the node, on the wire: nine digits at most, and 0 for none.
+   */
+  int zoneHash(Optional<String> node) {
+    return zone.or(() -> node)
+        .map(name -> 1 + Math.floorMod(name.hashCode(), 999_999_999))
+        .orElse(0);
   }
 
   /** What a clock that runs fast may count in a true time. */

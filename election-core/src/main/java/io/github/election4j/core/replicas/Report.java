@@ -55,6 +55,10 @@ record Report(
     return origin != Configuration.UNKNOWN_ORIGIN;
   }
 
+  Optional<String> podUid() {
+    return details.flatMap(ReportDetails::podUid);
+  }
+
   boolean isUnconfirmed() {
     return details.filter(ReportDetails::unconfirmed).isPresent();
   }

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  * @param listsBoth whether its latest lookup names both it and the caller
  * @param unconfirmed whether it has joined without its list, so that its cluster proves nothing
  * @param zone as {@link ReplicaSettings#zoneHash}
+ * @param podUid the UID of its pod, if its list is one of pods
  */
 record ReportDetails(
     long uptimeNanos,
@@ -27,13 +28,15 @@ record ReportDetails(
     long wallMillis,
     boolean listsBoth,
     boolean unconfirmed,
-    int zone) {
+    int zone,
+    Optional<String> podUid) {
 
   private static final long MILLISECOND = 1_000_000;
 
   /** Twelve digits of milliseconds are 31 years, and cannot overflow as nanoseconds. */
   private static final Pattern TEXT =
-      Pattern.compile("(\\d{1,12})\\.(\\d{1,12})\\.(\\d{1,9})\\.(\\d{1,9})(\\..*)?");
+      Pattern.compile(
+          "(\\d{1,12})\\.(\\d{1,12})\\.(\\d{1,9})\\.(\\d{1,9})(?:\\.([^.]*)(?:\\..*)?)?");
 
   private static final int LISTS_BOTH = 1;
   private static final int UNCONFIRMED = 2;
@@ -42,7 +45,14 @@ record ReportDetails(
     int flags = (listsBoth ? LISTS_BOTH : 0) | (unconfirmed ? UNCONFIRMED : 0);
     return new LeaderHint(
         Math.clamp(wallMillis, 0, WireLimits.MAX_TERM),
-        uptimeNanos / MILLISECOND + "." + identityNanos / MILLISECOND + "." + flags + "." + zone);
+        uptimeNanos / MILLISECOND
+            + "."
+            + identityNanos / MILLISECOND
+            + "."
+            + flags
+            + "."
+            + zone
+            + podUid.map("."::concat).orElse(""));
   }
 
   /** Ignores further fields and flags, which a later release may send. */
@@ -59,6 +69,7 @@ record ReportDetails(
             hint.term(),
             (flags & LISTS_BOTH) != 0,
             (flags & UNCONFIRMED) != 0,
-            Integer.parseInt(fields.group(4))));
+            Integer.parseInt(fields.group(4)),
+            Optional.ofNullable(fields.group(5)).filter(uid -> !uid.isEmpty())));
   }
 }

@@ -31,7 +31,8 @@ final class Restarts {
   void update(Review review) {
     if (reason.isEmpty() && !state.isLeaving() && review.status.hasCluster()) {
       reason =
-          unboundFounder(review)
+          unrecordedPod()
+              .or(() -> unboundFounder(review))
               .or(() -> join.refutation(review))
               .or(
                   () ->
@@ -63,6 +64,15 @@ final class Restarts {
     return last;
   }
 
+  /** Safety: other replicas no longer see this process, and would bootstrap a cluster beside it. */
+  private Optional<String> unrecordedPod() {
+    return book.latestLookup().isPresent() && !book.mayTakePart()
+        ? Optional.of(
+            "%s no longer has its pod, which was deleted by force or has lost a label"
+                .formatted(settings.listName()))
+        : Optional.empty();
+  }
+
   /**
    * A first leader needs every founder to become active, and cannot drop one before that. The
    * voters keep confirming it, so only its restart ends the wait.
@@ -88,7 +98,7 @@ final class Restarts {
     boolean searching = state.isLeaderlessForLong(review);
     if (led.get().hasOtherCluster(review.status.configuration())) {
       boolean yields = searching || led.get().term() > review.status.term();
-      return yields && address.isInLatestList() && book.showsAsOwn(address)
+      return yields && book.showsAsOwnNow(address)
           ? Optional.of(
               "%s belongs to another cluster of this application, which has a leader. If both had one, %s has omitted running processes for longer than the staleness"
                   .formatted(name, settings.listName()))

@@ -24,6 +24,8 @@ final class Search {
   /** An admission or a bootstrap that needs the whole bootstrap wait is over within this time. */
   private static final long STALL_MARGIN_NANOS = 5_000_000_000L;
 
+  private static final int COUNTDOWN_SECONDS = 10;
+
   private final ReplicaSettings settings;
   private final ReplicaState state;
   private final AddressBook book;
@@ -57,17 +59,18 @@ final class Search {
     if (leaderless && !state.isLeaving() && !state.isLeaderlessForLong(review)) {
       return;
     }
-    boolean proposer = !status.hasCluster() && !state.isLeaving() && bootstrap.isProposer();
-    lookups.lookUpEvery(
-        proposer && bootstrap.needsLookup(review.nowNanos)
-            ? Lookups.URGENT_INTERVAL_NANOS
-            : Lookups.INTERVAL_NANOS,
-        review);
+    boolean proposer =
+        !status.hasCluster() && !state.isLeaving() && bootstrap.isProposer(review.nowNanos);
+    if (proposer && bootstrap.needsLookup(review.nowNanos)) {
+      lookups.lookUpUrgently(review);
+    } else {
+      lookups.lookUp(review);
+    }
     if (leaderless) {
       inquiries.ask(LostMajority.needed(status).stream().map(book::of).toList(), review);
     }
     if (leader.isEmpty() && proposer) {
-      inquiries.ask(book.listed(), review);
+      inquiries.ask(book.neededForBootstrap(review.nowNanos), review);
     } else if (leader.isEmpty() || (status.isMember() && !state.isLeaving() && !leaderless)) {
       // A member with a leader searches only to learn whether its list shows that cluster.
       inquiries.search(review);
@@ -127,13 +130,33 @@ final class Search {
       return "This replica has found no cluster, and cannot use %s: %s."
           .formatted(settings.listName(), lookups.failure().get());
     }
-    return "This replica has found no leader among the addresses of %s. To bootstrap a cluster it waits %s.%s"
+    return "This replica has found no leader among the addresses of %s. To bootstrap a cluster it waits %s.%s%s"
         .formatted(
             settings.listName(),
             bootstrap.obstacle(review.nowNanos).orElse("for the first election"),
-            book.listed().stream().anyMatch(each -> each.silence(review.nowNanos).isPresent())
+            book.neededForBootstrap(review.nowNanos).stream()
+                    .anyMatch(each -> each.silence(review.nowNanos).isPresent())
                 ? " " + Silences.wayOut(settings)
-                : "");
+                : "",
+            remainingWait(review));
+  }
+
+  /** Each change of the text is logged, so the time is rounded up to {@link #COUNTDOWN_SECONDS}. */
+  private String remainingWait(Review review) {
+    long steps =
+        Math.ceilDiv(
+            bootstrap.remainingWaitNanos(review.nowNanos), COUNTDOWN_SECONDS * 1_000_000_000L);
+    if (steps <= 0 || settings.bootstrapWaitSeconds() <= COUNTDOWN_SECONDS) {
+      return "";
+    }
+    return " The bootstrap wait ends within %d s. %s"
+        .formatted(
+            Math.min(steps * COUNTDOWN_SECONDS, settings.bootstrapWaitSeconds()),
+            settings.source() == ReplicaSettings.Source.DNS_NAME
+                ? "To avoid it, use a list that cannot lag: kubernetes:SELECTOR:PORT, or fixed"
+                    + " addresses. With Docker Compose on one engine, set replica-staleness to"
+                    + " 2s, and start the JVM with -Dsun.net.inetaddr.ttl=1."
+                : "To shorten it, lower replica-staleness to the longest lag of the list.");
   }
 
   private String obstacleToAdmission(Address leader, Review review) {

@@ -39,10 +39,13 @@ final class Silences {
               + " address.";
       case DNS_NAME ->
           "Start a replica there, or delete its pod or container, by force only if its machine is off. An address counts for %d s after the name has dropped it."
-              .formatted(settings.bootstrapWaitSeconds());
+              .formatted(settings.leaseWaitSeconds());
+      case PODS ->
+          "Start a replica there, or delete that pod, by force only if its node is off. A pod that"
+              + " runs no replica must not match the selector.";
       case SUPPLIER ->
           "Start a replica there, or let the supplier drop the address once its process has certainly ended. It counts for %d s after that."
-              .formatted(settings.bootstrapWaitSeconds());
+              .formatted(settings.leaseWaitSeconds());
     };
   }
 }

@@ -76,7 +76,8 @@ final class UnconfirmedJoin {
   /** A leader that has lost a member at this address, if this replica cannot look its list up. */
   private Optional<Address> inviter(Review review) {
     boolean withoutList =
-        book.latestLookup().isEmpty()
+        book.mayTakePart()
+            && book.latestLookup().isEmpty()
             && (lookups.failure().isPresent()
                 || review.nowNanos - state.startedNanos() > MAX_LOOKUP_NANOS);
     return book.others()

@@ -22,6 +22,7 @@ import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.ElectionPlan.Storage;
+import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.RecoveryPlan;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.StartOptions;
@@ -137,6 +138,7 @@ public final class CoreElectionEngine implements ElectionEngine {
   private static Runnable steer(
       ElectionPlan plan, StartOptions options, DefaultElection election, ReplicaList list) {
     Components parts = election.parts();
+    Optional<PodSource.OwnPod> pod = list.ownPod();
     Function<Member, ReplicaPolicy> policies =
         self ->
             new ReplicaPolicy(
@@ -147,6 +149,7 @@ public final class CoreElectionEngine implements ElectionEngine {
                     list.staleness().toNanos(),
                     options.minimumFounders(),
                     options.replicaZone(),
+                    pod,
                     GroupDriver.machineSettings(plan.settings(), options)));
     ReplicaLookups lookups = new ReplicaLookups(parts, list);
     ReplicaDriver replica =
@@ -158,10 +161,13 @@ public final class CoreElectionEngine implements ElectionEngine {
     parts.driver().setSteering(replica);
     parts.monitor().setReplica(replica);
     if (options.choosesAddress() && !list.isFixed()) {
-      lookups.setListener(
+      ReplicaMover mover =
           new ReplicaMover(
-                  election, replica, plan.seams().transport(), policies, list.staleness().toNanos())
-              ::onListed);
+              election, replica, plan.seams().transport(), policies, list.staleness().toNanos());
+      // The address of any other pod would be a stale record, even if it belongs to this machine.
+      lookups.setListener(
+          answer ->
+              mover.onListed(pod.map(own -> answer.ofPod(own.uid())).orElse(answer).members()));
     }
     return () -> {
       lookups.start();
@@ -170,6 +176,9 @@ public final class CoreElectionEngine implements ElectionEngine {
   }
 
   private static ReplicaSettings.Source sourceOf(ReplicaList list) {
+    if (list.isPods()) {
+      return ReplicaSettings.Source.PODS;
+    }
     if (list.isDnsName()) {
       return ReplicaSettings.Source.DNS_NAME;
     }

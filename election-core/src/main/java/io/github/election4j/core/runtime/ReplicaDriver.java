@@ -22,6 +22,7 @@ import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.core.replicas.Caution;
 import io.github.election4j.core.replicas.Decision;
 import io.github.election4j.core.replicas.Inquiry;
+import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
@@ -58,7 +59,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
       PublishedView view,
       NonBlockingTransport transport,
       MemberLog log,
-      Supplier<CompletableFuture<List<Member>>> lookup) {}
+      Supplier<CompletableFuture<Listing>> lookup) {}
 
   private final Parts parts;
   private final GroupDriver driver;
@@ -71,7 +72,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   /** The view that the last review was queued for. */
   private NodeView reviewed;
 
-  private CompletableFuture<List<Member>> lookup = new CompletableFuture<>();
+  private CompletableFuture<Listing> lookup = new CompletableFuture<>();
 
   /** Only the result of a lookup that began at this count is taken. */
   private long abandonedLookups;
@@ -240,6 +241,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
     try {
       long now = platform.nanoTime();
       Decision decision = policy.review(status, driver.isAnyTaskRunning(), wallMillis(), now);
+      parts.log().setPodNames(decision.podNames());
       decision.actions().forEach(this::execute);
       decision.delayNanos().ifPresent(delay -> schedule(delay, now));
       report(decision.progress(), now);
@@ -288,7 +290,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
     lookup.cancel(false);
   }
 
-  private void onLookup(long number, List<Member> listed, Throwable failure) {
+  private void onLookup(long number, Listing listed, Throwable failure) {
     if (number != abandonedLookups) {
       return;
     }

@@ -4,10 +4,9 @@
  */
 package io.github.election4j.core.runtime;
 
-import io.github.election4j.Member;
+import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.spi.ElectionPlan.UserThreads;
 import io.github.election4j.spi.ReplicaList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -18,16 +17,16 @@ import java.util.function.Supplier;
  * with the election starts them, so a supplier runs in the context of the thread that started the
  * election, and neither a step nor the next lookup waits for it.
  */
-final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> {
+final class ReplicaLookups implements Supplier<CompletableFuture<Listing>> {
 
   private final Components parts;
   private final ReplicaList list;
   private final Semaphore requests = new Semaphore(0);
 
   /** The result of the latest request. The policy makes one at a time. */
-  private volatile CompletableFuture<List<Member>> pending = new CompletableFuture<>();
+  private volatile CompletableFuture<Listing> pending = new CompletableFuture<>();
 
-  private volatile Consumer<List<Member>> listener = listed -> {};
+  private volatile Consumer<Listing> listener = listed -> {};
 
   ReplicaLookups(Components parts, ReplicaList list) {
     this.parts = parts;
@@ -35,7 +34,7 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
   }
 
   /** {@code answers} gets each answer that the policy gets, and must not block. */
-  void setListener(Consumer<List<Member>> answers) {
+  void setListener(Consumer<Listing> answers) {
     listener = answers;
   }
 
@@ -55,8 +54,8 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
   }
 
   @Override
-  public CompletableFuture<List<Member>> get() {
-    CompletableFuture<List<Member>> result = new CompletableFuture<>();
+  public CompletableFuture<Listing> get() {
+    CompletableFuture<Listing> result = new CompletableFuture<>();
     pending = result;
     requests.release();
     return result;
@@ -74,7 +73,7 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The policy takes the result.
-  private void startLookup(CompletableFuture<List<Member>> result) {
+  private void startLookup(CompletableFuture<Listing> result) {
     Thread thread =
         parts.threads().newUserThread(UserThreads.VIRTUAL, "lookup", () -> lookUp(result));
     parts.threads().start(thread);
@@ -92,9 +91,10 @@ final class ReplicaLookups implements Supplier<CompletableFuture<List<Member>>> 
     parts.threads().untrack(thread);
   }
 
-  private void lookUp(CompletableFuture<List<Member>> result) {
+  private void lookUp(CompletableFuture<Listing> result) {
     try {
-      List<Member> listed = list.members();
+      Listing listed =
+          list.isPods() ? Listing.ofPods(list.pods()) : Listing.ofAddresses(list.members());
       if (result.complete(listed)) {
         listener.accept(listed);
       }

@@ -126,9 +126,9 @@ class ApplicationsTest extends PlayedReplicas {
         () -> details(started, false));
     search(9);
     listed = "a";
-    search(9);
+    search(2);
     assertEquals("", wanted());
-    search(4);
+    search(2);
     assertEquals("a", wanted());
   }
 

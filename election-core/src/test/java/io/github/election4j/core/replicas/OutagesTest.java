@@ -29,7 +29,9 @@ class OutagesTest extends PlayedReplicas {
         state,
         ORIGIN,
         Optional.of(member('a')),
-        () -> Optional.of(new ReportDetails(HOUR, HOUR, wallMillis(), false, false, zone)));
+        () ->
+            Optional.of(
+                new ReportDetails(HOUR, HOUR, wallMillis(), false, false, zone, Optional.empty())));
   }
 
   private List<Caution.Kind> kinds() {

@@ -70,6 +70,7 @@ abstract class PlayedReplicas {
             STALENESS,
             minimumFounders,
             Optional.empty(),
+            Optional.empty(),
             SETTINGS));
   }
 
@@ -104,7 +105,13 @@ abstract class PlayedReplicas {
   Optional<ReportDetails> details(long startedNanos, boolean listsBoth) {
     return Optional.of(
         new ReportDetails(
-            now - startedNanos, now - startedNanos, wallMillis(), listsBoth, false, 0));
+            now - startedNanos,
+            now - startedNanos,
+            wallMillis(),
+            listsBoth,
+            false,
+            0,
+            Optional.empty()));
   }
 
   void calls(char letter, boolean wantsMembership, Inquiry.Notice notice, NodeStatus status) {
@@ -201,7 +208,7 @@ abstract class PlayedReplicas {
     actions.addAll(decision.actions());
     for (Decision.Action action : decision.actions()) {
       if (action instanceof Decision.LookUp) {
-        policy.onListed(listed.chars().mapToObj(PlayedReplicas::member).toList(), now + 1);
+        answerLookup();
       } else if (action instanceof Decision.Ask ask) {
         char letter = ask.peer().id().charAt(0);
         Optional.ofNullable(reports.get(letter))
@@ -215,6 +222,11 @@ abstract class PlayedReplicas {
                 () -> policy.onInquiryFailed(ask.peer(), "connection refused"));
       }
     }
+  }
+
+  void answerLookup() {
+    policy.onListed(
+        Listing.ofAddresses(listed.chars().mapToObj(PlayedReplicas::member).toList()), now + 1);
   }
 
   void search(long seconds) {

@@ -158,7 +158,13 @@ class ReplicaPolicyTest extends PlayedReplicas {
                     () ->
                         Optional.of(
                             new ReportDetails(
-                                0, 0, wallMillis() + hours * hourMillis, false, false, 0))));
+                                0,
+                                0,
+                                wallMillis() + hours * hourMillis,
+                                false,
+                                false,
+                                0,
+                                Optional.empty()))));
     search(1);
     long offsetMillis = policy.firstTermMillis(cluster(founders), wallMillis(), now) - wallMillis();
     assertTrue(Math.abs(offsetMillis - median * hourMillis) <= 1, offsetMillis + " ms");
@@ -229,17 +235,82 @@ class ReplicaPolicyTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("counts an address that a partial answer has named for the staleness")
+  @DisplayName("counts an omitted address for the staleness if the answer may be cut off")
   void remembersPartialAnswers() {
-    reports('b', Report.State.EMPTY, Optional.empty());
+    "bcdefgh"
+        .chars()
+        .forEach(letter -> reports((char) letter, Report.State.EMPTY, Optional.empty()));
     for (int round = 0; round < 10; round++) {
-      listed = "ac";
+      listed = "abcdefgz";
       search(1);
-      listed = "ab";
+      listed = "abcdefgh";
       search(8);
     }
 
     assertEquals("", wanted());
+  }
+
+  @Test
+  @DisplayName("waits only for the lease once the list has dropped a silent address")
+  void waitsForLeaseOfDroppedAddress() {
+    listed = "ab";
+    search(20);
+    listed = "a";
+    search(2);
+    assertEquals("", wanted());
+    assertTrue(
+        progress.contains("An address counts for 3 s after the name has dropped it"), progress);
+    search(1);
+    assertEquals("a", wanted());
+  }
+
+  @Test
+  @DisplayName("counts that lease from the answer, also if the lookups had long failed before it")
+  void waitsForLeaseAfterOutage() {
+    listed = "ab";
+    search(20);
+    listed = "";
+    search(60);
+    listed = "a";
+    search(2);
+    assertEquals("", wanted());
+    search(1);
+    assertEquals("a", wanted());
+  }
+
+  @Test
+  @DisplayName("waits for the lease of a leader that had ended before its first answer")
+  void waitsForLeaseAfterFirstAnswer() {
+    search(20);
+    listed = "a";
+    search(2);
+    assertEquals("", wanted());
+    search(1);
+    assertEquals("a", wanted());
+  }
+
+  @Test
+  @DisplayName("keeps a dropped address whose process answers, and has a cluster")
+  void keepsDroppedAddressThatAnswers() {
+    reports(
+        'b', Report.State.IN_CLUSTER, ORIGIN - 1, Optional.empty(), () -> details(-HOUR, false));
+    listed = "ab";
+    search(20);
+    listed = "a";
+    search(9);
+    assertEquals("", wanted());
+  }
+
+  @Test
+  @DisplayName("says how long the bootstrap wait still takes, and how to avoid it")
+  void countsDown() {
+    listed = "a";
+    review(without(Configuration.NONE));
+    review(without(Configuration.NONE));
+    assertTrue(progress.contains("The bootstrap wait ends within 11 s. To avoid it, "), progress);
+    search(2);
+    assertTrue(progress.contains("The bootstrap wait ends within 10 s."), progress);
+    assertTrue(progress.contains("kubernetes:SELECTOR:PORT"), progress);
   }
 
   @Test

@@ -10,18 +10,29 @@ import io.github.election4j.wire.ReplyHeader.LeaderHint;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("The details of a report")
 class ReportDetailsTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"9000.80.3.77", "9000.80.67.77", "9000.80.3.77.more.fields"})
+  @CsvSource({
+    "9000.80.3.77,",
+    "9000.80.67.77,",
+    "9000.80.3.77..more,",
+    "9000.80.3.77.6f1c-0a, 6f1c-0a",
+    "9000.80.3.77.6f1c-0a.more.fields, 6f1c-0a"
+  })
   @DisplayName("are read as protocol.md says, also with fields and flags of a later release")
-  void areRead(String text) {
-    ReportDetails details = new ReportDetails(9_000_000_000L, 80_000_000, 1_234, true, true, 77);
+  void areRead(String text, String podUid) {
+    ReportDetails details =
+        new ReportDetails(
+            9_000_000_000L, 80_000_000, 1_234, true, true, 77, Optional.ofNullable(podUid));
     assertEquals(Optional.of(details), ReportDetails.decode(new LeaderHint(1_234, text)));
-    assertEquals(new LeaderHint(1_234, "9000.80.3.77"), details.encode());
+    assertEquals(
+        new LeaderHint(1_234, "9000.80.3.77" + (podUid == null ? "" : "." + podUid)),
+        details.encode());
   }
 
   @ParameterizedTest

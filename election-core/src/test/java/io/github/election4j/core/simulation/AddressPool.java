@@ -33,7 +33,7 @@ final class AddressPool {
 
   /**
    * An address passes to the other application at once. It returns only after the staleness, as the
-   * design assumes, unless the plan breaks that assumption.
+   * design assumes, unless the plan breaks that assumption. A list of pods does not need it.
    */
   List<Integer> freeFor(int application) {
     return IntStream.range(0, plan.hosts())
@@ -41,6 +41,7 @@ final class AddressPool {
         .filter(
             host ->
                 lastHolder[host] == application
+                    || plan.listsPods()
                     || plan.has(ReplicaPlan.Quirk.ADDRESSES_RETURN)
                     || releasedAt[application][host] < timeline.now() - plan.stalenessNanos())
         .boxed()

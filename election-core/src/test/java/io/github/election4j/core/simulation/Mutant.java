@@ -32,6 +32,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     SURVIVORS,
     REPLICAS,
     MOVING_REPLICAS,
+    POD_REPLICAS,
     ATTACK,
     EXPLORATION
   }

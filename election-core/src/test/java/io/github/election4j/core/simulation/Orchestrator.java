@@ -105,7 +105,9 @@ public final class Orchestrator {
 
   /** The list is right when the pods have closed or started, and the caches have expired. */
   private void awaitLeaders() {
-    long listIsRight = plan.settings().handOver().closeTimeout().toNanos() + plan.stalenessNanos();
+    long listIsRight =
+        plan.settings().handOver().closeTimeout().toNanos()
+            + (plan.listsPods() ? PodRecords.MAX_LAG_NANOS : plan.stalenessNanos());
     // A new pod may have to wait for an address that the other application has just released.
     long addressIsFree = (plan.applications() - 1) * plan.stalenessNanos();
     long wait = Math.max(plan.stalenessNanos(), plan.stretchUpTo().toNanos());

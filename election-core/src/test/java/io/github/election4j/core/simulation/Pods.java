@@ -9,6 +9,7 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
 import io.github.election4j.core.simulation.ReplicaHosts.Replica;
+import io.github.election4j.spi.PodSource;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +18,9 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The pods of a deployment, and its controller. A pod has an address, is listed from before its
- * first process starts until its last has ended, and starts a process again that has crashed.
+ * The pods of a deployment, and its controller. A pod has an address, is in the DNS name from
+ * before its first process starts until its last has ended, and starts a process again that has
+ * crashed.
  */
 final class Pods {
 
@@ -34,6 +36,7 @@ final class Pods {
   private final BiConsumer<Pod, ElectionEvent> events;
   private final List<Pod> pods = new ArrayList<>();
 
+  private int created;
   private int wanted;
   private int revision;
   private int surge = 1;
@@ -44,6 +47,7 @@ final class Pods {
   final class Pod {
     final int host;
     final String id;
+    final PodSource.Pod record;
     private final int ofRevision = revision;
     private Optional<Replica> process = Optional.empty();
     private boolean terminating;
@@ -58,6 +62,10 @@ final class Pods {
     private Pod(int host) {
       this.host = host;
       id = hosts.memberAt(host).id();
+      String name = "pod-%d-%d".formatted(application, created++);
+      record =
+          new PodSource.Pod(
+              name, name, "node " + plan.nodeOf(host), hosts.memberAt(host).address());
     }
 
     Optional<Replica> process() {
@@ -96,6 +104,9 @@ final class Pods {
             if (!terminating && !broken && process.isEmpty()) {
               hosts.trace(id, "starts in application " + application);
               process = Optional.of(hosts.start(launch()));
+              if (plan.listsPods()) {
+                list.records.onStarted(record);
+              }
             }
           });
     }
@@ -105,7 +116,12 @@ final class Pods {
       return new ReplicaHosts.Launch(
           host,
           application,
-          plan.settingsOf(host, hosts.memberAt(host), stalenessNanos),
+          plan.settingsOf(
+              host,
+              hosts.memberAt(host),
+              stalenessNanos,
+              Optional.of(new PodSource.OwnPod(record.uid(), record.name()))
+                  .filter(own -> plan.listsPods())),
           site.wallOffsetNanos(host),
           list.newClient(host, stalenessNanos),
           event -> events.accept(this, event));
@@ -184,6 +200,9 @@ final class Pods {
         hosts.trace(id, "is removed");
         site.addresses().release(host);
         publish();
+        if (plan.listsPods()) {
+          list.records.onEnded(record);
+        }
       }
     }
   }

@@ -7,8 +7,8 @@ package io.github.election4j.core.simulation;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaSettings;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -57,7 +57,7 @@ public interface ReplicaHosts {
       int application,
       ReplicaSettings settings,
       long wallOffsetNanos,
-      Supplier<CompletableFuture<List<Member>>> lookup,
+      Supplier<CompletableFuture<Listing>> lookup,
       Consumer<ElectionEvent> events) {}
 
   Member memberAt(int host);

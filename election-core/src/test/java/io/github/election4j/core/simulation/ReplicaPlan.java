@@ -13,6 +13,7 @@ import io.github.election4j.Member;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.replicas.ReplicaSettings;
+import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,6 +60,9 @@ public record ReplicaPlan(
      * lookup names its host. Only the simulation of messages does that.
      */
     LATE_NAME,
+
+    /** The pods of the API server: see {@link PodRecords}. */
+    PODS,
 
     /** Always names all addresses. */
     FIXED,
@@ -190,6 +194,32 @@ public record ReplicaPlan(
         Duration.ofMillis(random.nextBoolean() ? 150 : 1_200));
   }
 
+  /**
+   * Faults on Kubernetes. Addresses pass between the applications at once, and half of the runs
+   * have few of them.
+   */
+  public static ReplicaPlan drawForPods(RandomGenerator random) {
+    boolean orderly = random.nextInt(6) == 0;
+    List<Fault> faults = new ArrayList<>(orderly ? ORDERLY : List.of(Fault.KILL_VOTERS));
+    for (Fault fault : Fault.values()) {
+      if (!orderly && fault != Fault.LIST_CALLER_ALONE && random.nextBoolean()) {
+        faults.add(fault);
+      }
+    }
+    int applications = random.nextInt(1, 3);
+    int[] hosts = {2 + applications, 3 + applications, 7, MAX_REPLICAS + 4};
+    return new ReplicaPlan(
+        hosts[random.nextInt(hosts.length)],
+        applications,
+        Source.PODS,
+        0,
+        random.nextBoolean() ? Set.of(Quirk.ZONES) : Set.of(),
+        List.copyOf(faults),
+        random.nextLong(500, 8_000) * MILLISECOND,
+        settings(!orderly && random.nextInt(4) == 0),
+        Duration.ofMillis(random.nextBoolean() ? 150 : 1_200));
+  }
+
   /** Partitions that last, and a list that hides the other side. */
   public static ReplicaPlan lying() {
     return of(Source.LYING, SECOND, Set.of(), Fault.PARTITION);
@@ -247,6 +277,10 @@ public record ReplicaPlan(
     return !isDrills() && ORDERLY.containsAll(faults);
   }
 
+  boolean listsPods() {
+    return source == Source.PODS;
+  }
+
   boolean isDrills() {
     return faults.isEmpty();
   }
@@ -289,18 +323,23 @@ public record ReplicaPlan(
     return has(Quirk.TWO_FOUNDERS) ? 2 : 1;
   }
 
-  ReplicaSettings settingsOf(int host, Member self, long ownStalenessNanos) {
+  ReplicaSettings settingsOf(
+      int host, Member self, long ownStalenessNanos, Optional<PodSource.OwnPod> pod) {
     // The simulation of bytes has host names, which show no node.
-    boolean hasZone = has(Quirk.ZONES) || !Character.isDigit(self.address().charAt(0));
+    boolean hasZone =
+        !listsPods() && (has(Quirk.ZONES) || !Character.isDigit(self.address().charAt(0)));
     return new ReplicaSettings(
         self,
-        source == Source.FIXED
-            ? ReplicaSettings.Source.FIXED_LIST
-            : ReplicaSettings.Source.DNS_NAME,
+        switch (source) {
+          case FIXED -> ReplicaSettings.Source.FIXED_LIST;
+          case PODS -> ReplicaSettings.Source.PODS;
+          case NAME, LATE_NAME, LYING -> ReplicaSettings.Source.DNS_NAME;
+        },
         "the list",
         ownStalenessNanos,
         minimumFounders(),
         hasZone ? Optional.of("node " + nodeOf(host)) : Optional.empty(),
+        pod,
         machineSettings());
   }
 

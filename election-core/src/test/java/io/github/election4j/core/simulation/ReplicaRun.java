@@ -66,6 +66,10 @@ final class ReplicaRun implements Run, ReplicaHosts {
     orchestrator = new Orchestrator(plan, timeline, random, this);
   }
 
+  static ReplicaRun ofPods(long seed) {
+    return new ReplicaRun(ReplicaPlan.drawForPods(new SplittableRandom(seed)), seed);
+  }
+
   @Override
   public void run() {
     runSilently(orchestrator::run);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,16 @@ class ReplicaSimulationTest {
   @Test
   @DisplayName("never overlap, have rising terms, and have a leader after the faults")
   void keepInvariants() {
+    runSeeds("replicas", ReplicaRun::new);
+  }
+
+  @Test
+  @DisplayName("keep them with a list of pods whose statuses are late")
+  void keepInvariantsAsPods() {
+    runSeeds("replicas in pods", ReplicaRun::ofPods);
+  }
+
+  private static void runSeeds(String subject, LongFunction<ReplicaRun> runOfSeed) {
     long seconds = Long.getLong("simulation.seconds", 0);
     long end = System.nanoTime() + seconds * Nanos.SECOND;
     long first =
@@ -38,12 +49,12 @@ class ReplicaSimulationTest {
         ? System.nanoTime() - end < 0
         : runs < Long.getLong("replicas.runs", DEFAULT_RUNS)) {
       long seed = first + runs++;
-      ReplicaRun run = new ReplicaRun(seed);
+      ReplicaRun run = runOfSeed.apply(seed);
       Optional<String> found = run.violation().map(Violation::getMessage);
       assertEquals(Optional.empty(), found, () -> "seed %d: %s%n".formatted(seed, run.report()));
       leaderships += run.leaderships();
     }
-    Summary.print("%d seeds of replicas, %d leaderships".formatted(runs, leaderships));
+    Summary.print("%d seeds of %s, %d leaderships".formatted(runs, subject, leaderships));
     assertTrue(leaderships >= runs, "a run had no leader");
   }
 

@@ -18,6 +18,7 @@ public final class SeededRuns implements MutantSearch {
           case EMPTY_START -> new EmptyStartRun(seed);
           case SURVIVORS -> new SurvivorsRun(seed);
           case REPLICAS -> new ReplicaRun(seed);
+          case POD_REPLICAS -> ReplicaRun.ofPods(seed);
           case MOVING_REPLICAS -> new ReplicaRun(ReplicaPlan.moving(), seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER, EXPLORATION -> new SimulatedRun(RunId.of(seed));

@@ -25,6 +25,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.LeaseMargin;
 import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.runtime.ReplicaDriver;
 import io.github.election4j.spi.NonBlockingTransport;
@@ -40,7 +41,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,7 +109,8 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
         new ReplicaDriver(
             new ReplicaPolicy(
                 moving
-                    ? run.plan.settingsOf(host, self, launch.settings().stalenessNanos())
+                    ? run.plan.settingsOf(
+                        host, self, launch.settings().stalenessNanos(), Optional.empty())
                     : launch.settings()),
             environment,
             new ReplicaDriver.Parts(driver, view, wire, log, () -> lookUp(launch)));
@@ -126,11 +127,11 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   /** Plays the part of {@code ReplicaMover}, which blocks while it binds the address. */
   @SuppressWarnings("FutureReturnValueIgnored") // A lookup that fails moves nothing.
-  private CompletableFuture<List<Member>> lookUp(ReplicaHosts.Launch launch) {
-    CompletableFuture<List<Member>> result = launch.lookup().get();
+  private CompletableFuture<Listing> lookUp(ReplicaHosts.Launch launch) {
+    CompletableFuture<Listing> result = launch.lookup().get();
     result.thenAccept(
         listed -> {
-          if (moving && listed.contains(run.memberAt(host))) {
+          if (moving && listed.members().contains(run.memberAt(host))) {
             platform.runAfter(Nanos.MILLISECOND, () -> move(launch));
           }
         });

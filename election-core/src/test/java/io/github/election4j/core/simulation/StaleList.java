@@ -6,7 +6,7 @@ package io.github.election4j.core.simulation;
 
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
-import io.github.election4j.Member;
+import io.github.election4j.core.replicas.Listing;
 import java.io.IOException;
 import java.util.List;
 import java.util.NavigableMap;
@@ -18,8 +18,13 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The name service of replicas. Each answer is the list of some moment within the staleness. */
+/**
+ * The name service of replicas. Each answer is the list of some moment within the staleness, or a
+ * read of the {@link #records}.
+ */
 final class StaleList {
+
+  final PodRecords records;
 
   private final ReplicaPlan plan;
   private final Timeline timeline;
@@ -36,6 +41,7 @@ final class StaleList {
   private Set<Integer> cutOff = Set.of();
 
   StaleList(Site site) {
+    records = new PodRecords(site);
     plan = site.plan();
     timeline = site.timeline();
     random = site.random();
@@ -73,13 +79,16 @@ final class StaleList {
   /**
    * The lookups of one process, whose cache is current, as old as it may be, or anything between.
    */
-  Supplier<CompletableFuture<List<Member>>> newClient(int host, long stalenessNanos) {
+  Supplier<CompletableFuture<Listing>> newClient(int host, long stalenessNanos) {
     int cache = random.nextInt(3);
     return () -> {
       long age = cache == 2 ? random.nextLong(stalenessNanos + 1) : cache * stalenessNanos;
-      List<Member> answer =
-          listedAt(timeline.now() - age, host).stream().map(hosts::memberAt).toList();
-      CompletableFuture<List<Member>> result = new CompletableFuture<>();
+      Listing answer =
+          plan.listsPods()
+              ? records.read()
+              : Listing.ofAddresses(
+                  listedAt(timeline.now() - age, host).stream().map(hosts::memberAt).toList());
+      CompletableFuture<Listing> result = new CompletableFuture<>();
       long delay =
           random.nextLong(random.nextInt(20) == 0 && plan.isLossy() ? 1_500 : 5) * MILLISECOND;
       timeline.after(delay, () -> complete(result, answer));
@@ -88,11 +97,11 @@ final class StaleList {
   }
 
   /** While the list is broken, one lookup in eight never returns. */
-  private void complete(CompletableFuture<List<Member>> result, List<Member> answer) {
+  private void complete(CompletableFuture<Listing> result, Listing answer) {
     if (timeline.now() >= brokenUntil) {
       result.complete(answer);
-    } else if (random.nextBoolean()) {
-      result.complete(List.of());
+    } else if (!plan.listsPods() && random.nextBoolean()) {
+      result.complete(Listing.ofAddresses(List.of()));
     } else if (random.nextInt(4) != 0) {
       result.completeExceptionally(new IOException("the name service is down"));
     }
@@ -110,7 +119,7 @@ final class StaleList {
             .distinct()
             .toList();
     return switch (plan.source()) {
-      case NAME, LATE_NAME -> listed;
+      case NAME, LATE_NAME, PODS -> listed;
       case FIXED -> IntStream.range(0, plan.hosts()).boxed().toList();
       case LYING ->
           listed.stream().filter(host -> cutOff.contains(host) == cutOff.contains(caller)).toList();

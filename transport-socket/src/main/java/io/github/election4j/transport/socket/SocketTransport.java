@@ -291,7 +291,7 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Finds the active leader of replicas. As {@link #findLeader(String, Collection, Duration)}, and
-   * a DNS name is looked up again each second. The JVM's address cache applies.
+   * a DNS name or a list of pods is looked up again each second. The JVM's address cache applies.
    *
    * @param group the name of the cluster; not null
    * @param replicas the same {@code NAME:PORT} or list as the replicas have; not null
@@ -332,7 +332,9 @@ public final class SocketTransport implements TransportProvider {
   private static ReplicaList parseReplicas(String replicas) {
     try {
       ReplicaList list = ReplicaList.parse(Objects.requireNonNull(replicas, "replicas"));
-      List.of(list.toString().split(",", -1)).forEach(Address::parse);
+      if (!list.isPods()) {
+        List.of(list.toString().split(",", -1)).forEach(Address::parse);
+      }
       return list;
     } catch (IllegalArgumentException invalid) {
       throw new IllegalArgumentException(

@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spi;
+
+import io.github.election4j.spi.PodSource.Pod;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The list {@code kubernetes:SELECTOR:PORT}, and the installed source that answers it. */
+record PodList(PodSource source, String selector, int port, boolean prefersIpv6) {
+
+  /** With digits after the colon, "kubernetes" is a host name. */
+  private static final Pattern PREFIX =
+      Pattern.compile("kubernetes:(?!\\d+\\s*(,|$))", Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern SELECTOR_AND_PORT =
+      Pattern.compile("\\s*([\\w!][\\w./=!,() -]{0,1023}):\\s*(\\d{1,5})");
+
+  private static final int MAX_PORT = 65_535;
+
+  /** Empty if the text is another kind of list. */
+  static Optional<PodList> parse(String text) {
+    Matcher prefix = PREFIX.matcher(text);
+    if (!prefix.lookingAt()) {
+      return Optional.empty();
+    }
+    Matcher parts = SELECTOR_AND_PORT.matcher(text.substring(prefix.end()));
+    int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
+    if (port < 1 || port > MAX_PORT) {
+      throw new IllegalArgumentException(
+          "expected a label selector and a port, as in kubernetes:app=report:7400");
+    }
+    return Optional.of(new PodList(load(), parts.group(1).strip(), port, false));
+  }
+
+  /** Searches the same loaders as for the other services: see the module's description. */
+  private static PodSource load() {
+    ModuleLayer layer = PodSource.class.getModule().getLayer();
+    return ServiceLoader.load(PodSource.class)
+        .findFirst()
+        .or(
+            () ->
+                layer == null
+                    ? ServiceLoader.load(PodSource.class, PodSource.class.getClassLoader())
+                        .findFirst()
+                    : ServiceLoader.load(layer, PodSource.class).findFirst())
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "expected the artifact election-kubernetes on the class path or module path,"
+                        + " because it lists the pods. With jlink, add the module"
+                        + " io.github.election4j.kubernetes; in a fat jar, merge the service"
+                        + " files"));
+  }
+
+  PodList preferringIpv6() {
+    return new PodList(source, selector, port, true);
+  }
+
+  PodSource.OwnPod ownPod() {
+    try {
+      return source.ownPod();
+    } catch (IOException noPod) {
+      throw new UncheckedIOException(noPod.getMessage(), noPod);
+    }
+  }
+
+  /** Safety: a pod without an address of the preferred family is listed at its other one. */
+  List<Pod> lookUp() {
+    Map<String, Pod> byUid = new LinkedHashMap<>();
+    try {
+      for (Pod pod : source.list(selector, port)) {
+        byUid.merge(pod.uid(), pod, (first, next) -> isPreferred(first) ? first : next);
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed.getMessage(), failed);
+    }
+    return List.copyOf(byUid.values());
+  }
+
+  private boolean isPreferred(Pod pod) {
+    return pod.address().startsWith("[") == prefersIpv6;
+  }
+
+  @Override
+  public String toString() {
+    return "kubernetes:%s:%d".formatted(selector, port);
+  }
+}

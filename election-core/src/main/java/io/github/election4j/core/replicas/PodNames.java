@@ -1,0 +1,48 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import io.github.election4j.spi.PodSource;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Remembers the name of the pod at each address, for messages. No rule depends on it. */
+final class PodNames {
+
+  private Map<String, String> byAddress = Map.of();
+
+  Map<String, String> byAddress() {
+    return byAddress;
+  }
+
+  /** An address with two pods gets no name, because it is unknown which of them has ended. */
+  void onListed(Listing answer) {
+    byAddress =
+        answer.podsById().values().stream()
+            .filter(pods -> pods.size() == 1)
+            .map(List::getFirst)
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    PodSource.Pod::address, PodSource.Pod::name, (first, second) -> first));
+  }
+
+  /** For a follower, which would not notice that another address has passed to a new pod. */
+  void keepOnly(Configuration members) {
+    byAddress =
+        members.members().stream()
+            .map(ConfigurationMember::address)
+            .filter(byAddress::containsKey)
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    address -> address, byAddress::get, (first, second) -> first));
+  }
+
+  boolean hasAll(Configuration members) {
+    return members.members().stream().allMatch(member -> byAddress.containsKey(member.address()));
+  }
+}

@@ -1,0 +1,223 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.spi.PodSource.OwnPod;
+import io.github.election4j.spi.PodSource.Pod;
+import io.github.election4j.wire.Configuration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The pod of the process at {@code b} has the UID {@code b1}. {@code b0} is an earlier pod. */
+@DisplayName("With a list of pods, a replica")
+class PodsTest extends PlayedReplicas {
+
+  private Optional<String> failure = Optional.empty();
+
+  @BeforeEach
+  void listPods() {
+    policy =
+        new ReplicaPolicy(
+            new ReplicaSettings(
+                member('a'),
+                ReplicaSettings.Source.PODS,
+                "the list",
+                0,
+                1,
+                Optional.empty(),
+                Optional.of(new OwnPod("a1", "pod-a1")),
+                SETTINGS));
+  }
+
+  @Override
+  void answerLookup() {
+    if (failure.isPresent()) {
+      policy.onLookupFailed(failure.get());
+      return;
+    }
+    List<Pod> pods =
+        Stream.of(listed.split(" ", -1))
+            .filter(uid -> !uid.isEmpty())
+            .map(uid -> new Pod(uid, "pod-" + uid, "node", uid.substring(0, 1)))
+            .toList();
+    policy.onListed(Listing.ofPods(pods), now + 1);
+  }
+
+  private void runs(String uid, Optional<Member> leader) {
+    reports(
+        uid.charAt(0),
+        leader.isPresent() ? Report.State.IN_CLUSTER : Report.State.EMPTY,
+        leader.isPresent() ? ORIGIN : Configuration.UNKNOWN_ORIGIN,
+        leader,
+        () ->
+            Optional.of(
+                new ReportDetails(HOUR, HOUR, wallMillis(), true, false, 0, Optional.of(uid))));
+  }
+
+  private boolean asksToJoin(char leader) {
+    return sentTo(leader).stream().anyMatch(Inquiry::wantsMembership);
+  }
+
+  @Test
+  @DisplayName("bootstraps after the lease")
+  void bootstraps() {
+    listed = "a1 b1";
+    runs("b1", Optional.empty());
+    search(2);
+    assertEquals("", wanted());
+    search(1);
+    assertEquals("aB", wanted());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "a0", "b1", "a0 b1"})
+  @DisplayName("bootstraps nothing until the list shows its own pod, and says so")
+  void waitsForOwnPod(String pods) {
+    listed = pods;
+    runs("b1", Optional.empty());
+    search(20);
+    assertEquals("", wanted());
+    assertTrue(progress.contains("until the list shows its own pod, pod-a1, at a."), progress);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a1 b1, true", "a0 a1 b0 b1, true", "a0 b1, false", "b1, false", "a1 b0, false"})
+  @DisplayName("asks to join only if the list has its own pod and that of a member")
+  void joins(String pods, boolean asks) {
+    listed = pods;
+    runs("b1", Optional.of(member('b')));
+    search(5);
+    assertEquals(asks, asksToJoin('b'));
+    assertEquals(asks, policy.accepts(cluster("Ab"), "b", without(Configuration.NONE)));
+  }
+
+  @Test
+  @DisplayName("joins a cluster whose replicas have another kind of list")
+  void joinsDuringUpdate() {
+    listed = "a1 b1";
+    reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
+    search(2);
+    assertTrue(asksToJoin('b'));
+  }
+
+  @Test
+  @DisplayName("makes no founder of another pod at a listed address")
+  void foundsWithoutStranger() {
+    listed = "a1 b0";
+    runs("b1", Optional.empty());
+    search(20);
+    assertEquals("", wanted());
+    assertTrue(progress.contains("the pod that now answers at b"), progress);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a1 b1, aB", "a1 b0, ''", "a1, ''"})
+  @DisplayName("admits only the pods of its list")
+  void admits(String pods, String wanted) {
+    listed = pods;
+    runs("b1", Optional.empty());
+    pass(
+        3,
+        time -> {
+          calls('b', true, Inquiry.Notice.NONE, leading("a", "", time));
+          return leading("a", "", time);
+        });
+    assertEquals(wanted, wanted());
+  }
+
+  @Test
+  @DisplayName("does not join without a list, and warns once of a lookup that fails")
+  void waitsForApiServer() {
+    failure = Optional.of("the API server refuses");
+    runs("b1", Optional.of(member('b')));
+    pass(
+        10,
+        time -> {
+          calls('b', true, Inquiry.Notice.VACANCY, without(Configuration.NONE));
+          return without(Configuration.NONE);
+        });
+    assertEquals(0, count(Decision.SetUnconfirmed.class));
+    assertFalse(asksToJoin('b'));
+    assertEquals(1, count(Decision.Warn.class));
+    assertTrue(progress.contains("cannot use the list: the API server refuses"), progress);
+  }
+
+  @Test
+  @DisplayName("gives its cluster up when its pod is gone from the list")
+  void leavesWithoutPod() {
+    listed = "a1";
+    pass(1, time -> leading("a", "", time));
+    listed = "";
+    pass(20, time -> leading("a", "", time));
+    assertTrue(actions.contains(new Decision.Submit(new Input.ResignRequested(Optional.empty()))));
+    review(without(cluster("a")));
+    assertEquals(1, count(Decision.Restart.class));
+  }
+
+  @Test
+  @DisplayName("makes three requests a minute as a leader at rest, and one at once for a new pod")
+  void restsAsLeader() {
+    listed = "a1 b1 c1";
+    pass(65, time -> leading("abc", "bc", time));
+    assertEquals(4, count(Decision.LookUp.class));
+    calls('d', true, Inquiry.Notice.NONE, leading("abc", "bc", now));
+    review(leading("abc", "bc", now));
+    assertEquals(5, count(Decision.LookUp.class));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"abc, 1", "Abc, 0"})
+  @DisplayName("makes one request for the names of new members as a voter, and none as an observer")
+  void restsAsFollower(String members, long requests) {
+    listed = "a1 b1 c1";
+    pass(600, time -> following('b', members));
+    assertEquals(requests, count(Decision.LookUp.class));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("backs off to six requests a minute while a bootstrap is blocked, or lookups fail")
+  void backsOff(boolean fails) {
+    listed = "a1 b1";
+    search(1);
+    failure = Optional.of("no reply").filter(reason -> fails);
+    if (fails) {
+      runs("b1", Optional.empty());
+    }
+    search(60);
+    assertTrue(count(Decision.LookUp.class) < 25);
+    actions.clear();
+    search(60);
+    assertEquals(6, count(Decision.LookUp.class));
+    assertEquals("", wanted());
+  }
+
+  @Test
+  @DisplayName("forgets the name of a pod that is no member, and of an address with two pods")
+  void knowsNames() {
+    listed = "a1 b1 c0 c1 d1";
+    search(1);
+    assertEquals(
+        Map.of("a", "pod-a1", "b", "pod-b1", "d", "pod-d1"),
+        policy.review(without(Configuration.NONE), false, wallMillis(), now).podNames());
+    assertEquals(
+        Map.of("a", "pod-a1", "b", "pod-b1"),
+        policy.review(following('b', "Ab"), false, wallMillis(), now).podNames());
+  }
+}

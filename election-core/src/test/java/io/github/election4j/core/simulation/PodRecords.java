@@ -1,0 +1,78 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+import static io.github.election4j.core.simulation.Nanos.SECOND;
+
+import io.github.election4j.core.replicas.Listing;
+import io.github.election4j.spi.PodSource;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the API server knows of one application's pods. A read is consistent, but the kubelet
+ * reports late: a record appears after the pod's first process has started, and stays after the pod
+ * has ended and its address is free.
+ */
+final class PodRecords {
+
+  /** The longest delay of a status. */
+  static final long MAX_LAG_NANOS = 8 * SECOND;
+
+  private final Site site;
+  private final Map<String, PodSource.Pod> recorded = new LinkedHashMap<>();
+  private final Set<String> ended = new HashSet<>();
+  private int reads;
+
+  PodRecords(Site site) {
+    this.site = site;
+  }
+
+  /** A pod whose image is never pulled is never reported. */
+  void onStarted(PodSource.Pod pod) {
+    site.timeline()
+        .after(
+            lagNanos(),
+            () -> {
+              if (!ended.contains(pod.uid())) {
+                site.hosts().trace(pod.address(), pod.name() + " is recorded");
+                recorded.put(pod.uid(), pod);
+              }
+            });
+  }
+
+  void onEnded(PodSource.Pod pod) {
+    ended.add(pod.uid());
+    site.timeline().after(lagNanos(), () -> delete(pod));
+  }
+
+  /** By force, unless the pod has ended. */
+  void delete(PodSource.Pod pod) {
+    ended.add(pod.uid());
+    site.hosts().trace(pod.address(), pod.name() + " is deleted");
+    recorded.remove(pod.uid());
+  }
+
+  private long lagNanos() {
+    RandomGenerator random = site.random();
+    return site.plan().isLossy() && random.nextInt(3) == 0
+        ? random.nextLong(MAX_LAG_NANOS)
+        : random.nextLong(random.nextBoolean() ? MILLISECOND : SECOND);
+  }
+
+  Listing read() {
+    reads++;
+    return Listing.ofPods(List.copyOf(recorded.values()));
+  }
+
+  int reads() {
+    return reads;
+  }
+}
