@@ -7,6 +7,8 @@ package io.github.election4j.cli.testkit;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -82,6 +84,7 @@ public final class FullHeap {
     // A JDK class whose initialisation meets a full heap stays unusable. Any real program has
     // printed a record long before.
     Objects.requireNonNull(new Block(new byte[0], "").toString());
+    AtomicBoolean logged = watchLog();
     Election election = start(folder, address);
     boolean led = election.awaitLeader(Duration.ofMinutes(1)).id().equals("a");
     full.set(true);
@@ -97,6 +100,23 @@ public final class FullHeap {
     try (Election again = start(folder, address)) {
       await(TIMEOUT_NANOS, again::isLeader);
     }
+    // A close waits for the log for 100 ms only, which a busy machine may not give its thread.
+    await(TIMEOUT_NANOS, logged::get);
+  }
+
+  /** Returns whether {@link #LOSS} has been written. */
+  private static AtomicBoolean watchLog() {
+    AtomicBoolean logged = new AtomicBoolean();
+    PrintStream original = System.err;
+    System.setErr(
+        new PrintStream(original, true, StandardCharsets.UTF_8) {
+          @Override
+          public void println(String line) {
+            original.println(line);
+            logged.compareAndSet(false, line.contains(LOSS));
+          }
+        });
+    return logged;
   }
 
   private static Election start(Path folder, String address) {
