@@ -17,7 +17,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -431,10 +430,13 @@ class RecipesTest {
     Path quick = Project.ROOT.resolve(".mvn").resolve("quick.options");
     builder.environment().put("JAVA_TOOL_OPTIONS", "'-XX:VMOptionsFile=%s'".formatted(quick));
     Path messages = folder.resolve("messages");
-    Process process = builder.redirectError(messages.toFile()).start();
+    // A read from a pipe would wait without an end for a command that hangs.
+    Path printed = folder.resolve("printed");
+    Process process =
+        builder.redirectError(messages.toFile()).redirectOutput(printed.toFile()).start();
     try {
-      String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS), commands);
+      String output = Files.readString(printed);
       assertEquals(0, process.exitValue(), commands + output + Files.readString(messages));
       return output;
     } finally {
