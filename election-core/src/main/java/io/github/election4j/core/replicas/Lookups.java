@@ -94,11 +94,13 @@ final class Lookups {
       long seconds = timeoutNanos / 1_000_000_000;
       onFailure("a lookup has not returned within %d s".formatted(seconds));
       adjustTimeout(timeoutNanos);
-      review.add(
-          new Decision.Warn(
-              "lookup hangs",
-              "A lookup of %s has not returned within %d s, so it is interrupted and repeated. Until one returns, no cluster is bootstrapped. Check the name service, or give the supplier a timeout."
-                  .formatted(settings.listName(), seconds)));
+      if (!settings.listsPods()) {
+        review.add(
+            new Decision.Warn(
+                "lookup hangs",
+                "A lookup of %s has not returned within %d s, so it is interrupted and repeated. Until one returns, no cluster is bootstrapped. Check the name service, or give the supplier a timeout."
+                    .formatted(settings.listName(), seconds)));
+      }
     }
     if (!inFlight
         && (startedNanos.isEmpty()

@@ -15,7 +15,6 @@ import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.Sender;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ abstract class PlayedReplicas {
   static final long STEP = SECOND / 10;
   static final long STALENESS = 10 * SECOND;
   static final MachineSettings SETTINGS =
-      MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ZERO);
+      MachineSettings.of(ElectionSettings.DEFAULTS).stretchingUpTo(2 * SECOND);
 
   static final long ORIGIN = -7;
   static final long HOUR = 3_600 * SECOND;

@@ -101,7 +101,13 @@ final class PlatformFaults {
       case SCALE -> target.pods.scale(target.randomCount());
       case ROLL -> target.pods.roll(random.nextInt(1, 4));
       case REUSE_ADDRESSES -> reuseAddresses(target, Set.of(), nanos);
-      case STRAND -> strand(target, nanos);
+      case STRAND -> {
+        if (plan.listsPods()) {
+          replaceUnrecorded(target, pod, nanos);
+        } else {
+          strand(target, nanos);
+        }
+      }
       case SWAP_ADDRESSES -> {
         if (plan.has(Quirk.ADDRESSES_RETURN) && nanos > SECOND) {
           target.list.alsoList(otherThan(target).list, nanos);
@@ -199,6 +205,17 @@ final class PlatformFaults {
               host ->
                   target.pods.addAt(host).ifPresent(pod -> pod.setFresher(!stranded.isEmpty())));
         });
+  }
+
+  /**
+   * All pods end. A new one starts under the record of an old one, and a second after that record
+   * is gone.
+   */
+  private void replaceUnrecorded(Application target, Pod old, long nanos) {
+    target.list.records.stall(old.record.address(), nanos);
+    target.pods.removeAll();
+    target.pods.addAt(old.host);
+    later(nanos / 2, () -> target.pods.scale(Math.min(2, plan.hosts() / plan.applications())));
   }
 
   /** The stranded pod has the longer staleness, and the pods that it then meets the shorter. */

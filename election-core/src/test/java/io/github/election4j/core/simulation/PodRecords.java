@@ -9,6 +9,7 @@ import static io.github.election4j.core.simulation.Nanos.SECOND;
 
 import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.spi.PodSource;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,17 +30,27 @@ final class PodRecords {
   private final Site site;
   private final Map<String, PodSource.Pod> recorded = new LinkedHashMap<>();
   private final Set<String> ended = new HashSet<>();
+  private final Map<String, Long> stalledUntil = new HashMap<>();
   private int reads;
 
   PodRecords(Site site) {
     this.site = site;
   }
 
+  /** Delays the statuses of an address: an end by half of a time, and a start by all of it. */
+  void stall(String address, long nanos) {
+    stalledUntil.put(address, site.timeline().now() + nanos);
+  }
+
+  private long stallNanos(PodSource.Pod pod) {
+    return stalledUntil.getOrDefault(pod.address(), 0L) - site.timeline().now();
+  }
+
   /** A pod whose image is never pulled is never reported. */
   void onStarted(PodSource.Pod pod) {
     site.timeline()
         .after(
-            lagNanos(),
+            Math.max(lagNanos(), stallNanos(pod)),
             () -> {
               if (!ended.contains(pod.uid())) {
                 site.hosts().trace(pod.address(), pod.name() + " is recorded");
@@ -50,7 +61,7 @@ final class PodRecords {
 
   void onEnded(PodSource.Pod pod) {
     ended.add(pod.uid());
-    site.timeline().after(lagNanos(), () -> delete(pod));
+    site.timeline().after(Math.max(lagNanos(), stallNanos(pod) / 2), () -> delete(pod));
   }
 
   /** By force, unless the pod has ended. */

@@ -101,7 +101,10 @@ public record ReplicaPlan(
      * those.
      */
     REUSE_ADDRESSES,
-    /** The same, while the lowest address has a pod that has been cut off since its start. */
+    /**
+     * The same, while the lowest address has a pod that has been cut off since its start. With a
+     * list of pods, a new pod is stranded by a late status instead.
+     */
     STRAND,
 
     /** Lets the pods of two applications take each other's addresses, twice. */

@@ -5,8 +5,10 @@
 package io.github.election4j.core.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.wire.Configuration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -14,6 +16,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code -Dsimulation.first} and {@code -Dreplicas.runs} choose other seeds. {@code
@@ -78,6 +82,60 @@ class ReplicaSimulationTest {
             assertTrue(application.areMembersRight(), run::report);
           });
     }
+  }
+
+  @Test
+  @DisplayName("with a list of pods, make a few requests a minute at rest, and elect without any")
+  void restWithoutApiServer() {
+    ReplicaRun run =
+        new ReplicaRun(
+            ReplicaPlan.of(ReplicaPlan.Source.PODS, 0, Set.of(), ReplicaPlan.Fault.ROLL), 1);
+    run.play(
+        application -> {
+          application.pods.scale(7);
+          run.timeline().runUntil(10 * Nanos.SECOND);
+          assertTrue(application.areMembersRight(), run::report);
+          int before = application.list.records.reads();
+          run.timeline().runUntil(70 * Nanos.SECOND);
+          assertEquals(3, application.list.records.reads() - before);
+
+          application.list.breakFor(60 * Nanos.SECOND);
+          application.leader().orElseThrow().crash(Nanos.SECOND);
+          run.timeline().runUntil(71 * Nanos.SECOND);
+          assertTrue(application.leader().isPresent(), run::report);
+
+          application.pods.all().forEach(pod -> pod.crash(Nanos.SECOND));
+          run.timeline().runUntil(129 * Nanos.SECOND);
+          assertEquals(2, application.leaderships(), run::report);
+          // A lookup that hangs is given up to twice as long as the outage has lasted.
+          run.timeline().runUntil(250 * Nanos.SECOND);
+          assertTrue(application.areMembersRight(), run::report);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @DisplayName("leave their cluster if their pod is deleted by force while they run")
+  void leaveWithoutRecord(boolean leads) {
+    ReplicaRun run =
+        new ReplicaRun(
+            ReplicaPlan.of(ReplicaPlan.Source.PODS, 0, Set.of(), ReplicaPlan.Fault.ROLL), 1);
+    run.play(
+        application -> {
+          application.pods.scale(4);
+          run.timeline().runUntil(10 * Nanos.SECOND);
+          Pods.Pod deleted =
+              application.pods.all().stream()
+                  .filter(pod -> pod.isLeader() == leads)
+                  .findFirst()
+                  .orElseThrow();
+          application.list.records.delete(deleted.record);
+          run.timeline().runUntil(40 * Nanos.SECOND);
+          assertEquals(Configuration.NONE, deleted.configuration(), run::report);
+          Configuration members = application.leader().orElseThrow().configuration();
+          assertEquals(3, members.members().size(), run::report);
+          assertFalse(members.names(deleted.id), run::report);
+        });
   }
 
   @Test
