@@ -47,6 +47,7 @@
     <module>election-simulation</module>
     <module>election-jfr</module>
     <module>election-jmx</module>
+    <module>election-kubernetes</module>
     <module>election-cli</module>
     <module>module-info-docs</module>
   </modules>
@@ -138,6 +139,11 @@
       <dependency>
         <groupId>io.github.election4j</groupId>
         <artifactId>election-jmx</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.election4j</groupId>
+        <artifactId>election-kubernetes</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

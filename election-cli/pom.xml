@@ -36,6 +36,12 @@
       <groupId>io.github.election4j</groupId>
       <artifactId>election-transport-socket</artifactId>
     </dependency>
+    <!-- For the image. The descriptor does not require it, so the command also starts without this jar. -->
+    <dependency>
+      <groupId>io.github.election4j</groupId>
+      <artifactId>election-kubernetes</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.github.election4j</groupId>
       <artifactId>election-api</artifactId>
@@ -81,10 +87,11 @@
                 <argument>src/image/Image.java</argument>
                 <argument>${project.build.directory}/image</argument>
                 <argument>election</argument>
-                <argument>io.github.election4j.cli/io.github.election4j.cli.Main,io.github.election4j.core</argument>
+                <argument>io.github.election4j.cli/io.github.election4j.cli.Main,io.github.election4j.core,io.github.election4j.kubernetes</argument>
                 <argument>${project.basedir}/../election-api/target/election-api-${project.version}.jar</argument>
                 <argument>${project.basedir}/../election-core/target/election-core-${project.version}.jar</argument>
                 <argument>${project.basedir}/../transport-socket/target/election-transport-socket-${project.version}.jar</argument>
+                <argument>${project.basedir}/../election-kubernetes/target/election-kubernetes-${project.version}.jar</argument>
                 <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
               </arguments>
             </configuration>

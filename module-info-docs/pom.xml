@@ -58,6 +58,11 @@
       <artifactId>election-jmx</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.github.election4j</groupId>
+      <artifactId>election-kubernetes</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -87,6 +87,11 @@
     </dependency>
     <dependency>
       <groupId>io.github.election4j</groupId>
+      <artifactId>election-kubernetes</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.election4j</groupId>
       <artifactId>election-transport-inmemory</artifactId>
       <scope>test</scope>
     </dependency>

@@ -61,4 +61,4 @@ jobs:
         run: ./election demo --timing wide
       - name: Test the library
         if: ${{ !cancelled() }}
-        run: mvn -pl "election-core,transport-socket,transport-inmemory,election-jfr,election-jmx" -am verify
+        run: mvn -pl "election-core,transport-socket,transport-inmemory,election-jfr,election-jmx,election-kubernetes" -am verify

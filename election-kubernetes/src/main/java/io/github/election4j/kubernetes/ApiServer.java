@@ -1,0 +1,184 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.kubernetes;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.github.election4j.wire.PlainText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.ProtocolException;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/** Sends each request over a connection of its own, and explains each failure. Thread-safe. */
+final class ApiServer {
+
+  /** For all pages of a list. Below the caller's 5 s, so that the user learns the cause. */
+  static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+  /** A wrong {@code Retry-After} must not keep replicas from electing for longer than this. */
+  static final int MAX_RETRY_AFTER_SECONDS = 60;
+
+  private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+  private static final int MAX_STATUS_BYTES = 64 * 1024;
+  private static final int MAX_MESSAGE_LENGTH = 300;
+
+  /** Reads the body of a reply with the status 200. */
+  interface BodyReader<T> {
+    T read(InputStream body) throws IOException;
+  }
+
+  /** Until the clock reads {@code end}, each request fails with {@code reason} and is not sent. */
+  private record Backoff(long end, String reason) {}
+
+  private final ServiceAccount account;
+  private final LongSupplier nanoClock;
+  private volatile Optional<Backoff> backoff = Optional.empty();
+
+  ApiServer(ServiceAccount account, LongSupplier nanoClock) {
+    this.account = account;
+    this.nanoClock = nanoClock;
+  }
+
+  /** Sends a GET for a path with its query. The deadline is a reading of the clock. */
+  <T> T get(Endpoint endpoint, String target, long deadline, BodyReader<T> reader)
+      throws IOException {
+    Optional<Backoff> asked = backoff;
+    if (asked.isPresent() && nanoClock.getAsLong() - asked.get().end() < 0) {
+      throw new IOException(asked.get().reason());
+    }
+    Token token = account.token();
+    SSLContext context = account.tls();
+    // Only the TCP socket is closed, because SSLSocket.close() can wait for the server.
+    try (Socket tcp = new DeadlineSocket(deadline, nanoClock)) {
+      tcp.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_TIMEOUT_MILLIS);
+      tcp.setTcpNoDelay(true);
+      SSLSocket tls = handshake(context, tcp, endpoint);
+      tls.getOutputStream().write(request(endpoint, target, token));
+      HttpResponse response = HttpResponse.read(tls.getInputStream());
+      if (response.status() != 200) {
+        throw refusal(response, token);
+      }
+      return reader.read(response.body());
+    } catch (ProtocolException e) {
+      throw new IOException(
+          ("the reply of the API server is not a complete list of pods (" + e.getMessage() + ").")
+              + " Check the API server, and any proxy in front of it",
+          e);
+    } catch (SocketException | SocketTimeoutException | UnknownHostException | SSLException e) {
+      throw new IOException(describe(e, endpoint), e);
+    }
+  }
+
+  private static SSLSocket handshake(SSLContext context, Socket tcp, Endpoint endpoint)
+      throws IOException {
+    SSLSocket tls =
+        (SSLSocket)
+            context.getSocketFactory().createSocket(tcp, endpoint.host(), endpoint.port(), true);
+    // Without this check any certificate of the cluster's authority, such as a node's, would pass.
+    SSLParameters parameters = tls.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    tls.setSSLParameters(parameters);
+    tls.startHandshake();
+    return tls;
+  }
+
+  private static byte[] request(Endpoint endpoint, String target, Token token) {
+    return String.join(
+            "\r\n",
+            "GET " + target + " HTTP/1.1",
+            "Host: " + endpoint.authority(),
+            "Authorization: " + token.authorization(),
+            "Accept: application/json",
+            "User-Agent: election4j",
+            "Connection: close",
+            "\r\n")
+        .getBytes(US_ASCII);
+  }
+
+  private static String describe(IOException failure, Endpoint endpoint) {
+    String server = "the API server at " + endpoint.host();
+    String cause =
+        failure instanceof SocketTimeoutException
+            ? "timed out"
+            : PlainText.line(String.valueOf(failure.getMessage()));
+    if (failure.getCause() instanceof CertificateException) {
+      return ("the certificate of " + server + " is not trusted (" + cause + ").")
+          + " It must be valid for that address, and be signed by an authority in the pod's ca.crt";
+    }
+    return (server + " does not answer (" + cause + ").")
+        + " Check that it runs, and that no NetworkPolicy or proxy keeps this pod from it";
+  }
+
+  private IOException refusal(HttpResponse response, Token token) {
+    int status = response.status();
+    String reason = "the API server answered " + status + explain(response, token);
+    if (status == 429 || status == 503) {
+      long seconds = Math.min(response.retryAfterSeconds(), MAX_RETRY_AFTER_SECONDS);
+      long end = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(seconds);
+      if (seconds > 0) {
+        backoff = Optional.of(new Backoff(end, reason));
+      }
+    }
+    return new IOException(reason);
+  }
+
+  /** Only a 400 quotes the server, whose other messages can differ from one attempt to the next. */
+  private static String explain(HttpResponse response, Token token) {
+    return switch (response.status()) {
+      case 400 -> quoteMessage(response, token) + ". Check the selector with 'kubectl get pods -l'";
+      case 401 ->
+          ": it does not accept the pod's token. Check that the pod and its service account still"
+              + " exist, and that the token has the API server's audience and is not mounted by"
+              + " subPath, which keeps it from being renewed";
+      case 403 -> ": " + missingRole(token.claims());
+      // Safety: this reply offers a way to continue, but in a later snapshot than the first page's.
+      case 410 -> ": the list expired between two pages. The next lookup starts a new one";
+      case 429 -> ": it gets too many requests. If this lasts, check its priority and fairness";
+      default ->
+          response.status() >= 500
+              ? ": it cannot serve the list now. If this lasts, check the API server and its etcd"
+              : " instead of 200. Check that KUBERNETES_SERVICE_HOST names the API server itself";
+    };
+  }
+
+  private static String missingRole(Token.Claims claims) {
+    String account = claims.namespace() + ":" + claims.serviceAccount();
+    String create = "'kubectl -n " + claims.namespace() + " create ";
+    return ("the service account " + account + " may not list pods. Allow it with ")
+        + (create + "role list-pods --verb=list --resource=pods' and ")
+        + (create + "rolebinding " + claims.serviceAccount() + "-list-pods --role=list-pods")
+        + (" --serviceaccount=" + account + "'");
+  }
+
+  /** Returns the message of a {@code Status} in parentheses, or nothing if it cannot be shown. */
+  private static String quoteMessage(HttpResponse response, Token token) {
+    String message;
+    try {
+      message = new JsonReader(response.body(), MAX_STATUS_BYTES).nextStringField("message");
+    } catch (IOException e) {
+      return "";
+    }
+    if (message.length() > MAX_MESSAGE_LENGTH) {
+      message = message.substring(0, MAX_MESSAGE_LENGTH) + "...";
+    }
+    return message.isEmpty() || token.isQuotedIn(message)
+        ? ""
+        : " (" + PlainText.line(message) + ")";
+  }
+}

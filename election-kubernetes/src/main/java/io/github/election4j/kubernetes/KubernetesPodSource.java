@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.github.election4j.spi.PodSource;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** Lists pods by a consistent read of the API server. Public for {@code ServiceLoader}. */
+public final class KubernetesPodSource implements PodSource {
+
+  private static final int PAGE_SIZE = 500;
+
+  /** Finished pods can pile up by the thousand, and would count against the limits of a list. */
+  private static final String UNFINISHED = "status.phase!=Succeeded,status.phase!=Failed";
+
+  private final Map<String, String> environment;
+  private final ServiceAccount account;
+  private final LongSupplier nanoClock;
+  private final ApiServer server;
+
+  /** For {@code ServiceLoader}. */
+  public KubernetesPodSource() {
+    this(
+        System.getenv(),
+        System.getProperty(ServiceAccount.PROPERTY, ServiceAccount.DEFAULT_DIRECTORY),
+        System::nanoTime);
+  }
+
+  KubernetesPodSource(Map<String, String> environment, String directory, LongSupplier nanoClock) {
+    this.environment = environment;
+    this.account = new ServiceAccount(directory);
+    this.nanoClock = nanoClock;
+    this.server = new ApiServer(account, nanoClock);
+  }
+
+  @Override
+  public OwnPod ownPod() throws IOException {
+    // Outside of a pod the token is missing too, but its remedy would mislead.
+    Endpoint.from(environment);
+    return account.claims().pod();
+  }
+
+  @Override
+  public List<Pod> list(String selector, int port) throws IOException {
+    long deadline = nanoClock.getAsLong() + ApiServer.TIMEOUT.toNanos();
+    Endpoint endpoint = Endpoint.from(environment);
+    // Safety: the request has no resourceVersion, which makes it a consistent read. With one, even
+    // "0", a cache of any age may answer, and omit a pod whose replica leads. Later pages come from
+    // the snapshot of the first.
+    String firstPage =
+        ("/api/v1/namespaces/" + account.claims().namespace() + "/pods")
+            + ("?labelSelector=" + URLEncoder.encode(selector, UTF_8))
+            + ("&fieldSelector=" + URLEncoder.encode(UNFINISHED, UTF_8))
+            + ("&limit=" + PAGE_SIZE);
+    PodList list = new PodList(port);
+    String next = server.get(endpoint, firstPage, deadline, list::readPage);
+    while (!next.isEmpty()) {
+      String page = firstPage + "&continue=" + URLEncoder.encode(next, UTF_8);
+      next = server.get(endpoint, page, deadline, list::readPage);
+    }
+    return list.pods();
+  }
+}
