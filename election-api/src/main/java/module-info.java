@@ -35,6 +35,7 @@
  *       provider does not hide the others.
  *   <li>Monitoring plug-ins: any number, or none. Each one monitors every member. The modules
  *       {@code io.github.election4j.jfr} and {@code io.github.election4j.jmx} provide one each.
+ *   <li>For replicas with a list of pods: {@code io.github.election4j.kubernetes}.
  * </ul>
  *
  * <h2>Logging</h2>
@@ -42,7 +43,7 @@
  * <p>{@link java.lang.System.Logger}, one logger for each module, with the module's name: INFO when
  * the leader changes, WARNING for problems that need an operator, DEBUG for everything else. The
  * library reads no environment variable, and no system property but those of the JDK's address
- * cache.
+ * cache. Only {@code io.github.election4j.kubernetes} reads those that locate the API server.
  *
  * @uses io.github.election4j.spi.ElectionEngine runs the elections; exactly one
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number

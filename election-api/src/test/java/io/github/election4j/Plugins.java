@@ -45,6 +45,7 @@ record Plugins(Path folder) {
             new Class<?>[] {Election.class},
             (proxy, method, arguments) -> plan.self().id() + " over " + plan.seams().transport().name());
       }
+      public Election start(ElectionPlan plan, StartOptions options) { return start(plan); }
       public Recovered recover(RecoveryPlan plan) { throw new UnsupportedOperationException(); }
       """;
 
@@ -62,6 +63,19 @@ record Plugins(Path folder) {
       public ElectionObserver observe(Election election) { return (at, observation) -> {}; }
       """;
 
+  private static final String POD_SOURCE =
+      """
+      public OwnPod ownPod() { return new OwnPod("own", "report-own"); }
+      public java.util.List<Pod> list(String selector, int port) throws java.io.IOException {
+        if (selector.equals("down")) throw new java.io.IOException("no reply");
+        return java.util.List.of(
+            new Pod("both", "report-both", "n", "[fd00:0:0:0:0:0:0:1]:" + port),
+            new Pod("both", "report-both", "n", "127.0.0.1:" + port),
+            new Pod("six", "report-six", "n", "[fd00:0:0:0:0:0:0:2]:" + port),
+            new Pod("own", "report-own", "n", "127.0.0.3:" + port));
+      }
+      """;
+
   private static final String FAILS =
       "if (true) throw new IllegalStateException(\"out of order\");";
 
@@ -76,6 +90,11 @@ record Plugins(Path folder) {
 
   Plugins engine() throws IOException {
     return provider("Engine", "ElectionEngine", "", ENGINE);
+  }
+
+  /** Its pod is "own". It lists pods of both families, and fails for the selector "down". */
+  Plugins podSource() throws IOException {
+    return provider("Pods", "PodSource", "", POD_SOURCE);
   }
 
   Plugins observer(String type, boolean works) throws IOException {

@@ -1,0 +1,127 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.member;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.cli.cluster.LoopbackPorts;
+import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.cli.testkit.ElectionImage.Result;
+import io.github.election4j.cli.testkit.PodApi;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisplayName("The command's image with a list of pods")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs several loopback addresses")
+@Tag("thorough")
+class PodsProcessTest {
+
+  private final List<ElectionImage> replicas = new ArrayList<>();
+
+  @TempDir private Path folder;
+  private PodApi api;
+  private int port;
+
+  @BeforeEach
+  void startApi() throws Exception {
+    api = new PodApi(folder, 3);
+    port = LoopbackPorts.find(1).getFirst();
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    replicas.forEach(ElectionImage::close);
+    api.close();
+  }
+
+  private ElectionImage startIn(int pod, String line) throws Exception {
+    return api.startIn(
+        pod,
+        List.of(
+            "%s --replicas kubernetes:app=report,tier=worker:%d"
+                .formatted(line, port)
+                .split(" ", -1)));
+  }
+
+  private Result runIn(int pod, String line) throws Exception {
+    try (ElectionImage command = startIn(pod, line)) {
+      return command.awaitEnd();
+    }
+  }
+
+  private static void awaitLeadership(ElectionImage replica) throws Exception {
+    replica.awaitLine(line -> line.contains("leadership-gained"));
+  }
+
+  @Test
+  @DisplayName("elects, shows the pods by name, and goes on without the API server")
+  void elects() throws Exception {
+    for (int pod = 1; pod <= 3; pod++) {
+      replicas.add(startIn(pod, "run --json"));
+    }
+    for (ElectionImage replica : replicas) {
+      replica.awaitLine(line -> line.contains("leader-elected"));
+    }
+    Result transfer = runIn(1, "transfer --to report-2");
+    assertEquals(0, transfer.status(), transfer::toString);
+    awaitLeadership(replicas.get(1));
+
+    String status = String.join("\n", runIn(1, "status --timeout 10s").output());
+    assertTrue(status.matches("(?s)POD +ADDRESS.*\nreport-3 +127.0.0.3:" + port + " .*"), status);
+    String json = runIn(1, "status --timeout 10s --json").output().getFirst();
+    assertTrue(json.contains("\"pod\":\"report-3\""), json);
+
+    api.stop();
+    Result health = runIn(3, "health --timeout 10s --replica-address 127.0.0.3");
+    assertEquals(0, health.status(), health::toString);
+    assertEquals(List.of(), health.notices());
+    Result withoutList = runIn(1, "status --timeout 10s");
+    assertTrue(
+        withoutList.notices().toString().contains("the pods cannot be listed: the API server"),
+        withoutList::toString);
+    assertTrue(
+        withoutList.output().toString().contains("127.0.0.3:" + port), withoutList::toString);
+
+    replicas.get(1).close();
+    replicas.getFirst().awaitLine(line -> line.contains("leader-lost"));
+    replicas.getFirst().awaitLine(line -> line.contains("leader-elected"));
+    replicas.getFirst().process().destroy();
+    String log = replicas.getFirst().awaitEnd().messages().toString();
+    assertFalse(log.contains("signature"), log);
+  }
+
+  @Test
+  @DisplayName("refuses to run outside of a pod, and a list without a port")
+  void refuses() throws Exception {
+    for (String subcommand : List.of("run", "status")) {
+      ProcessBuilder builder =
+          new ProcessBuilder(
+              ElectionImage.words(List.of(subcommand, "--replicas", "kubernetes:app=report:1")));
+      builder.environment().remove("KUBERNETES_SERVICE_HOST");
+      try (ElectionImage outside = ElectionImage.start(builder)) {
+        Result result = outside.awaitEnd();
+        assertEquals(2, result.status(), result::toString);
+        assertTrue(
+            result.messages().toString().contains("KUBERNETES_SERVICE_HOST"), result::toString);
+      }
+      Result noPort = ElectionImage.run(subcommand, "--replicas", "kubernetes:app=report");
+      assertEquals(2, noPort.status(), noPort::toString);
+      assertTrue(
+          noPort.messages().toString().contains("expected a label selector and a port"),
+          noPort::toString);
+    }
+  }
+}
