@@ -39,9 +39,11 @@ class PodListTest {
         new Plugins(folder)
             .engine()
             .podSource()
+            .transport("Any", "\"any\"")
             .installAsModule(
                 "provides io.github.election4j.spi.ElectionEngine with plugins.Engine;",
-                "provides io.github.election4j.spi.PodSource with plugins.Pods;");
+                "provides io.github.election4j.spi.PodSource with plugins.Pods;",
+                "provides io.github.election4j.spi.TransportProvider with plugins.Any;");
   }
 
   @BeforeEach
@@ -127,8 +129,7 @@ class PodListTest {
         List.of(
             Election.builder().replicas(text),
             Election.builderFrom(Map.of("replicas", text)::get))) {
-      assertEquals(
-          "127.0.0.3:1 over plain", builder.transport(new PlainTransport()).start().toString());
+      assertEquals("127.0.0.3:1 over any", builder.start().toString());
     }
   }
 

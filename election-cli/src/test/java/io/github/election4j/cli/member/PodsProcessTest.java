@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
+import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
 import io.github.election4j.cli.testkit.PodApi;
@@ -62,8 +63,8 @@ class PodsProcessTest {
     }
   }
 
-  private static void awaitLeadership(ElectionImage replica) throws Exception {
-    replica.awaitLine(line -> line.contains("leadership-gained"));
+  private static long awaitLeadership(ElectionImage replica) throws Exception {
+    return EventLine.fromJson(replica.awaitLine(line -> line.contains("leadership-gained"))).term();
   }
 
   @Test
@@ -77,7 +78,7 @@ class PodsProcessTest {
     }
     Result transfer = runIn(1, "transfer --to report-2");
     assertEquals(0, transfer.status(), transfer::toString);
-    awaitLeadership(replicas.get(1));
+    long term = awaitLeadership(replicas.get(1));
 
     String status = String.join("\n", runIn(1, "status --timeout 10s").output());
     assertTrue(status.matches("(?s)POD +ADDRESS.*\nreport-3 +127.0.0.3:" + port + " .*"), status);
@@ -96,10 +97,16 @@ class PodsProcessTest {
         withoutList.output().toString().contains("127.0.0.3:" + port), withoutList::toString);
 
     replicas.get(1).close();
-    replicas.getFirst().awaitLine(line -> line.contains("leader-lost"));
-    replicas.getFirst().awaitLine(line -> line.contains("leader-elected"));
-    replicas.getFirst().process().destroy();
+    replicas
+        .getFirst()
+        .awaitLine(
+            line ->
+                line.contains("leader-elected")
+                    && !line.contains("127.0.0.2")
+                    && EventLine.fromJson(line).term() > term);
+    ElectionImage.signal("TERM", replicas.getFirst().process().pid());
     String log = replicas.getFirst().awaitEnd().messages().toString();
+    assertTrue(log.contains("the replicas of kubernetes:app=report,tier=worker:"), log);
     assertFalse(log.contains("signature"), log);
   }
 
