@@ -128,7 +128,7 @@ final class ApiServer {
   private IOException refusal(HttpResponse response, Token token) {
     int status = response.status();
     String reason = "the API server answered " + status + explain(response, token);
-    if (status == 429 || status == 503) {
+    if (status == 429 || status >= 500) {
       long seconds = Math.min(response.retryAfterSeconds(), MAX_RETRY_AFTER_SECONDS);
       long end = nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(seconds);
       if (seconds > 0) {

@@ -276,7 +276,7 @@ class KubernetesPodSourceTest {
   @DisplayName("reaches a server by its IPv6 address")
   void ipv6() throws Exception {
     assertEquals("[fd00::1]:443", new Endpoint("fd00::1", 443).authority());
-    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null);
+    assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null);
     try (MockApiServer six = new MockApiServer("::1", authority.issue("::1"))) {
       six.reply(200, ONE_POD);
       source = sourceWith(six.environment("::1"));
@@ -350,7 +350,7 @@ class KubernetesPodSourceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"429, 3, 3", "503, 1, 1", "429, 999999999999999999, 60"})
+  @CsvSource({"429, 3, 3", "503, 1, 1", "504, 2, 2", "429, 999999999999999999, 60"})
   @DisplayName("sends nothing until Retry-After is over, and fails with the same message meanwhile")
   void retryAfter(int status, String header, int seconds) throws IOException {
     server.reply(status, status("later"), "Retry-After: " + header);
@@ -382,7 +382,7 @@ class KubernetesPodSourceTest {
   @Test
   @DisplayName("gives up on a server that never answers the handshake")
   void silent() throws IOException {
-    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getAllByName(LOOPBACK)[0])) {
       String port = "" + silent.getLocalPort();
       long almostAll = ApiServer.TIMEOUT.minusMillis(100).toNanos();
       clock.set(0);
