@@ -28,6 +28,14 @@ class Activity:
             self.runs.setdefault((term, pod), Leadership(int(term), pod, float(at), float(at))).last = float(at)
         return sorted(self.runs.values(), key=lambda each: each.first)
 
+    def forget(self):
+        """Call it while no program runs, before an election whose terms do not follow the earlier ones."""
+        self.leaderships()
+        self.runs = {}
+
+    def first_after(self, moment):
+        return next(each for each in self.leaderships() if each.first > moment)
+
     def current(self):
         """The leadership whose program runs now, or None."""
         return next((each for each in self.leaderships()[-1:] if time.time() - each.last < 0.2), None)

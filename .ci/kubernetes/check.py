@@ -7,42 +7,59 @@ import signal
 import sys
 from pathlib import Path
 
+import pod_list
 from cluster import Cluster
+from comparison import comparison
 from statefulset import StatefulSetSteps
-from steps import SCENARIOS, Steps
+from steps import Steps
 
 FOLDER = Path('target/kubernetes/run').absolute()
 COMMAND_IMAGE = 'election-cli/target/image'
-SPRING_IMAGE = 'target/kubernetes/spring'
+
+# Each scenario begins without pods. They run in this order, and `scaling` last: its members with disks begin at term 1.
+POD_LIST_SCENARIOS = {'bootstrap': pod_list.bootstrap, 'outage': pod_list.outage, 'requests': pod_list.requests, 'rotation': pod_list.rotation,
+                      'role': pod_list.role, 'upgrade': pod_list.upgrade, 'fixed-list': pod_list.fixed_list, 'comparison': comparison}
+COMMON_SCENARIOS = {'broken-image': Steps.broken_image, 'crash-loop': Steps.crash_loop, 'first-release': Steps.first_release,
+                    'grace': Steps.grace, 'nodes': Steps.nodes, 'spring': Steps.spring, 'scaling': Steps.scaling}
+SCENARIOS = POD_LIST_SCENARIOS | COMMON_SCENARIOS
+
+# These have an image of their name in target/kubernetes, which run builds.
+WITH_IMAGES = ['spring', 'comparison']
 
 
 def options():
     parser = argparse.ArgumentParser(prog='.ci/kubernetes/run', description=__doc__)
     parser.add_argument('--statefulset', action='store_true', help='drive the members with disks instead of the replicas')
+    parser.add_argument('--dns', action='store_true', help='drive replicas-dns.yaml instead of replicas.yaml')
     parser.add_argument('--only', nargs='+', choices=SCENARIOS, metavar='SCENARIO', help=f'runs some of: {", ".join(SCENARIOS)}')
-    parser.add_argument('--staleness', type=int, metavar='SECONDS', help='adds --replica-staleness to the manifest, for a quick run')
+    parser.add_argument('--staleness', type=int, metavar='SECONDS', help='with --dns: adds --replica-staleness, for a quick run')
     parser.add_argument('--dns-cache', type=int, default=30, metavar='SECONDS', help='how old a DNS answer may be (30, as in CoreDNS)')
-    parser.add_argument('--kills', type=int, default=5, help='of the leader of three, without disks and with them (5)')
+    parser.add_argument('--kills', type=int, default=3, help='of the leader of three, without disks and with them (3)')
+    parser.add_argument('--rounds', type=int, default=3, help='of the short steps of the comparison (3)')
     parser.add_argument('--image', metavar='FOLDER', help='take this image of the command instead of building one')
+    parser.add_argument('--previous-image', metavar='FOLDER', help='the image of the command from which the scenario upgrade starts')
     parser.add_argument('--list-images', action='store_true', help=argparse.SUPPRESS)  # tells run what to build
     plan = parser.parse_args()
-    if plan.statefulset and plan.staleness is not None:
-        parser.error('--staleness applies to replicas only, not to --statefulset')
-    if plan.statefulset and plan.only:
-        parser.error('--only applies to replicas only, not to --statefulset')
-    if plan.kills < 1:
-        parser.error('--kills must be 1 or more')
+    if plan.statefulset and (plan.dns or plan.only):
+        parser.error('--dns and --only apply to replicas only, not to --statefulset')
+    if plan.staleness is not None and not plan.dns:
+        parser.error('--staleness needs --dns')
+    if plan.kills < 1 or plan.rounds < 1:
+        parser.error('--kills and --rounds must be 1 or more')
     if plan.staleness is not None and plan.staleness < plan.dns_cache + 3:
         parser.error('--staleness must exceed --dns-cache by 3 or more, for the cache of the JVM and the publishing of a pod')
-    plan.scenarios = [] if plan.statefulset else [each for each in SCENARIOS if each in (plan.only or SCENARIOS)]
+    possible = {} if plan.statefulset else COMMON_SCENARIOS if plan.dns else SCENARIOS
+    if not set(plan.only or []) <= set(possible):
+        parser.error(f'with --dns the scenarios are: {", ".join(possible)}')
+    plan.scenarios = [each for each in possible if each in (plan.only or possible)]
     return plan
 
 
 def main():
     plan = options()
-    spring = 'spring' in plan.scenarios
+    images = {name: f'target/kubernetes/{name}' for name in WITH_IMAGES if name in plan.scenarios}
     if plan.list_images:
-        print('' if plan.image else 'command', 'spring' if spring else '')
+        print('' if plan.image else 'command', *images)
         return
     if os.getpid() != 1:
         sys.exit('Start this by .ci/kubernetes/run, which makes its namespaces.')
@@ -54,10 +71,13 @@ def main():
     FOLDER.mkdir(parents=True)
     print(f'The logs go to {FOLDER}.')
 
-    cluster = Cluster(FOLDER, plan.image or COMMAND_IMAGE, SPRING_IMAGE if spring else None, plan.dns_cache)
-    steps = StatefulSetSteps(cluster, plan.dns_cache) if plan.statefulset else Steps(cluster, plan.scenarios, plan.staleness, plan.kills)
+    images['election'] = plan.image or COMMAND_IMAGE
+    if plan.previous_image:
+        images['previous'] = plan.previous_image
+    cluster = Cluster(FOLDER, images, plan)
+    steps = StatefulSetSteps(cluster, plan.dns_cache) if plan.statefulset else Steps(cluster, plan)
     try:
-        failures = steps.run()
+        failures = steps.run() if plan.statefulset else steps.run([SCENARIOS[each] for each in plan.scenarios])
     except TimeoutError as stuck:
         failures = [str(stuck), *cluster.activity.violations()]
     failures += cluster.kubelet.faults + steps.misses

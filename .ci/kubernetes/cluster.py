@@ -6,10 +6,11 @@ import time
 import manual
 from activity import Activity
 from control_plane import ControlPlane
-from kubelet import CRASHES, PODS, Kubelet
+from kubelet import CRASHES, Kubelet
 from names import Names
 from processes import wait_until
 from sandbox import HOST_ADDRESS, MISSING_IMAGE, SPRING_IMAGE, Runtime
+from status import PODS
 
 SERVICE = 'report-peers'
 DEPLOYMENTS = '/apis/apps/v1/namespaces/default/deployments'
@@ -21,18 +22,20 @@ CALM_SECONDS = 3
 
 class Cluster:
 
-    def __init__(self, folder, image, spring_image, cache_seconds):
-        runtime = Runtime(folder, image, spring_image)
+    def __init__(self, folder, images, plan):
+        runtime = Runtime(folder, images)
+        self.dns = plan.dns
+        self.staleness = plan.staleness
         self.api = ControlPlane(folder, HOST_ADDRESS)
         self.kubelet = Kubelet(self.api, runtime)
-        self.names = Names(self.api, folder, HOST_ADDRESS, cache_seconds)
+        self.names = Names(self.api, folder, HOST_ADDRESS, plan.dns_cache)
         self.activity = Activity(runtime.activity)
 
-    def apply(self, staleness):
+    def apply(self):
         """Without a staleness, the manifest is applied as it is."""
-        manifest = manual.MANIFEST.read_text()
-        if staleness:
-            manifest = manifest.replace(', run, ', f', run, --replica-staleness, {staleness}s, ')
+        manifest = self.manifest().read_text()
+        if self.staleness:
+            manifest = manifest.replace(', run, ', f', run, --replica-staleness, {self.staleness}s, ')
         self.api.kubectl('apply', '--filename=-', text=manifest)
 
     def apply_missing_image(self):
@@ -47,35 +50,74 @@ class Cluster:
             del container['readinessProbe'], container['livenessProbe']
         self.apply_changed(change)
 
-    def apply_spring(self, staleness):
+    def apply_spring(self):
         """With the changes that deployment.md names for a Spring Boot service."""
         def change(container):
             del container['command']
             container.update(manual.parse_container(self.api, manual.yaml_blocks('A Spring Boot service as replicas')[0]), image=SPRING_IMAGE)
-            if staleness:
-                container['env'].append({'name': 'ELECTION_REPLICA_STALENESS', 'value': f'{staleness}s'})
+            if not self.dns:
+                # The recipe's properties then take effect.
+                container['env'] = [each for each in container['env'] if not each['name'].startswith('ELECTION_')]
+            if self.staleness:
+                container['env'].append({'name': 'ELECTION_REPLICA_STALENESS', 'value': f'{self.staleness}s'})
         self.apply_changed(change)
 
-    def apply_changed(self, change_container, annotations=()):
-        service, deployment = self.objects()
-        template = deployment['spec']['template']
-        template['metadata']['annotations'].update(annotations)
-        change_container(*template['spec']['containers'])
-        self.api.kubectl('apply', '--filename=-', text=json.dumps(service) + json.dumps(deployment))
+    def apply_fixed_list(self):
+        """The StatefulSet without volumes of deployment.md."""
+        stateful_set, fields = manual.yaml_blocks('Without permissions')[:2]
+        objects = manual.objects(self.api, manual.DNS_MANIFEST)
+        objects['StatefulSet'] = manual.parse(self.api, stateful_set)
+        objects['StatefulSet']['spec']['template'] = objects.pop('Deployment')['spec']['template']
+        container_of(objects['StatefulSet']).update(manual.parse_container(self.api, fields))
+        self.apply_objects(objects)
 
-    def await_listed(self, count):
-        wait_until(f'the name to list {count} pods', lambda: sum(name == SERVICE for _, name in self.names.records) == count)
+    def apply_changed(self, change_container, annotations=()):
+        objects = self.objects()
+        objects['Deployment']['spec']['template']['metadata']['annotations'].update(annotations)
+        change_container(container_of(objects['Deployment']))
+        self.apply_objects(objects)
+
+    def apply_objects(self, objects):
+        self.api.kubectl('apply', '--filename=-', text=''.join(map(json.dumps, objects.values())))
+
+    def manifest(self):
+        return manual.DNS_MANIFEST if self.dns else manual.MANIFEST
+
+    def objects(self):
+        return manual.objects(self.api, self.manifest())
+
+    def await_published(self, count):
+        """Until so many pods have an address in the API server, and with --dns also in the name."""
+        wait_until(f'{count} pods with addresses', lambda: sum('podIP' in each['status'] for each in self.api.call('GET', PODS)['items']) == count)
+        if self.dns:
+            wait_until(f'the name to list {count} pods', lambda: sum(name == SERVICE for _, name in self.names.records) == count)
+
+    def list_changed_at(self):
+        """When the name last changed, or the last pod left the API server."""
+        return self.names.changed_at if self.dns else max(pod.ended_at for pod in self.kubelet.pods.values())
 
     def remove(self):
-        self.api.kubectl('delete', 'deployment/report')
+        self.api.kubectl('delete', 'deployments,statefulsets', '--all')
         wait_until('the pods to end', lambda: not self.kubelet.running())
-        self.await_listed(0)
+        self.api.kubectl('delete', 'roles,rolebindings,leases', '--all')
+        self.await_published(0)
+
+    def replace_restarted(self):
+        """Spares the next kill the kubelet's back-off."""
+        for pod in self.kubelet.running():
+            if len(pod.starts) > 1:
+                self.api.call('DELETE', f'{PODS}/{pod.name}')
+                wait_until(f'{pod.name} to end', lambda: pod.gone)
+                wait_until('its successor', self.is_settled)
+
+    def leader(self):
+        return self.kubelet.pods[wait_until('a leader', self.activity.current).pod]
 
     def scale(self, replicas):
         self.api.kubectl('scale', 'deployment/report', f'--replicas={replicas}')
 
-    def update(self):
-        self.api.kubectl('rollout', 'restart', 'deployment/report')
+    def update(self, kind='deployment'):
+        self.api.kubectl('rollout', 'restart', f'{kind}/report')
 
     def recreate(self):
         self.api.call('PATCH', f'{DEPLOYMENTS}/report', {'spec': {'strategy': {'type': 'Recreate', 'rollingUpdate': None}}})
@@ -83,15 +125,15 @@ class Cluster:
 
     def kill(self, count):
         """Kills the leader first, and then others. Returns their pods."""
-        leader = wait_until('a leader to kill', self.activity.current).pod
-        pods = sorted(self.kubelet.running(), key=lambda pod: pod.name != leader)[:count]
+        leader = self.leader()
+        pods = sorted(self.kubelet.running(), key=lambda pod: pod is not leader)[:count]
         for pod in pods:
             pod.kill()
         return pods
 
     def kill_during_grace(self, seconds):
         """Deletes the leader's pod, and kills it that long after its SIGTERM."""
-        pod = self.kubelet.pods[wait_until('a leader to delete', self.activity.current).pod]
+        pod = self.leader()
         self.api.call('DELETE', f'{PODS}/{pod.name}')
         wait_until('the SIGTERM', pod.terminating.is_set, interval=0.01)
         time.sleep(seconds)
@@ -109,20 +151,18 @@ class Cluster:
         """For comparison: three members with names and state directories, each in a copy of the manifest."""
         members = ','.join(f'{name}={name}:7400' for name in 'abc')
         for name in 'abc':
-            service, deployment = self.objects()
+            objects = manual.objects(self.api, manual.DNS_MANIFEST)
+            service, deployment = objects['Service'], objects['Deployment']
             labels = {'app': name}
             service['metadata'], deployment['metadata'] = {'name': name}, {'name': name}
             template = deployment['spec']['template']
             service['spec']['selector'] = deployment['spec']['selector']['matchLabels'] = template['metadata']['labels'] = labels
             deployment['spec']['replicas'] = 1
-            [container] = template['spec']['containers']
+            container = container_of(deployment)
             container['command'][2:2] = ['--id', name, '--bind', '0.0.0.0:7400', '--state', '/tmp/election']
             container['env'] = [each for each in container['env'] if 'REPLICA' not in each['name'] and 'FOUNDERS' not in each['name']]
             container['env'] += [{'name': 'ELECTION_ID', 'value': name}, {'name': 'ELECTION_MEMBERS', 'value': members}]
-            self.api.kubectl('apply', '--filename=-', text=json.dumps(service) + json.dumps(deployment))
-
-    def objects(self):
-        return [manual.parse(self.api, document) for document in manual.MANIFEST.read_text().split('\n---\n')]
+            self.apply_objects(objects)
 
     def settle(self, seconds):
         wait_until('all pods to be ready, and a leader', self.is_settled, seconds)
@@ -135,6 +175,11 @@ class Cluster:
             return False
         workloads = self.api.call('GET', DEPLOYMENTS)['items'] + self.api.call('GET', STATEFUL_SETS)['items']
         return all(map(is_rolled_out, workloads)) and len(pods) == sum(each['spec']['replicas'] for each in workloads)
+
+
+def container_of(workload):
+    [container] = workload['spec']['template']['spec']['containers']
+    return container
 
 
 def is_rolled_out(workload):

@@ -1,5 +1,6 @@
 """Stands in for the scheduler and the kubelets of three nodes: places, runs, probes, restarts and stops the pods of the API server."""
 
+import datetime
 import http.client
 import itertools
 import re
@@ -8,18 +9,23 @@ import subprocess
 import threading
 import time
 
+from control_plane import NAMESPACE, SERVICE_HOST, SERVICE_PORT
+from credentials import RENEW_AFTER, Credentials
 from processes import in_background
 from sandbox import ENTRY_POINTS, MISSING_IMAGE, Container, Sandbox
+from status import PODS, Status
 
-PODS = '/api/v1/namespaces/default/pods'
-CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
+CONFIG_MAPS = f'{NAMESPACE}/configmaps'
 NODES = 3
 
 # A pod with this annotation is meant to exit.
 CRASHES = 'check/crashes'
 
-# About what the kubelet takes to notice an exit. It would also back off from the second restart on.
-RESTART_SECONDS = 1
+# A kubelet restarts a container when it notices the exit, and backs off from the second time on. The last time repeats.
+RESTART_SECONDS = (1, 10, 20, 40, 80, 160, 300)
+
+# The line that each program of the check logs as it starts its election.
+STARTING = re.compile(r'(\d\d:\d\d:\d\d\.\d+).* Starting at ')
 
 
 def expand(text, variables):
@@ -40,13 +46,15 @@ class Kubelet:
     def follow(self):
         for change, pod in self.api.watch(PODS):
             name = pod['metadata']['name']
-            if change == 'ADDED':
+            known = name in self.pods and self.pods[name].uid == pod['metadata']['uid']
+            if change == 'DELETED' or 'deletionTimestamp' in pod['metadata']:
+                if known:
+                    self.pods[name].deleted.set()
+            elif not known:
                 node = min((each for each in self.nodes if each.up.is_set()), key=Node.load)
-                self.api.call('POST', f'{PODS}/{name}/binding', {'metadata': {'name': name}, 'target': {'name': node.name}})
+                self.api.insist('POST', f'{PODS}/{name}/binding', {'metadata': {'name': name}, 'target': {'name': node.name}})
                 self.pods[name] = Pod(self, node, pod)
                 in_background(self.pods[name].live)
-            elif name in self.pods and (change == 'DELETED' or 'deletionTimestamp' in pod['metadata']):
-                self.pods[name].deleted.set()
 
     def running(self):
         return [pod for pod in list(self.pods.values()) if not pod.gone]
@@ -93,57 +101,96 @@ class Pod:
         self.crashes = CRASHES in pod['metadata'].get('annotations', {})
         self.name = pod['metadata']['name']
         self.namespace = pod['metadata']['namespace']
+        self.uid = pod['metadata']['uid']
+        self.object = pod
         self.spec = pod['spec']
         [self.container_spec] = self.spec['containers']
         self.deleted = threading.Event()
         self.terminating = threading.Event()
-        self.sandbox = self.container = self.killed = None
+        self.status = Status(kubelet.api, node, pod)
+        self.sandbox = self.container = self.killed = self.credentials = None
         self.ready = self.gone = False
+        self.starts = []
+        self.ended_at = 0
 
     def live(self):
-        self.sandbox = Sandbox(self.kubelet.runtime, self.name, self.address, self.mounts())
+        self.sandbox = Sandbox(self.kubelet.runtime, self.name, self.address, self.mounts(), self.container_spec['image'])
+        self.status.set_address(self.address)
         if self.container_spec['image'] == MISSING_IMAGE:
             self.note('cannot pull its image')
-            self.publish(ready=False)
+            self.status.cannot_pull()
             self.deleted.wait()
+        back_off = iter(RESTART_SECONDS)
         while not self.deleted.is_set():
-            self.start_container()
-            while self.container.is_running() and not self.deleted.wait(0.05):
-                pass
+            self.run_container()
+            if not self.node.up.is_set():
+                self.node.up.wait()
+                back_off = iter(RESTART_SECONDS)  # a kubelet has it only in memory
             if not self.deleted.is_set():
-                if self.killed is not self.container and not self.crashes:
-                    self.fault(f'exited with status {self.container.parent.returncode}')
-                self.publish(ready=False)
-                self.deleted.wait(RESTART_SECONDS)
-            self.node.up.wait()
-        if self.container and self.container.is_running() and self.container is not self.killed:
-            self.stop_container()
+                seconds = next(back_off, RESTART_SECONDS[-1])
+                if seconds > RESTART_SECONDS[0]:
+                    self.status.backing_off()
+                self.deleted.wait(seconds)
         self.sandbox.close()
-        self.kubelet.api.call('DELETE', f'{PODS}/{self.name}', {'gracePeriodSeconds': 0})
-        self.gone = True
+        self.status.finish()
+        self.ended_at, self.gone = time.time(), True
+
+    def run_container(self):
+        """Returns when it has exited."""
+        self.start_container()
+        while self.container.is_running() and not self.deleted.wait(0.05):
+            pass
+        if self.container is not self.killed:
+            if self.container.is_running():
+                self.stop_container()
+            elif not self.crashes:
+                self.fault(f'exited with status {self.container.parent.returncode}')
+        self.ready = False
+        self.status.exited(self.container.parent.wait())
+
+    def renew_token(self):
+        while not self.deleted.wait(RENEW_AFTER * self.credentials.lifetime):
+            self.credentials.renew()
+
+    def log(self):
+        return self.sandbox.log.read_text(errors='replace') if self.sandbox else ''
+
+    def election_starts(self):
+        """For each process of this pod, when it first logged that it starts its election."""
+        def moment(text, after):
+            day = datetime.date.fromtimestamp(after)
+            at = datetime.datetime.combine(day, datetime.time.fromisoformat(text[:12])).timestamp()
+            return at if at > after - 1 else at + 86400
+        _, *runs = self.log().split(f' kubelet: {self.address} starts\n')
+        return [moment(found[1], start) for start, run in zip(self.starts, runs) if (found := STARTING.search(run))]
 
     def mounts(self):
-        """The folders of claims and ConfigMaps, by their paths in the container."""
+        """The folders of claims, ConfigMaps and credentials, by their paths in the container."""
         folders = {}
         for volume in self.spec.get('volumes', []):
             if 'persistentVolumeClaim' in volume:
                 folders[volume['name']] = self.kubelet.runtime.volume(volume['persistentVolumeClaim']['claimName'])
             elif 'configMap' in volume:
                 folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.name}')
-                for file, text in self.kubelet.api.call('GET', f'{CONFIG_MAPS}/{volume["configMap"]["name"]}')['data'].items():
+                for file, text in self.kubelet.api.insist('GET', f'{CONFIG_MAPS}/{volume["configMap"]["name"]}')['data'].items():
                     (folder / file).write_text(text)
+            elif 'projected' in volume:
+                folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.uid}')
+                self.credentials = Credentials(self.kubelet.api, self.object, volume['projected']['sources'], folder)
+                in_background(self.renew_token)
         return {each['mountPath']: folders[each['name']] for each in self.container_spec.get('volumeMounts', []) if each['name'] in folders}
 
     def start_container(self):
         fields = {'status.podIP': self.address, 'metadata.name': self.name, 'metadata.namespace': self.namespace}
-        variables = {'HOSTNAME': self.name}
+        variables = {'HOSTNAME': self.name, 'KUBERNETES_SERVICE_HOST': SERVICE_HOST, 'KUBERNETES_SERVICE_PORT': str(SERVICE_PORT)}
         for each in self.container_spec.get('env', []):
             variables[each['name']] = expand(each['value'], variables) if 'value' in each else fields[each['valueFrom']['fieldRef']['fieldPath']]
+        self.starts.append(time.time())
         self.note('starts')
         words = self.container_spec.get('command') or ENTRY_POINTS[self.container_spec['image']]
         command = [expand(word, variables) for word in words]
         self.container = Container(self.sandbox, command, variables, self.spec['securityContext']['runAsUser'])
-        self.publish(ready=False)
+        self.status.running()
         in_background(self.start_probes, self.container)
 
     def start_probes(self, container):
@@ -154,6 +201,7 @@ class Pod:
                     self.fault('failed its startup probe')
                     self.kill()
                 return
+        self.status.probed(started=True)
         if 'readinessProbe' in self.container_spec:
             in_background(self.probe, container, self.container_spec['readinessProbe'], self.on_readiness)
         else:
@@ -176,8 +224,9 @@ class Pod:
     def kill(self):
         """As the kernel does when memory runs out. The container starts again at the same address."""
         self.killed, self.ready = self.container, False
-        self.container.signal()
-        self.note('SIGKILL')
+        if self.container:
+            self.container.signal()
+            self.note('SIGKILL')
 
     def probe(self, container, spec, on_result):
         for result in self.results(container, spec):
@@ -211,19 +260,13 @@ class Pod:
     def on_readiness(self, ready):
         if ready != self.ready:
             self.note('ready' if ready else 'not ready')
-            self.publish(ready)
+            self.ready = ready
+            self.status.probed(ready=ready)
 
     def on_liveness(self, live):
         if not live:
             self.fault('failed its liveness probe')
             self.kill()
-
-    def publish(self, ready):
-        self.ready = ready
-        condition = {'type': 'Ready', 'status': str(ready), 'lastTransitionTime': time.strftime('%FT%TZ', time.gmtime())}
-        phase = 'Running' if self.container else 'Pending'
-        status = {'phase': phase, 'podIP': self.address, 'podIPs': [{'ip': self.address}], 'conditions': [condition]}
-        self.kubelet.api.call('PATCH', f'{PODS}/{self.name}/status', {'status': status})
 
     def fault(self, text):
         self.note(text)

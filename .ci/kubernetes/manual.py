@@ -1,11 +1,13 @@
 """Reads what the manual prints, so that the check runs that and no copy."""
 
+import functools
 import json
 import re
 import textwrap
 from pathlib import Path
 
 MANIFEST = Path('module-info-docs/examples/kubernetes/replicas.yaml')
+DNS_MANIFEST = MANIFEST.with_name('replicas-dns.yaml')
 DEPLOYMENT_PAGE = Path('module-info-docs/deployment.md')
 EMBEDDING_PAGE = Path('module-info-docs/embedding.md')
 
@@ -22,7 +24,17 @@ def spring_properties():
 
 
 def parse(api, document):
-    return json.loads(api.kubectl('create', '--dry-run=client', '--output=json', '--filename=-', text=document))
+    return json.loads(as_json(api, document))
+
+
+@functools.cache
+def as_json(api, document):
+    return api.kubectl('create', '--dry-run=client', '--output=json', '--filename=-', text=document)
+
+
+def objects(api, manifest):
+    """Those of a file, by their kinds."""
+    return {each['kind']: each for each in (parse(api, document) for document in manifest.read_text().split('\n---\n'))}
 
 
 def parse_container(api, fields):

@@ -3,6 +3,7 @@
 import signal
 import time
 
+from control_plane import Unavailable
 from processes import in_background, serve
 
 SLICES = '/apis/discovery.k8s.io/v1/namespaces/default/endpointslices'
@@ -25,8 +26,12 @@ class Names:
     def refresh(self, cache_seconds):
         while True:
             time.sleep(max(cache_seconds, 0.5))
+            try:
+                slices = self.api.call('GET', SLICES)['items']
+            except Unavailable:
+                continue  # CoreDNS, too, serves its last state
             records = {(address, name)
-                       for each in self.api.call('GET', SLICES)['items']
+                       for each in slices
                        for endpoint in each['endpoints'] or [] if endpoint['conditions']['ready']
                        for address in endpoint['addresses']
                        for name in names_of(each, endpoint)}

@@ -1,4 +1,4 @@
-"""Starts programs and threads, and waits. Nothing is stopped here: the check's PID namespace ends with it."""
+"""Starts programs and threads, and waits. What still runs at the end is ended with the check's PID namespace."""
 
 import os
 import subprocess
@@ -20,12 +20,21 @@ def start(log, *command, env=None):
 
 
 def serve(log, *command):
-    """Starts a program that must run until the check ends."""
+    """Starts a program that must run until the check ends, or until it is given to `kill`."""
     def watch():
-        raise RuntimeError(f'{command[0]} has exited with status {server.wait()}: see {log}')
+        server.wait()
+        if not server.killed:
+            raise RuntimeError(f'{command[0]} has exited with status {server.returncode}: see {log}')
     server = start(log, *command)
+    server.killed = False
     in_background(watch)
     return server
+
+
+def kill(server):
+    server.killed = True
+    server.kill()
+    server.wait()
 
 
 def in_background(job, *arguments):

@@ -7,15 +7,17 @@ import time
 from pathlib import Path
 
 import manual
+from control_plane import SERVICE_HOST
 from names import DOMAIN
 from processes import run, start, wait_until
 
-# Of the API server and the name server. Each node has a /24 in this /16.
+# Of the name server. Each node has a /24 in this /16.
 HOST_ADDRESS = '10.244.0.1'
 PATH = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 MISSING_IMAGE = 'registry.example.org/report:missing'
 SPRING_IMAGE = 'registry.example.org/report:spring'
+PREVIOUS_IMAGE = 'registry.example.org/report:previous'
 
 # The options of the JVM shorten the start of several services on few cores.
 ENTRY_POINTS = {SPRING_IMAGE: ['/opt/spring/java/bin/java', '-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC',
@@ -29,17 +31,19 @@ USUAL_STOP_SECONDS = 0.2
 class Runtime:
     """The network of all nodes, and the files that every container has in place of an image."""
 
-    def __init__(self, folder, image, spring_image):
+    def __init__(self, folder, images):
+        """`images` has the folder to copy for each name in /opt."""
         self.folder = folder
         run('ip', 'link', 'set', 'lo', 'up')
         run('ip', 'link', 'add', 'name', 'pods', 'address', '02:00:00:00:00:01', 'type', 'bridge')
         run('ip', 'address', 'add', f'{HOST_ADDRESS}/16', 'dev', 'pods')
+        run('ip', 'address', 'add', f'{SERVICE_HOST}/32', 'dev', 'pods')
         run('ip', 'link', 'set', 'pods', 'up')
 
         # The caches of the JVM lie beside the image, and are valid only if it keeps its times.
-        shutil.copytree(image, folder / 'opt/election', symlinks=True)
-        if spring_image:
-            shutil.copytree(spring_image, folder / 'opt/spring', symlinks=True)
+        for name, image in images.items():
+            shutil.copytree(image, folder / 'opt' / name, symlinks=True)
+        if 'spring' in images:
             properties = [*manual.spring_properties(), f'report.period = {1000 // MARKS_PER_SECOND}']
             (folder / 'opt/spring/classes/application.properties').write_text('\n'.join(properties))
         self.set_stop_time(USUAL_STOP_SECONDS)
@@ -69,8 +73,8 @@ class Runtime:
 class Sandbox:
     """A pod's address, host name and files, which outlast the restarts of its container."""
 
-    def __init__(self, runtime, name, address, mounts):
-        """`mounts` has the folder for each path. Their mount points are made in an overlay of /etc or a new /var/lib."""
+    def __init__(self, runtime, name, address, mounts, image):
+        """`mounts` has the folder for each path. Their mount points are made in an overlay of /etc, or a new /var/lib or /run."""
         self.address = address
         self.link = f'p{address}'
         self.log = runtime.folder / f'{name}.log'
@@ -81,13 +85,16 @@ class Sandbox:
         run('ip', 'link', 'add', self.link, 'master', 'pods', 'up', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', self.holder.pid)
         binds = '; '.join(f'mkdir -p {path}; mount --no-canonicalize --bind {folder.relative_to(runtime.folder)} {path}'
                           for path, folder in mounts.items())
+        previous = image == PREVIOUS_IMAGE and (runtime.folder / 'opt/previous').exists()
         run(*enter(self.holder.pid), 'sh', '-e', text=f'''
             ip link set lo up
             ip address add {self.address}/16 dev eth0
             ip link set eth0 up
+            ip route add {SERVICE_HOST} via {HOST_ADDRESS}
             hostname {name}
             cd '{runtime.folder}'
             mount -t tmpfs lib /var/lib
+            mount -t tmpfs run /run
             mkdir /var/lib/etc /var/lib/work
             mount -t overlay -o lowerdir=/etc,upperdir=/var/lib/etc,workdir=/var/lib/work etc /etc
             {binds}
@@ -95,10 +102,15 @@ class Sandbox:
             mount --bind resolv.conf /etc/resolv.conf
             mount --bind bin /usr/local/bin
             mount --bind opt /opt
+            {'mount --bind /opt/previous /opt/election' if previous else ''}
             mount -t tmpfs tmp /tmp''')
 
     def connect(self, connected):
         run('ip', 'link', 'set', self.link, *(['master', 'pods'] if connected else ['nomaster']))
+
+    def isolate(self, isolated):
+        """Isolated pods reach the API server, but not each other."""
+        run('ip', 'link', 'set', self.link, 'type', 'bridge_slave', 'isolated', 'on' if isolated else 'off')
 
     def close(self):
         run('ip', 'link', 'delete', self.link)
@@ -111,6 +123,7 @@ class Container:
 
     def __init__(self, sandbox, command, variables, user):
         self.log = sandbox.log
+        self.output = sandbox.log.with_suffix('.probes')
         self.variables = {'PATH': PATH, **variables}
         self.as_user = ['setpriv', f'--reuid={user}', f'--regid={user}', '--clear-groups']
         # Linux usually shares the processors among sessions, so a session stands in for the container's control group.
@@ -123,8 +136,8 @@ class Container:
         return self.parent.poll() is None
 
     def succeeds(self, command, seconds):
-        """Runs a command inside, for at most that long."""
-        return start(self.log.with_suffix('.probes'), *enter(self.pid), '--pid', 'setsid', *self.as_user,
+        """Runs a command inside, for at most that long. It appends to `output`."""
+        return start(self.output, *enter(self.pid), '--pid', 'setsid', *self.as_user,
                      'timeout', seconds, *command, env=self.variables).wait() == 0
 
     def signal(self, number=signal.SIGKILL):

@@ -7,8 +7,9 @@ import time
 
 import manual
 from cluster import STATEFUL_SETS
-from kubelet import PODS
+from control_plane import Refused, Unavailable
 from processes import wait_until
+from status import PODS
 from steps import listed
 
 # After the DNS cache, a pod that was wrongly ready would let the rollout continue within this time: probes, and minReadySeconds.
@@ -49,7 +50,7 @@ class StatefulSetSteps:
             self.misses.append(fault)
 
     def start(self):
-        self.apply(self.objects())
+        self.cluster.apply_objects(self.objects())
         self.cluster.settle(PATIENCE_SECONDS)
 
     def cut_off_all(self):
@@ -85,7 +86,7 @@ class StatefulSetSteps:
     def unguarded_rollout(self):
         """Shows what the page warns of: the controller does not look at lower pods. It rolls out the template for scaling."""
         self.lose_volume('report-0')
-        self.apply(self.joining(self.objects()))
+        self.cluster.apply_objects(self.joining(self.objects()))
         wait_until('the last pod of the rollout', lambda: self.updated() == 3, PATIENCE_SECONDS)
 
     def grow(self):
@@ -122,7 +123,7 @@ class StatefulSetSteps:
         try:
             self.api.call('POST', f'{PODS}/{name}/eviction?dryRun=All', eviction)
             return True
-        except RuntimeError as refusal:
+        except (Refused, Unavailable) as refusal:
             if 'disruption budget' not in str(refusal):
                 raise
             return False
@@ -137,9 +138,6 @@ class StatefulSetSteps:
         """The number of pods with the latest template."""
         found = self.api.call('GET', f'{STATEFUL_SETS}/report')
         return found['status'].get('updatedReplicas', 0) if found['status']['observedGeneration'] == found['metadata']['generation'] else 0
-
-    def apply(self, objects):
-        self.api.kubectl('apply', '--filename=-', text=''.join(map(json.dumps, objects.values())))
 
     def objects(self):
         """By their kinds: the page's manifest for Spring, with the map and the container's fields for the command."""

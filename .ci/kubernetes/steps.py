@@ -7,11 +7,11 @@ import time
 from processes import wait_until
 from sandbox import USUAL_STOP_SECONDS
 
-# In the order in which they run. Each begins without pods, and has a method of its name. The last one leaves members with disks behind.
-SCENARIOS = ['broken-image', 'crash-loop', 'first-release', 'grace', 'nodes', 'spring', 'scaling']
-
 ORDERLY_GAP_SECONDS = 1
 BOOTSTRAP_SLACK_SECONDS = 10
+
+# With the list of pods: from the last process's start of its election to an active leader.
+FIRST_LEADER_SECONDS = 5
 
 # Covers the longest election timeout and lease of stretched times, and the start of the program.
 CRASH_GAP_SECONDS = 8
@@ -36,40 +36,46 @@ FAILOVER_SLACK_SECONDS = 0.1
 DEFAULT_STALENESS_SECONDS = 41
 SPRING_STALENESS_SECONDS = 70
 
+# The longest lease, which a replica waits for if the staleness is shorter.
+LEASE_SECONDS = 2
+
 # A replica waits this much longer than the staleness, because its clock may run fast.
 DRIFT = 1.1
 
 
 class Steps:
+    """How a step is taken and judged, and the scenarios that run with either manifest."""
 
-    def __init__(self, cluster, scenarios, staleness, kills):
+    def __init__(self, cluster, plan):
         self.cluster = cluster
-        self.scenarios = scenarios
-        self.staleness = staleness
-        self.wait = DRIFT * (staleness or DEFAULT_STALENESS_SECONDS)
-        self.kills = kills
+        self.plan = plan
+        self.wait = self.bootstrap_wait(DEFAULT_STALENESS_SECONDS)
         self.misses = []
-        self.violations = None
+        self.violations = []
+        self.leaderships = 0
 
-    def run(self):
+    def bootstrap_wait(self, dns_staleness):
+        return DRIFT * (self.plan.staleness or (dns_staleness if self.plan.dns else LEASE_SECONDS))
+
+    def run(self, scenarios):
         """Returns the violations of safety, which no load of the machine excuses."""
-        print(f'{"step":<28}{"took":>7}{"load":>6}  result')
-        for scenario in self.scenarios:
-            if self.cluster.kubelet.running():
-                self.cluster.remove()
-            getattr(self, scenario.replace('-', '_'))()
-        return self.judge()
-
-    def judge(self):
-        """The first verdict stays, because members with disks come later and begin at term 1."""
-        if self.violations is None:
-            activity = self.cluster.activity
-            self.violations = activity.violations()
-            print(f'{len(activity.leaderships())} leaderships, {len(self.violations)} overlaps or terms that did not rise')
+        print(f'{"step":<40}{"took":>7}{"load":>6}  result')
+        for scenario in scenarios:
+            scenario(self)
+            self.cluster.remove()
+        self.judge()
+        print(f'{self.leaderships} leaderships, {len(self.violations)} overlaps or terms that did not rise')
         return self.violations
 
+    def judge(self):
+        """Judges the leaderships so far, and forgets them. No pod may run."""
+        activity = self.cluster.activity
+        self.violations += activity.violations()
+        self.leaderships += len(activity.leaderships())
+        activity.forget()
+
     def apply(self):
-        self.cluster.apply(self.staleness)
+        self.cluster.apply()
 
     def broken_image(self):
         self.correct('correct a broken image', self.cluster.apply_missing_image)
@@ -81,9 +87,9 @@ class Steps:
         self.correct('first release with library', self.cluster.apply_without_library)
 
     def correct(self, name, apply_old):
-        """The old pods are listed and never answer. Nothing but the manifest is applied."""
+        """The old pods never answer. Nothing but the manifest is applied."""
         apply_old()
-        self.cluster.await_listed(3)
+        self.cluster.await_published(3)
         self.bootstrap(name, self.apply)
 
     def grace(self):
@@ -111,8 +117,8 @@ class Steps:
 
     def spring(self):
         cluster = self.cluster
-        wait = DRIFT * (self.staleness or SPRING_STALENESS_SECONDS)
-        self.bootstrap('Spring: first start of 3', lambda: cluster.apply_spring(self.staleness), wait + SPRING_START_SECONDS)
+        wait = self.bootstrap_wait(SPRING_STALENESS_SECONDS)
+        self.bootstrap('Spring: first start of 3', cluster.apply_spring, wait + SPRING_START_SECONDS)
         self.orderly('Spring: rolling update of 3', cluster.update)
         self.orderly('Spring: 3 to 4, one observes', lambda: cluster.scale(4))
         self.misses += [f'/actuator/health of {pod.name} is down'
@@ -129,12 +135,14 @@ class Steps:
         self.bootstrap('kill the leader of 2', lambda: cluster.kill(1))
         self.orderly('2 to 3', lambda: cluster.scale(3))
         without_disks = self.failovers('kill the leader of 3')
+        self.take(cluster.replace_restarted)
         self.bootstrap('kill two of 3', lambda: cluster.kill(2))
         self.bootstrap('kill and delete two of 3', lambda: cluster.lose(2))
         self.bootstrap('Recreate', cluster.recreate)
         self.orderly('3 to 0', lambda: cluster.scale(0))
         self.bootstrap('0 to 3', lambda: cluster.scale(3))
         self.orderly('3 to 0', lambda: cluster.scale(0))
+        cluster.remove()
         self.judge()
 
         self.take(cluster.apply_with_disks)
@@ -162,26 +170,37 @@ class Steps:
         self.report(name, began, result, max(gaps, default=0) <= gap_seconds and not lost)
 
     def bootstrap(self, name, action, wait=None):
-        """The time counts from the step's last change of the DNS answer, or from the step's start if the answer stays."""
+        """The time counts from the step's last change of the list, or from the step's start if the list stays."""
         began = self.take(action)
         activity = self.cluster.activity
-        active = next(each.first for each in activity.leaderships() if each.first > began)
-        delay = active - max(began, self.cluster.names.changed_at)
+        delay = activity.first_after(began).first - max(began, self.cluster.list_changed_at())
         limit = (wait or self.wait) + BOOTSTRAP_SLACK_SECONDS
         result = f'gaps {listed(activity.gaps(began))}; active {delay:.1f} s after the list was right, limit {limit:.1f} s'
         self.report(name, began, result, delay <= limit)
 
+    def first_leader(self, name, action):
+        """A bootstrap by pods that have all started anew."""
+        began = self.take(action)
+        active = self.cluster.activity.first_after(began).first
+        pods = self.cluster.kubelet.running()
+        # A process that starts after the leader has joined its cluster, and did not bootstrap it.
+        election = active - max(at for pod in pods for at in pod.election_starts() if at < active)
+        container = active - max(at for pod in pods for at in pod.starts if at < active)
+        result = (f'gaps {listed(self.cluster.activity.gaps(began))}; active {election:.1f} s after the last start of an election, '
+                  f'limit {FIRST_LEADER_SECONDS} s; {container:.1f} s after that of a container')
+        self.report(name, began, result, election <= FIRST_LEADER_SECONDS)
+
     def failovers(self, name):
         """Returns the median gap."""
         began = time.time()
-        for _ in range(self.kills):
-            self.take(lambda: self.cluster.kill(1))
-        gaps = self.cluster.activity.gaps(began)
+        gaps = []
+        for _ in range(self.plan.kills):
+            gaps.append(sum(self.cluster.activity.gaps(self.take(lambda: self.cluster.kill(1)))))
         self.report(name, began, f'gaps {listed(gaps)}; median {statistics.median(gaps):.2f} s', met=True)
         return statistics.median(gaps)
 
     def report(self, name, began, result, met):
-        print(f'{name:<28}{time.time() - began:5.0f} s{os.getloadavg()[0]:6.1f}  {result}{"" if met else "  MISSED"}')
+        print(f'{name:<40}{time.time() - began:5.0f} s{os.getloadavg()[0]:6.1f}  {result}{"" if met else "  MISSED"}')
         if not met:
             self.misses.append(f'{name}: {result}')
 

@@ -1,13 +1,18 @@
 # Any number of pods, of which one runs /usr/local/bin/report. The page deployment.md explains the choices.
 apiVersion: v1
-kind: Service
-metadata: {name: report-peers}
-spec:
-  clusterIP: None
-  # Safety: the name must list every running pod, also one that starts or terminates.
-  publishNotReadyAddresses: true
-  selector: {app: report}
-  ports: [{name: election, port: 7400}]
+kind: ServiceAccount
+metadata: {name: report}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: report-list-pods}
+rules: [{apiGroups: [""], resources: [pods], verbs: [list]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: report-list-pods}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: report-list-pods}
+subjects: [{kind: ServiceAccount, name: report}]
 ---
 apiVersion: apps/v1
 kind: Deployment
@@ -28,6 +33,7 @@ spec:
         config.linkerd.io/skip-inbound-ports: "7400"
         config.linkerd.io/skip-outbound-ports: "7400"
     spec:
+      serviceAccountName: report
       # Covers the close (13 s) and one failover (10 s). A pod that is killed cannot give up its vote.
       terminationGracePeriodSeconds: 30
       securityContext: {runAsNonRoot: true, runAsUser: 1000}
@@ -41,16 +47,12 @@ spec:
           image: registry.example.org/report:1.0.0
           command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
-            - {name: ELECTION_REPLICAS, value: "report-peers:7400"}
-            # Safety: a pod that finds only itself in the name does not lead. To start with one replica, remove this.
-            - {name: ELECTION_MINIMUM_FOUNDERS, value: "2"}
-            # Safety: pods of other applications and namespaces reuse these addresses. The probes read the group too.
+            # Safety: the selector must match every pod of this Deployment, in all its versions.
+            - {name: ELECTION_REPLICAS, value: "kubernetes:app=report:7400"}
+            # As in replicas-dns.yaml, so that a rolling update can lead from that manifest to this one. The probes read the group too.
             - name: POD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - {name: ELECTION_GROUP, value: "report.$(POD_NAMESPACE)"}
-            # With its own address, a probe does not depend on DNS.
-            - name: ELECTION_REPLICA_ADDRESS
-              valueFrom: {fieldRef: {fieldPath: status.podIP}}
             - {name: ELECTION_JAVA_OPTIONS, value: -Xmx128m}
           resources:
             requests: {cpu: 500m}

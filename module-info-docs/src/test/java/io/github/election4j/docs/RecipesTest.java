@@ -386,15 +386,29 @@ class RecipesTest {
     }
   }
 
+  @Test
+  @DisplayName("both manifests of replicas have one group, so one can roll out over the other")
+  void sameGroup() throws IOException {
+    for (String manifest : List.of("replicas.yaml", "replicas-dns.yaml")) {
+      assertTrue(
+          example(manifest).contains("{name: ELECTION_GROUP, value: \"report.$(POD_NAMESPACE)\"}"),
+          manifest);
+    }
+  }
+
   /** The objects of Kubernetes in the pages and the examples. */
   private static List<String> allManifests() throws IOException {
     return Stream.concat(
             MarkdownBlock.all("yaml").stream()
                 .filter(block -> block.note().isEmpty())
                 .map(MarkdownBlock::text),
-            Stream.of(Files.readString(Path.of("examples", "kubernetes", "replicas.yaml"))))
+            Stream.of(example("replicas.yaml"), example("replicas-dns.yaml")))
         .flatMap(text -> Stream.of(text.split("(?m)^---\\n", -1)))
         .toList();
+  }
+
+  private static String example(String manifest) throws IOException {
+    return Files.readString(Path.of("examples", "kubernetes", manifest));
   }
 
   /**

@@ -320,8 +320,7 @@ class SpringRecipeTest {
    * replicas.
    */
   private static String propertiesOfThePage() throws IOException {
-    return Pattern.compile(
-            "(?m)^(election\\.(?!replicas |minimum-founders |group )|management\\.)\\S+ = .*$")
+    return Pattern.compile("(?m)^(election\\.(?!replicas |group )|management\\.)\\S+ = .*$")
         .matcher(Files.readString(Path.of("..", "..", "embedding.md")))
         .results()
         .map(line -> line.group() + "\n")

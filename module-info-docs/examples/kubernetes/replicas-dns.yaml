@@ -1,0 +1,69 @@
+# The Deployment of replicas.yaml for pods that may not list pods: they find each other in DNS, and bootstrap more slowly.
+apiVersion: v1
+kind: Service
+metadata: {name: report-peers}
+spec:
+  clusterIP: None
+  # Safety: the name must list every running pod, also one that starts or terminates.
+  publishNotReadyAddresses: true
+  selector: {app: report}
+  ports: [{name: election, port: 7400}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: report}
+spec:
+  replicas: 3
+  # An old pod stops only when a new one is a member, so even a single replica passes its cluster on.
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector: {matchLabels: {app: report}}
+  template:
+    metadata:
+      labels: {app: report}
+      # Safety: a sidecar forwards remote callers from loopback, and they could then send admin commands.
+      annotations:
+        traffic.sidecar.istio.io/excludeInboundPorts: "7400"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "7400"
+        config.linkerd.io/skip-inbound-ports: "7400"
+        config.linkerd.io/skip-outbound-ports: "7400"
+    spec:
+      # Covers the close (13 s) and one failover (10 s). A pod that is killed cannot give up its vote.
+      terminationGracePeriodSeconds: 30
+      securityContext: {runAsNonRoot: true, runAsUser: 1000}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: report}}
+      containers:
+        - name: report
+          image: registry.example.org/report:1.0.0
+          command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
+          env:
+            - {name: ELECTION_REPLICAS, value: "report-peers:7400"}
+            # Safety: a pod that finds only itself in the name does not lead. To start with one replica, remove this.
+            - {name: ELECTION_MINIMUM_FOUNDERS, value: "2"}
+            # Safety: pods of other applications and namespaces reuse these addresses. The probes read the group too.
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            - {name: ELECTION_GROUP, value: "report.$(POD_NAMESPACE)"}
+            # With its own address, a probe does not depend on DNS.
+            - name: ELECTION_REPLICA_ADDRESS
+              valueFrom: {fieldRef: {fieldPath: status.podIP}}
+            - {name: ELECTION_JAVA_OPTIONS, value: -Xmx128m}
+          resources:
+            requests: {cpu: 500m}
+            limits: {memory: 1Gi}
+          # With --ready, a new pod would wait for broken old pods, which the update keeps until the new one is ready.
+          readinessProbe:
+            exec: {command: [/opt/election/bin/election, health, --ready-or-stalled, --timeout, 5s]}
+            initialDelaySeconds: 2
+            periodSeconds: 5
+            timeoutSeconds: 10
+          # Patient, and needs no leader: restarting most pods ends the cluster, and each restart delays the next one.
+          livenessProbe:
+            exec: {command: [/opt/election/bin/election, health, --timeout, 10s]}
+            initialDelaySeconds: 30
+            periodSeconds: 30
+            timeoutSeconds: 20
