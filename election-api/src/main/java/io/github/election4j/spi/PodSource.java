@@ -24,6 +24,7 @@ public interface PodSource {
    *
    * @param uid differs from that of every other pod, also of an earlier one with the same name
    * @param name its name in the namespace
+   * @since 0.1
    */
   record OwnPod(String uid, String name) {}
 
@@ -35,6 +36,7 @@ public interface PodSource {
    * @param node the name of its node
    * @param address {@code HOST:PORT}, with the host as {@link
    *     java.net.InetAddress#getHostAddress()} spells it, and an IPv6 host in brackets
+   * @since 0.1
    */
   record Pod(String uid, String name, String node, String address) {}
 

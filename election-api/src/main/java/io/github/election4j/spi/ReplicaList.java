@@ -50,7 +50,7 @@ public final class ReplicaList {
   /** The port of all replicas, for a DNS name and for pods. */
   private final Optional<String> sharedPort;
 
-  private final Optional<PodList> podList;
+  private final Optional<PodQuery> podQuery;
   private final Optional<Duration> staleness;
 
   private ReplicaList(
@@ -58,13 +58,13 @@ public final class ReplicaList {
       Supplier<? extends Collection<String>> addresses,
       boolean fixed,
       Optional<String> sharedPort,
-      Optional<PodList> podList,
+      Optional<PodQuery> podQuery,
       Optional<Duration> staleness) {
     this.description = description;
     this.addresses = addresses;
     this.fixed = fixed;
     this.sharedPort = sharedPort;
-    this.podList = podList;
+    this.podQuery = podQuery;
     this.staleness = staleness;
   }
 
@@ -78,10 +78,10 @@ public final class ReplicaList {
    *     are named, and no {@link PodSource} is installed
    */
   public static ReplicaList parse(String text) {
-    return PodList.parse(text.strip()).map(ReplicaList::of).orElseGet(() -> parseAddresses(text));
+    return PodQuery.parse(text.strip()).map(ReplicaList::of).orElseGet(() -> parseAddresses(text));
   }
 
-  private static ReplicaList of(PodList pods) {
+  private static ReplicaList of(PodQuery pods) {
     return new ReplicaList(
         pods.toString(),
         () -> pods.lookUp().stream().map(PodSource.Pod::address).toList(),
@@ -99,7 +99,8 @@ public final class ReplicaList {
           || entry.chars().anyMatch(Character::isWhitespace)
           || entry.contains("=")) {
         throw new IllegalArgumentException(
-            "expected one NAME:PORT, or addresses without ids and with a comma between each two");
+            "expected one NAME:PORT, or addresses without ids and with a comma between each two, or"
+                + " for pods kubernetes:SELECTOR:PORT");
       }
       if (!ids.add(memberAt(entry).id())) {
         throw new IllegalArgumentException(
@@ -208,7 +209,7 @@ public final class ReplicaList {
    * @throws java.util.NoSuchElementException unless this {@linkplain #isPods lists pods}
    */
   public List<PodSource.Pod> pods() {
-    return podList.orElseThrow().lookUp();
+    return podQuery.orElseThrow().lookUp();
   }
 
   /**
@@ -218,7 +219,7 @@ public final class ReplicaList {
    * @throws UncheckedIOException if this process runs in no pod, or its pod has no credentials
    */
   public Optional<PodSource.OwnPod> ownPod() {
-    return podList.map(PodList::ownPod);
+    return podQuery.map(PodQuery::ownPod);
   }
 
   /**
@@ -281,7 +282,7 @@ public final class ReplicaList {
    * @return true for {@code kubernetes:SELECTOR:PORT}
    */
   public boolean isPods() {
-    return podList.isPresent();
+    return podQuery.isPresent();
   }
 
   /**
@@ -328,7 +329,7 @@ public final class ReplicaList {
    */
   public ReplicaList preferringIpv6() {
     if (isPods()) {
-      return of(podList.orElseThrow().preferringIpv6()).withStaleness(staleness());
+      return of(podQuery.orElseThrow().preferringIpv6()).withStaleness(staleness());
     }
     if (!isDnsName()) {
       return this;
@@ -339,7 +340,7 @@ public final class ReplicaList {
         () -> resolve(host, sharedPort.orElseThrow(), Inet6Address.class),
         fixed,
         sharedPort,
-        podList,
+        podQuery,
         staleness);
   }
 
@@ -360,7 +361,7 @@ public final class ReplicaList {
           }
           return listed.stream().map(Member::address).toList();
         };
-    return new ReplicaList(description, checked, fixed, sharedPort, podList, staleness);
+    return new ReplicaList(description, checked, fixed, sharedPort, podQuery, staleness);
   }
 
   /**
@@ -371,7 +372,7 @@ public final class ReplicaList {
    */
   public ReplicaList withStaleness(Duration longest) {
     return new ReplicaList(
-        description, addresses, fixed, sharedPort, podList, Optional.of(longest));
+        description, addresses, fixed, sharedPort, podQuery, Optional.of(longest));
   }
 
   /** Returns the name or the list, for messages. */

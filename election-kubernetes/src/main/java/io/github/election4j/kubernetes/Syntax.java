@@ -16,8 +16,8 @@ final class Syntax {
   /** The characters and the length of a DNS subdomain, as Kubernetes requires them of names. */
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,252}");
 
-  /** A UID is a UUID today, but the API promises only an opaque string. */
-  private static final Pattern UID = Pattern.compile("[\\w.:-]{1,128}");
+  /** A UID is a UUID today, but the API promises only a string. In a report, a dot would end it. */
+  private static final Pattern UID = Pattern.compile("[\\w:-]{1,64}");
 
   private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
   private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");

@@ -216,6 +216,11 @@ final class Address {
     return identityNanos + (nowNanos - reportNanos);
   }
 
+  /** Whether, by its latest report, its own list names both it and this replica. */
+  boolean listsBoth() {
+    return report.flatMap(Report::details).filter(ReportDetails::listsBoth).isPresent();
+  }
+
   /** The latest report, however old. */
   Optional<Report> report() {
     return report;
@@ -233,6 +238,14 @@ final class Address {
   /** Whether its present process is known to have had no cluster for the bootstrap wait. */
   boolean isEmpty() {
     return emptySinceNanos.isPresent();
+  }
+
+  /** Whether a replica that lists pods is still starting after twice a bootstrap wait. */
+  boolean lacksOwnPod(long waitNanos) {
+    return identityNanos > 2 * waitNanos
+        && report
+            .filter(last -> last.state() == Report.State.STARTING && last.podUid().isPresent())
+            .isPresent();
   }
 
   boolean wasEmptyAt(long nanos) {

@@ -40,6 +40,9 @@ final class AddressBook {
   /** The node of this replica's pod, once an answer has shown that pod. */
   private Optional<String> node = Optional.empty();
 
+  /** The address of this replica's pod in the latest answer, which may not be this replica's. */
+  private Optional<String> podAddress = Optional.empty();
+
   AddressBook(ReplicaSettings settings) {
     this.settings = settings;
     self = new Address(settings.self());
@@ -63,9 +66,14 @@ final class AddressBook {
     return node;
   }
 
+  Optional<String> podAddress() {
+    return podAddress;
+  }
+
   /**
    * Takes the answer of a lookup. An address that it omits stays listed for the bootstrap wait,
-   * because the next answer may come from a cache that still has it.
+   * because the next answer may come from a cache that still has it. This replica's own address
+   * counts as omitted if a list of pods has only other pods there.
    */
   void onListed(Listing answer, long startedNanos, long nowNanos) {
     Set<String> ids = answer.members().stream().map(Member::id).collect(Collectors.toSet());
@@ -78,6 +86,7 @@ final class AddressBook {
       ids.remove(self.id());
     }
     node = own.map(PodSource.Pod::node).or(() -> node);
+    podAddress = answer.pods().stream().filter(this::isOwn).map(PodSource.Pod::address).findFirst();
     Lookup lookup = new Lookup(startedNanos, ids.contains(self.id()));
     answer.members().forEach(this::of);
     for (Address address : addresses.values()) {
@@ -125,13 +134,12 @@ final class AddressBook {
     if (isKnownByPod(address)) {
       return address.namesPodOfReport();
     }
-    boolean listsBoth =
-        address.report().flatMap(Report::details).filter(ReportDetails::listsBoth).isPresent();
     return address.isListed()
         && address.report().filter(Report::isUnconfirmed).isEmpty()
         && address
             .namingBeforeReport()
-            .filter(lookup -> mustName(lookup, address) || (listsBoth && lookup.namesSelf()))
+            .filter(
+                lookup -> mustName(lookup, address) || (address.listsBoth() && lookup.namesSelf()))
             .isPresent();
   }
 
@@ -141,15 +149,16 @@ final class AddressBook {
   }
 
   /**
-   * Whether the latest answer has this address, unless for another pod than the one that reports
-   * there.
+   * Whether the latest answer has this address. If the process there has reported its pod, the
+   * answer must have that pod.
    */
   boolean namesProcess(Address address) {
     return address.isInLatestList() && (!isKnownByPod(address) || address.namesPodOfReport());
   }
 
   /**
-   * False for a replica with another kind of list, as during a rolling update to a list of pods.
+   * Whether both this replica and the process at an address list pods. During a rolling update from
+   * a DNS name, the old processes do not.
    */
   private boolean isKnownByPod(Address address) {
     return settings.listsPods() && address.report().flatMap(Report::podUid).isPresent();

@@ -58,7 +58,7 @@ final class LeaderPolicy {
     this.state = state;
     this.inquiries = inquiries;
     this.book = book;
-    members = new MemberChoice(book, settings);
+    members = new MemberChoice(book, lookups, settings);
     outages = new OutageCautions(settings, book);
   }
 

@@ -22,7 +22,7 @@ final class Lookups {
   private static final long MAX_WAITING_INTERVAL_NANOS = 10_000_000_000L;
 
   /** That interval is one part in so many of the time for which nothing has changed. */
-  private static final int BACKOFF_SHARE = 4;
+  private static final int BACKOFF_SHARE = 10;
 
   /**
    * For a leader whose list of pods agrees with its members. A new pod calls, and so ends the rest.
@@ -61,7 +61,12 @@ final class Lookups {
 
   /** Starts a lookup if one is due. */
   void lookUp(Review review) {
-    lookUpEvery(settings.listsPods() ? intervalOfApiServer(review) : INTERVAL_NANOS, review);
+    if (isAtRest(review)) {
+      unchangedSinceNanos = OptionalLong.empty();
+    } else if (unchangedSinceNanos.isEmpty()) {
+      unchangedSinceNanos = OptionalLong.of(review.nowNanos);
+    }
+    lookUpEvery(intervalNanos(review), review);
   }
 
   /** As {@link #lookUp}, but at once unless the latest lookup has failed. */
@@ -73,18 +78,19 @@ final class Lookups {
     }
   }
 
+  private boolean isAtRest(Review review) {
+    return review.status.leading().isPresent() && book.namesExactly(review.status.configuration());
+  }
+
   /** No cache protects the API server, and each answer grows with the number of replicas. */
-  private long intervalOfApiServer(Review review) {
-    long now = review.nowNanos;
-    if (book.hasUnnamedCaller(now)) {
+  private long intervalNanos(Review review) {
+    if (!settings.listsPods() || book.hasUnnamedCaller(review.nowNanos)) {
       return INTERVAL_NANOS;
     }
-    if (review.status.leading().isPresent() && book.namesExactly(review.status.configuration())) {
-      unchangedSinceNanos = OptionalLong.empty();
+    if (isAtRest(review)) {
       return RESTING_INTERVAL_NANOS;
     }
-    unchangedSinceNanos = OptionalLong.of(unchangedSinceNanos.orElse(now));
-    long unchangedNanos = now - unchangedSinceNanos.getAsLong();
+    long unchangedNanos = review.nowNanos - unchangedSinceNanos.orElseThrow();
     return Math.clamp(unchangedNanos / BACKOFF_SHARE, INTERVAL_NANOS, MAX_WAITING_INTERVAL_NANOS);
   }
 
@@ -117,7 +123,7 @@ final class Lookups {
       review.add(
           new Decision.Warn(
               "lookup fails",
-              "A running cluster goes on, but no replica can join or bootstrap one, because a lookup of %s has failed: %s"
+              "A running cluster goes on, but this replica can neither join nor bootstrap one, because a lookup of %s has failed: %s"
                   .formatted(settings.listName(), failure.get())));
     }
     warnedFailure = failure;

@@ -39,6 +39,7 @@ final class MemberChoice {
 
   private final AddressBook book;
   private final ReplicaSettings settings;
+  private final Lookups lookups;
 
   /** The identities of the members that this leader has dropped although they answered. */
   private Set<Long> unlisted = Set.of();
@@ -62,7 +63,8 @@ final class MemberChoice {
   /** The current members that do not stay, but may keep a vote. */
   private record Departing(List<ConfigurationMember> silent, List<ConfigurationMember> closing) {}
 
-  MemberChoice(AddressBook book, ReplicaSettings settings) {
+  MemberChoice(AddressBook book, Lookups lookups, ReplicaSettings settings) {
+    this.lookups = lookups;
     this.settings = settings;
     this.book = book;
   }
@@ -323,7 +325,9 @@ final class MemberChoice {
   /** Whether the list names a process, or is stale and may not name it yet. */
   private boolean canName(Address address) {
     if (settings.listsPods()) {
-      return book.namesProcess(address);
+      // A leader that alone has lost the API server, or its permission, would otherwise admit
+      // nobody.
+      return book.namesProcess(address) || (lookups.failure().isPresent() && address.listsBoth());
     }
     return settings.stalenessNanos() > 0 ? !book.showsAsForeign(address) : address.isListed();
   }

@@ -130,13 +130,21 @@ final class ReplicaBootstrap {
 
   private String untilListed() {
     String address = book.self().member.address();
-    return settings
-        .pod()
-        .map(
-            pod ->
-                "until the list shows its own pod, %s, at %s. For that the pod must match the selector, and all its containers must have started"
-                    .formatted(pod.name(), address))
-        .orElse("until the list names its own address, " + address);
+    if (settings.pod().isEmpty()) {
+      return "until the list names its own address, " + address;
+    }
+    if (book.latestLookup().isEmpty()) {
+      return "for the first answer of the API server";
+    }
+    String until =
+        "until the list shows its own pod, %s, at %s"
+            .formatted(settings.pod().get().name(), address);
+    return until
+        + book.podAddress()
+            .map(". It shows that pod at %s, so correct or remove replicaAddress"::formatted)
+            .orElse(
+                ". For that the pod must match the selector, and all its containers must have"
+                    + " started");
   }
 
   /** The time until the bootstrap wait of every process is over, as far as they have reported. */
@@ -172,6 +180,11 @@ final class ReplicaBootstrap {
         .isPresent()) {
       return Optional.of(
           "for %s, which has a cluster without a leader, or is closing".formatted(name));
+    }
+    if (address.lacksOwnPod(settings.bootstrapWaitNanos())) {
+      return Optional.of(
+          "for %s, whose own list has not shown its pod. That replica's log says why"
+              .formatted(name));
     }
     return Optional.empty();
   }

@@ -53,6 +53,12 @@ final class Search {
 
   void review(Review review) {
     NodeStatus status = review.status;
+    if (!status.hasCluster() && !book.mayTakePart()) {
+      // No inquiries: no reply could help, and each callee would ask the API server for this pod.
+      lookups.lookUp(review);
+      propose(false, review);
+      return;
+    }
     Optional<Address> leader = clusters.leader(review);
     inquiries.ask(leader.or(() -> clusters.listedLeader(review)).stream().toList(), review);
     boolean leaderless = status.hasCluster() && status.leader().isEmpty();
@@ -72,11 +78,19 @@ final class Search {
     if (leader.isEmpty() && proposer) {
       inquiries.ask(book.neededForBootstrap(review.nowNanos), review);
     } else if (leader.isEmpty() || (status.isMember() && !state.isLeaving() && !leaderless)) {
+      askProposer(review);
       // A member with a leader searches only to learn whether its list shows that cluster.
       inquiries.search(review);
     }
     if (!status.hasCluster()) {
       propose(proposer, review);
+    }
+  }
+
+  /** A founder accepts a proposal only when it knows the proposer's pod, from a report. */
+  private void askProposer(Review review) {
+    if (settings.listsPods() && !review.status.hasCluster()) {
+      inquiries.ask(book.neededForBootstrap(review.nowNanos).stream().limit(1).toList(), review);
     }
   }
 

@@ -141,6 +141,80 @@ class PodsTest extends PlayedReplicas {
     assertEquals(wanted, wanted());
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, aB", "false, ''"})
+  @DisplayName("admits a pod whose own list names both, while the leader's lookups fail")
+  void admitsWithoutList(boolean listsBoth, String wanted) {
+    failure = Optional.of("403");
+    reports(
+        'b',
+        Report.State.EMPTY,
+        Configuration.UNKNOWN_ORIGIN,
+        Optional.empty(),
+        () ->
+            Optional.of(
+                new ReportDetails(
+                    HOUR, HOUR, wallMillis(), listsBoth, false, 0, Optional.of("b1"))));
+    pass(
+        3,
+        time -> {
+          calls('b', true, Inquiry.Notice.NONE, leading("a", "", time));
+          return leading("a", "", time);
+        });
+    assertEquals(wanted, wanted());
+  }
+
+  @Test
+  @DisplayName("calls nobody until the list shows its own pod")
+  void isSilentWithoutOwnPod() {
+    listed = "b1 c1";
+    search(5);
+    assertEquals(0, count(Decision.Ask.class));
+  }
+
+  @Test
+  @DisplayName("keeps asking the proposer, however many pods are listed")
+  void asksProposer() {
+    listed = "01 a1 b1 c1 d1 e1 f1 g1 h1 i1 j1 k1 l1 m1 n1 o1 p1";
+    search(1);
+    actions.clear();
+    search(1);
+    assertFalse(sentTo('0').isEmpty());
+  }
+
+  @Test
+  @DisplayName("says where the list has its pod, if that is not its own address")
+  void saysWhereItsPodIs() {
+    review(without(Configuration.NONE));
+    policy.onListed(Listing.ofPods(List.of(new Pod("a1", "pod-a1", "node", "z"))), now + 1);
+    String text =
+        policy.review(without(Configuration.NONE), false, wallMillis(), now + 2).progress();
+    assertTrue(text.contains("It shows that pod at z, so correct or remove replicaAddress"), text);
+  }
+
+  @Test
+  @DisplayName("blames no selector before the first answer")
+  void waitsForFirstAnswer() {
+    String text = policy.review(without(Configuration.NONE), false, wallMillis(), now).progress();
+    assertTrue(text.endsWith("it waits for the first answer of the API server."), text);
+  }
+
+  @Test
+  @DisplayName("names a listed replica that has not found its own pod")
+  void namesStartingReplica() {
+    listed = "a1 b1";
+    reports(
+        'b',
+        Report.State.STARTING,
+        Configuration.UNKNOWN_ORIGIN,
+        Optional.empty(),
+        () ->
+            Optional.of(
+                new ReportDetails(HOUR, HOUR, wallMillis(), false, false, 0, Optional.of("b1"))));
+    search(5);
+    assertTrue(progress.contains("for b, whose own list has not shown its pod"), progress);
+  }
+
   @Test
   @DisplayName("does not join without a list, and warns once of a lookup that fails")
   void waitsForApiServer() {
@@ -182,10 +256,10 @@ class PodsTest extends PlayedReplicas {
   }
 
   @ParameterizedTest
-  @CsvSource({"abc, 1", "Abc, 0"})
+  @CsvSource({"abc, a1 b1 c1, 1", "abc, a1 b1 c0 c1, 1", "Abc, a1 b1 c1, 0"})
   @DisplayName("makes one request for the names of new members as a voter, and none as an observer")
-  void restsAsFollower(String members, long requests) {
-    listed = "a1 b1 c1";
+  void restsAsFollower(String members, String pods, long requests) {
+    listed = pods;
     pass(600, time -> following('b', members));
     assertEquals(requests, count(Decision.LookUp.class));
   }
@@ -200,8 +274,8 @@ class PodsTest extends PlayedReplicas {
     if (fails) {
       runs("b1", Optional.empty());
     }
-    search(60);
-    assertTrue(count(Decision.LookUp.class) < 25);
+    search(120);
+    assertTrue(count(Decision.LookUp.class) < 40);
     actions.clear();
     search(60);
     assertEquals(6, count(Decision.LookUp.class));

@@ -138,7 +138,14 @@ final class PlatformFaults {
       case PARTITION -> partition(target, pod, nanos);
       case PAUSE -> pod.process().ifPresent(process -> process.pauseFor(nanos));
       case INELIGIBLE -> makeIneligible(target, pod, nanos);
-      case BREAK_LOOKUPS -> target.list.breakFor(nanos);
+      case BREAK_LOOKUPS -> {
+        if (plan.listsPods() && random.nextBoolean()) {
+          target.list.breakFor(pod.host, nanos);
+          target.pods.roll(1);
+        } else {
+          target.list.breakFor(nanos);
+        }
+      }
       case LIST_CALLER_ALONE ->
           target.list.listCallerAloneFor(plan.has(Quirk.TWO_FOUNDERS) ? nanos : 0);
     }

@@ -8,7 +8,9 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
 import io.github.election4j.core.replicas.Listing;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,6 +37,7 @@ final class StaleList {
   private final NavigableMap<Long, List<Integer>> history = new TreeMap<>();
 
   private long brokenUntil;
+  private final Map<Integer, Long> brokenUntilByHost = new HashMap<>();
   private long callerAloneUntil;
   private List<StaleList> alsoListed = List.of();
   private long alsoListedUntil;
@@ -55,6 +58,11 @@ final class StaleList {
 
   void breakFor(long nanos) {
     brokenUntil = Math.max(brokenUntil, timeline.now() + nanos);
+  }
+
+  /** As for a pod that has lost its permission, or its way to the API server. */
+  void breakFor(int host, long nanos) {
+    brokenUntilByHost.merge(host, timeline.now() + nanos, Math::max);
   }
 
   long brokenUntil() {
@@ -91,14 +99,14 @@ final class StaleList {
       CompletableFuture<Listing> result = new CompletableFuture<>();
       long delay =
           random.nextLong(random.nextInt(20) == 0 && plan.isLossy() ? 1_500 : 5) * MILLISECOND;
-      timeline.after(delay, () -> complete(result, answer));
+      timeline.after(delay, () -> complete(result, answer, host));
       return result;
     };
   }
 
   /** While the list is broken, one lookup in eight never returns. */
-  private void complete(CompletableFuture<Listing> result, Listing answer) {
-    if (timeline.now() >= brokenUntil) {
+  private void complete(CompletableFuture<Listing> result, Listing answer, int host) {
+    if (timeline.now() >= Math.max(brokenUntil, brokenUntilByHost.getOrDefault(host, 0L))) {
       result.complete(answer);
     } else if (!plan.listsPods() && random.nextBoolean()) {
       result.complete(Listing.ofAddresses(List.of()));

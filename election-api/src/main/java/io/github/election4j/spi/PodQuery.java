@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The list {@code kubernetes:SELECTOR:PORT}, and the installed source that answers it. */
-record PodList(PodSource source, String selector, int port, boolean prefersIpv6) {
+record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6) {
 
   /** With digits after the colon, "kubernetes" is a host name. */
   private static final Pattern PREFIX =
@@ -28,7 +28,7 @@ record PodList(PodSource source, String selector, int port, boolean prefersIpv6)
   private static final int MAX_PORT = 65_535;
 
   /** Empty if the text is another kind of list. */
-  static Optional<PodList> parse(String text) {
+  static Optional<PodQuery> parse(String text) {
     Matcher prefix = PREFIX.matcher(text);
     if (!prefix.lookingAt()) {
       return Optional.empty();
@@ -39,7 +39,7 @@ record PodList(PodSource source, String selector, int port, boolean prefersIpv6)
       throw new IllegalArgumentException(
           "expected a label selector and a port, as in kubernetes:app=report:7400");
     }
-    return Optional.of(new PodList(load(), parts.group(1).strip(), port, false));
+    return Optional.of(new PodQuery(load(), parts.group(1).strip(), port, false));
   }
 
   /** Searches the same loaders as for the other services: see the module's description. */
@@ -62,8 +62,8 @@ record PodList(PodSource source, String selector, int port, boolean prefersIpv6)
                         + " files"));
   }
 
-  PodList preferringIpv6() {
-    return new PodList(source, selector, port, true);
+  PodQuery preferringIpv6() {
+    return new PodQuery(source, selector, port, true);
   }
 
   PodSource.OwnPod ownPod() {
