@@ -69,7 +69,7 @@ public final class PodApi implements AutoCloseable {
     listener =
         context
             .getServerSocketFactory()
-            .createServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
+            .createServerSocket(0, 50, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
     Thread.ofPlatform().daemon().start(this::accept);
   }
 

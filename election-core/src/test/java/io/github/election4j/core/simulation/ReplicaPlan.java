@@ -328,9 +328,8 @@ public record ReplicaPlan(
 
   ReplicaSettings settingsOf(
       int host, Member self, long ownStalenessNanos, Optional<PodSource.OwnPod> pod) {
-    // The simulation of bytes has host names, which show no node.
-    boolean hasZone =
-        !listsPods() && (has(Quirk.ZONES) || !Character.isDigit(self.address().charAt(0)));
+    // The simulation of bytes has all hosts in 10.0.0.0/24, so its addresses show no node.
+    boolean hasZone = !listsPods() && (has(Quirk.ZONES) || self.address().startsWith("10.0.0."));
     return new ReplicaSettings(
         self,
         switch (source) {
