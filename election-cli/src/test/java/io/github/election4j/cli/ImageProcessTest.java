@@ -55,6 +55,7 @@ class ImageProcessTest {
                   "io.github.election4j",
                   "io.github.election4j.cli",
                   "io.github.election4j.core",
+                  "io.github.election4j.kubernetes",
                   "io.github.election4j.transport.socket"));
       if (Runtime.version().feature() < 22) {
         // The keys that nearly everybody's TLS has; they are in java.base since.

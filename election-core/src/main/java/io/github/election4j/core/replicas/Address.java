@@ -5,7 +5,6 @@
 package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.PodSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,7 +26,7 @@ final class Address {
   private OptionalLong omittedNanos = OptionalLong.empty();
 
   /** The pods that the latest answer has at this address. */
-  private List<PodSource.Pod> pods = List.of();
+  private List<ListedPod> pods = List.of();
 
   /** The latest of the lookups that have named it. */
   private Optional<Lookup> naming = Optional.empty();
@@ -82,7 +81,7 @@ final class Address {
 
   // ---- the list
 
-  void onListed(Lookup lookup, List<PodSource.Pod> podsHere, long nowNanos) {
+  void onListed(Lookup lookup, List<ListedPod> podsHere, long nowNanos) {
     pods = podsHere;
     omittedNanos = OptionalLong.empty();
     listedNanos = OptionalLong.of(nowNanos);

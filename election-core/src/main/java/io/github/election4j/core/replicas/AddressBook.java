@@ -6,7 +6,6 @@ package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
-import io.github.election4j.spi.PodSource;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.WireLimits;
@@ -77,16 +76,16 @@ final class AddressBook {
    */
   void onListed(Listing answer, long startedNanos, long nowNanos) {
     Set<String> ids = answer.members().stream().map(Member::id).collect(Collectors.toSet());
-    Map<String, List<PodSource.Pod>> pods = answer.podsById();
-    Optional<PodSource.Pod> own =
+    Map<String, List<ListedPod>> pods = answer.podsById();
+    Optional<ListedPod> own =
         pods.getOrDefault(self.id(), List.of()).stream().filter(this::isOwn).findFirst();
     if (settings.listsPods() && own.isEmpty()) {
       // Safety: the record of an ended pod may still have this address. Once that record is gone,
       // nothing would show this process to the others.
       ids.remove(self.id());
     }
-    node = own.map(PodSource.Pod::node).or(() -> node);
-    podAddress = answer.pods().stream().filter(this::isOwn).map(PodSource.Pod::address).findFirst();
+    node = own.map(ListedPod::node).or(() -> node);
+    podAddress = answer.pods().stream().filter(this::isOwn).map(ListedPod::address).findFirst();
     Lookup lookup = new Lookup(startedNanos, ids.contains(self.id()));
     answer.members().forEach(this::of);
     for (Address address : addresses.values()) {
@@ -101,7 +100,7 @@ final class AddressBook {
     latestSize = ids.size();
   }
 
-  private boolean isOwn(PodSource.Pod pod) {
+  private boolean isOwn(ListedPod pod) {
     return settings.pod().filter(own -> own.uid().equals(pod.uid())).isPresent();
   }
 

@@ -5,8 +5,6 @@
 package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
-import io.github.election4j.spi.PodSource;
-import io.github.election4j.spi.ReplicaList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,14 +16,14 @@ import java.util.stream.Collectors;
  * @param pods the pods at those addresses; empty unless the list is one of pods. Two pods have the
  *     same address while the record of the earlier one lags
  */
-public record Listing(List<Member> members, List<PodSource.Pod> pods) {
+public record Listing(List<Member> members, List<ListedPod> pods) {
 
   public static Listing ofAddresses(List<Member> members) {
     return new Listing(members, List.of());
   }
 
-  public static Listing ofPods(List<PodSource.Pod> pods) {
-    return new Listing(pods.stream().map(Listing::memberOf).distinct().toList(), pods);
+  public static Listing ofPods(List<ListedPod> pods) {
+    return new Listing(pods.stream().map(ListedPod::member).distinct().toList(), pods);
   }
 
   /** The part of a list of pods that describes one of them. */
@@ -34,11 +32,7 @@ public record Listing(List<Member> members, List<PodSource.Pod> pods) {
   }
 
   /** The pods by the id of their address. */
-  Map<String, List<PodSource.Pod>> podsById() {
-    return pods.stream().collect(Collectors.groupingBy(pod -> memberOf(pod).id()));
-  }
-
-  private static Member memberOf(PodSource.Pod pod) {
-    return ReplicaList.memberAt(pod.address());
+  Map<String, List<ListedPod>> podsById() {
+    return pods.stream().collect(Collectors.groupingBy(pod -> pod.member().id()));
   }
 }

@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.replicas;
 
-import io.github.election4j.spi.PodSource;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.HashSet;
@@ -35,7 +34,7 @@ final class PodNames {
             .map(List::getFirst)
             .collect(
                 Collectors.toUnmodifiableMap(
-                    PodSource.Pod::address, PodSource.Pod::name, (first, second) -> first));
+                    ListedPod::address, ListedPod::name, (first, second) -> first));
   }
 
   /** For a follower, which would not notice that another address has passed to a new pod. */

@@ -8,7 +8,6 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeStatus;
-import io.github.election4j.spi.PodSource;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.Sender;
@@ -157,7 +156,7 @@ public final class ReplicaPolicy {
                 book.namesSelfAnd(caller),
                 join.isUnconfirmed(),
                 settings.zoneHash(book.node()),
-                settings.pod().map(PodSource.OwnPod::uid))));
+                settings.pod().map(OwnPod::uid))));
   }
 
   private void observe(NodeStatus status, long nowNanos) {

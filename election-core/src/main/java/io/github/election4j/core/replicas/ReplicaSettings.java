@@ -6,7 +6,6 @@ package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.spi.PodSource;
 import java.util.Optional;
 
 /**
@@ -24,7 +23,7 @@ public record ReplicaSettings(
     long stalenessNanos,
     int minimumFounders,
     Optional<String> zone,
-    Optional<PodSource.OwnPod> pod,
+    Optional<OwnPod> pod,
     MachineSettings machine) {
 
   /** The kind of list. The rules differ only for {@link #PODS} (design, section 8 rule 9). */

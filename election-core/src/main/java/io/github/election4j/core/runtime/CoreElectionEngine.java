@@ -15,6 +15,7 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.replicas.OwnPod;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.replicas.ReplicaSettings;
 import io.github.election4j.core.store.FileVoteStore;
@@ -22,7 +23,6 @@ import io.github.election4j.core.store.NonBlockingVoteStore;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.ElectionPlan.Storage;
-import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.RecoveryPlan;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.StartOptions;
@@ -138,7 +138,7 @@ public final class CoreElectionEngine implements ElectionEngine {
   private static Runnable steer(
       ElectionPlan plan, StartOptions options, DefaultElection election, ReplicaList list) {
     Components parts = election.parts();
-    Optional<PodSource.OwnPod> pod = list.ownPod();
+    Optional<OwnPod> pod = list.ownPod().map(own -> new OwnPod(own.uid(), own.name()));
     Function<Member, ReplicaPolicy> policies =
         self ->
             new ReplicaPolicy(

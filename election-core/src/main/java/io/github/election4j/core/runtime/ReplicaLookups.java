@@ -4,9 +4,11 @@
  */
 package io.github.election4j.core.runtime;
 
+import io.github.election4j.core.replicas.ListedPod;
 import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.spi.ElectionPlan.UserThreads;
 import io.github.election4j.spi.ReplicaList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -94,7 +96,7 @@ final class ReplicaLookups implements Supplier<CompletableFuture<Listing>> {
   private void lookUp(CompletableFuture<Listing> result) {
     try {
       Listing listed =
-          list.isPods() ? Listing.ofPods(list.pods()) : Listing.ofAddresses(list.members());
+          list.isPods() ? Listing.ofPods(listPods()) : Listing.ofAddresses(list.members());
       if (result.complete(listed)) {
         listener.accept(listed);
       }
@@ -102,5 +104,14 @@ final class ReplicaLookups implements Supplier<CompletableFuture<Listing>> {
       // Other languages throw checked exceptions too, and no lookup would follow an unfinished one.
       result.completeExceptionally(failure);
     }
+  }
+
+  private List<ListedPod> listPods() {
+    return list.pods().stream()
+        .map(
+            pod ->
+                new ListedPod(
+                    pod.uid(), pod.name(), pod.node(), ReplicaList.memberAt(pod.address())))
+        .toList();
   }
 }

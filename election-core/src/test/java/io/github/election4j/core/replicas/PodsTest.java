@@ -10,8 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.spi.PodSource.OwnPod;
-import io.github.election4j.spi.PodSource.Pod;
 import io.github.election4j.wire.Configuration;
 import java.util.List;
 import java.util.Map;
@@ -51,10 +49,10 @@ class PodsTest extends PlayedReplicas {
       policy.onLookupFailed(failure.get());
       return;
     }
-    List<Pod> pods =
+    List<ListedPod> pods =
         Stream.of(listed.split(" ", -1))
             .filter(uid -> !uid.isEmpty())
-            .map(uid -> new Pod(uid, "pod-" + uid, "node", uid.substring(0, 1)))
+            .map(uid -> new ListedPod(uid, "pod-" + uid, "node", member(uid.charAt(0))))
             .toList();
     policy.onListed(Listing.ofPods(pods), now + 1);
   }
@@ -186,7 +184,8 @@ class PodsTest extends PlayedReplicas {
   @DisplayName("says where the list has its pod, if that is not its own address")
   void saysWhereItsPodIs() {
     review(without(Configuration.NONE));
-    policy.onListed(Listing.ofPods(List.of(new Pod("a1", "pod-a1", "node", "z"))), now + 1);
+    policy.onListed(
+        Listing.ofPods(List.of(new ListedPod("a1", "pod-a1", "node", member('z')))), now + 1);
     String text =
         policy.review(without(Configuration.NONE), false, wallMillis(), now + 2).progress();
     assertTrue(text.contains("It shows that pod at z, so correct or remove replicaAddress"), text);

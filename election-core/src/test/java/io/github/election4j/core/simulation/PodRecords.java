@@ -7,8 +7,8 @@ package io.github.election4j.core.simulation;
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
+import io.github.election4j.core.replicas.ListedPod;
 import io.github.election4j.core.replicas.Listing;
-import io.github.election4j.spi.PodSource;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ final class PodRecords {
   static final long MAX_LAG_NANOS = 8 * SECOND;
 
   private final Site site;
-  private final Map<String, PodSource.Pod> recorded = new LinkedHashMap<>();
+  private final Map<String, ListedPod> recorded = new LinkedHashMap<>();
   private final Set<String> ended = new HashSet<>();
   private final Map<String, Long> stalledUntil = new HashMap<>();
   private int reads;
@@ -42,12 +42,12 @@ final class PodRecords {
     stalledUntil.put(address, site.timeline().now() + nanos);
   }
 
-  private long stallNanos(PodSource.Pod pod) {
+  private long stallNanos(ListedPod pod) {
     return stalledUntil.getOrDefault(pod.address(), 0L) - site.timeline().now();
   }
 
   /** A pod whose image is never pulled is never reported. */
-  void onStarted(PodSource.Pod pod) {
+  void onStarted(ListedPod pod) {
     site.timeline()
         .after(
             Math.max(lagNanos(), stallNanos(pod)),
@@ -59,13 +59,13 @@ final class PodRecords {
             });
   }
 
-  void onEnded(PodSource.Pod pod) {
+  void onEnded(ListedPod pod) {
     ended.add(pod.uid());
     site.timeline().after(Math.max(lagNanos(), stallNanos(pod) / 2), () -> delete(pod));
   }
 
   /** By force, unless the pod has ended. */
-  void delete(PodSource.Pod pod) {
+  void delete(ListedPod pod) {
     ended.add(pod.uid());
     site.hosts().trace(pod.address(), pod.name() + " is deleted");
     recorded.remove(pod.uid());

@@ -8,8 +8,9 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
+import io.github.election4j.core.replicas.ListedPod;
+import io.github.election4j.core.replicas.OwnPod;
 import io.github.election4j.core.simulation.ReplicaHosts.Replica;
-import io.github.election4j.spi.PodSource;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +48,7 @@ final class Pods {
   final class Pod {
     final int host;
     final String id;
-    final PodSource.Pod record;
+    final ListedPod record;
     private final int ofRevision = revision;
     private Optional<Replica> process = Optional.empty();
     private boolean terminating;
@@ -63,9 +64,7 @@ final class Pods {
       this.host = host;
       id = hosts.memberAt(host).id();
       String name = "pod-%d-%d".formatted(application, created++);
-      record =
-          new PodSource.Pod(
-              name, name, "node " + plan.nodeOf(host), hosts.memberAt(host).address());
+      record = new ListedPod(name, name, "node " + plan.nodeOf(host), hosts.memberAt(host));
     }
 
     Optional<Replica> process() {
@@ -120,8 +119,7 @@ final class Pods {
               host,
               hosts.memberAt(host),
               stalenessNanos,
-              Optional.of(new PodSource.OwnPod(record.uid(), record.name()))
-                  .filter(own -> plan.listsPods())),
+              Optional.of(new OwnPod(record.uid(), record.name())).filter(own -> plan.listsPods())),
           site.wallOffsetNanos(host),
           list.newClient(host, stalenessNanos),
           event -> events.accept(this, event));

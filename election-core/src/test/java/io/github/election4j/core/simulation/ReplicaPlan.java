@@ -12,8 +12,8 @@ import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.replicas.OwnPod;
 import io.github.election4j.core.replicas.ReplicaSettings;
-import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.StartOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -326,8 +326,7 @@ public record ReplicaPlan(
     return has(Quirk.TWO_FOUNDERS) ? 2 : 1;
   }
 
-  ReplicaSettings settingsOf(
-      int host, Member self, long ownStalenessNanos, Optional<PodSource.OwnPod> pod) {
+  ReplicaSettings settingsOf(int host, Member self, long ownStalenessNanos, Optional<OwnPod> pod) {
     // The simulation of bytes has all hosts in 10.0.0.0/24, so its addresses show no node.
     boolean hasZone = !listsPods() && (has(Quirk.ZONES) || self.address().startsWith("10.0.0."));
     return new ReplicaSettings(
