@@ -53,8 +53,8 @@ class UnreadOutputProcessTest {
         // A sole voter loses its leadership to nobody, however busy the machine is.
         assertTrue(StatusQuery.leads(address));
       }
-      assertEquals(0, operator("status").status());
-      assertEquals(0, operator("reset", "--id", "only").status());
+      assertSucceeds(operator("status"));
+      assertSucceeds(operator("reset", "--id", "only"));
       awaitLeader();
 
       election.process().destroy();
@@ -121,6 +121,10 @@ class UnreadOutputProcessTest {
     List<String> all = new ArrayList<>(Arrays.asList(words));
     all.addAll(List.of("--member", "only=" + address, "--timeout", "1m"));
     return ElectionImage.run(all.toArray(String[]::new));
+  }
+
+  private static void assertSucceeds(ElectionImage.Result result) {
+    assertEquals(0, result.status(), result::toString);
   }
 
   private static int awaitStatus(ElectionImage election) throws Exception {

@@ -63,10 +63,13 @@ public record OperatorCall(
     Deadline deadline) {
 
   /**
-   * A member may cut off the first TLS handshake of a process, which is slow because it loads many
-   * classes.
+   * A member cuts a handshake off that takes too long. The first of a process may, because it loads
+   * many classes, above all with TLS.
    */
-  private static final int MAX_TLS_ATTEMPTS = 4;
+  private static final int MAX_ATTEMPTS = 4;
+
+  /** Half the default of {@code Limit.HANDSHAKE_TIME}. */
+  private static final long SLOW_HANDSHAKE_NANOS = 1_000_000_000;
 
   private static final Duration PROBE_PAUSE = Duration.ofMillis(20);
 
@@ -170,13 +173,19 @@ public record OperatorCall(
     Address where = Address.read(address);
     Optional<Keys> keys = keys();
     for (int attempt = 1; true; attempt++) {
+      long beganNanos = deadline.clock().nanoTime();
       try {
         return connect(where, deadline, socket -> handshake(socket, keys, helloId), opened);
-      } catch (ProtocolException | ConnectException | SocketTimeoutException conclusive) {
+      } catch (ConnectException | SocketTimeoutException conclusive) {
         throw conclusive;
-      } catch (IOException cutOff) {
-        if (keys.isEmpty() || attempt == MAX_TLS_ATTEMPTS) {
-          throw cutOff;
+      } catch (IOException failed) {
+        // Within a TLS handshake a member can only close the connection. Later it sends a refusal.
+        boolean mayBeCutOff =
+            failed instanceof ProtocolException
+                ? deadline.clock().nanoTime() - beganNanos >= SLOW_HANDSHAKE_NANOS
+                : keys.isPresent();
+        if (!mayBeCutOff || attempt == MAX_ATTEMPTS) {
+          throw failed;
         }
       }
     }
