@@ -37,6 +37,12 @@ final class Address {
   /** The value of {@link #naming} when the inquiry of {@link #report} was sent. */
   private Optional<Lookup> namingBeforeReport = Optional.empty();
 
+  /** Whether the latest lookup has omitted it. False without a lookup since it is known. */
+  private boolean omitted;
+
+  private boolean omittedWhenAsked;
+  private boolean omittedBeforeReport;
+
   private boolean callInFlight;
   private OptionalLong askedNanos = OptionalLong.empty();
 
@@ -87,6 +93,7 @@ final class Address {
     listedNanos = OptionalLong.of(nowNanos);
     naming = Optional.of(lookup);
     inLatestList = true;
+    omitted = false;
   }
 
   /**
@@ -95,6 +102,7 @@ final class Address {
   void onOmitted(long cutNanos, long nowNanos) {
     omittedNanos = inLatestList ? OptionalLong.of(nowNanos) : omittedNanos;
     inLatestList = false;
+    omitted = true;
     pods = List.of();
     if (listedNanos.isPresent() && listedNanos.getAsLong() - cutNanos <= 0) {
       listedNanos = OptionalLong.empty();
@@ -104,6 +112,7 @@ final class Address {
   void forgetListing() {
     pods = List.of();
     inLatestList = false;
+    omitted = false;
     naming = Optional.empty();
     listedNanos = OptionalLong.empty();
   }
@@ -152,6 +161,7 @@ final class Address {
   void onAsked(Inquiry next, long nowNanos) {
     sent = Optional.of(next);
     namingWhenAsked = naming;
+    omittedWhenAsked = omitted;
     callInFlight = true;
     askedNanos = OptionalLong.of(nowNanos);
   }
@@ -187,6 +197,7 @@ final class Address {
     report = Optional.of(next);
     uptimeNanos = Math.max(uptime, nowNanos - metNanos);
     namingBeforeReport = namingWhenAsked;
+    omittedBeforeReport = omittedWhenAsked;
     reportAskedNanos = askedNanos.orElse(nowNanos);
     reportNanos = nowNanos;
   }
@@ -194,6 +205,11 @@ final class Address {
   /** The lookup that had named this address when the process of the latest report was asked. */
   Optional<Lookup> namingBeforeReport() {
     return namingBeforeReport;
+  }
+
+  /** Whether the process of the latest report was asked after a lookup had omitted this address. */
+  boolean wasOmittedBeforeReport() {
+    return omittedBeforeReport;
   }
 
   /** When the inquiry of the latest report was sent. */

@@ -124,11 +124,13 @@ final class Restarts {
   /**
    * Whether both lists show that this replica and its leader are of different applications. Safety:
    * one wrong list must not split a sound cluster, nor must names that all answer with the caller
-   * alone. A leader with such a name drops nobody.
+   * alone. A leader with such a name drops nobody. The leader must have replied after a lookup that
+   * omitted it, because a right list also omits one that has ended.
    */
   private boolean isForeignLeader(Address leader, Review review) {
     return leader.inquiryOfReporter(review.nowNanos).filter(Inquiry::saysUnlisted).isPresent()
         && book.showsAsForeign(leader)
+        && leader.wasOmittedBeforeReport()
         && (book.latestSize() > 1 || !review.status.isMember());
   }
 

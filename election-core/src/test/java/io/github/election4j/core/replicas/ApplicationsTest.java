@@ -220,4 +220,22 @@ class ApplicationsTest extends PlayedReplicas {
     assertEquals(leaves, count(Decision.Restart.class) > 0);
     assertEquals(unlisted, !cautions.isEmpty());
   }
+
+  @Test
+  @DisplayName("stays if the leader that had not listed it has ended before the lookup")
+  void staysAfterLeaderHasEnded() {
+    listed = "abc";
+    leads('b', ORIGIN, () -> details(-HOUR, false));
+    calls('b', true, Inquiry.Notice.UNLISTED, following('b', "abc"));
+    review(following('b', "abc"));
+    now += STEP;
+    review(following('b', "abc"));
+    reports.remove('b');
+    calls('b', true, Inquiry.Notice.NONE, following('c', "ac"));
+    review(following('c', "ac"));
+    listed = "ac";
+    calls('b', true, Inquiry.Notice.UNLISTED, following('c', "ac"));
+    pass(2, time -> without(cluster("ac")));
+    assertEquals(0, count(Decision.Restart.class));
+  }
 }
