@@ -34,7 +34,10 @@ final class MemberChoice {
 
   private static final long MIN_SILENCE_NANOS = 3_000_000_000L;
 
-  /** Votes move for a better spread only after the members have been the same for this long. */
+  /**
+   * Votes move for a better spread, or to an eligible observer, only after the members and the
+   * eligibility of the voters have been the same for this long.
+   */
   private static final long SETTLED_NANOS = 1_000_000_000;
 
   private final AddressBook book;
@@ -48,7 +51,10 @@ final class MemberChoice {
   private Map<Long, Long> knownSinceNanos = Map.of();
 
   private ConfigurationId configuration = ConfigurationId.NONE;
-  private long configuredNanos;
+  private List<ConfigurationMember> ineligibleVoters = List.of();
+
+  /** When {@link #configuration} or {@link #ineligibleVoters} has last changed. */
+  private long changedNanos;
 
   /** The number of other voters when this leader began to leave. */
   private OptionalInt otherVotersAtClose = OptionalInt.empty();
@@ -93,7 +99,7 @@ final class MemberChoice {
 
     if (!current.id().equals(configuration)) {
       configuration = current.id();
-      configuredNanos = nowNanos;
+      changedNanos = nowNanos;
       withoutMove = List.of();
     }
     if (leaving && otherVotersAtClose.isEmpty()) {
@@ -201,10 +207,20 @@ final class MemberChoice {
                     new VoterChoice.Candidate(
                         book.of(each.member), each.eligible, each.self, each.member.voter()))
             .toList();
+    List<Candidate> current = staying.stream().filter(each -> each.member.voter()).toList();
+    noteEligibility(current, nowNanos);
+    boolean recent = nowNanos - changedNanos < SETTLED_NANOS;
+    if (recent
+        && current.size() == count
+        && current.stream().anyMatch(each -> each.eligible && each.responsive)) {
+      // A closing voter replies as ineligible before it has reported its close. The observer that
+      // would replace it may be closing too, and a kill of both would then cost the majority.
+      return current.stream().map(each -> book.of(each.member)).toList();
+    }
     List<Address> voters = VoterChoice.choose(candidates, count);
     boolean settled =
         !leaving
-            && nowNanos - configuredNanos >= SETTLED_NANOS
+            && !recent
             && candidates.stream().allMatch(each -> each.votes() == voters.contains(each.address()))
             && staying.stream().allMatch(each -> hasReported(each.member));
     if (!settled || candidates.equals(withoutMove)) {
@@ -213,6 +229,15 @@ final class MemberChoice {
     List<Address> moved = VoterChoice.withOneMove(voters, candidates);
     withoutMove = moved.equals(voters) ? candidates : List.of();
     return moved;
+  }
+
+  private void noteEligibility(List<Candidate> voters, long nowNanos) {
+    List<ConfigurationMember> ineligible =
+        voters.stream().filter(each -> !each.eligible).map(Candidate::member).toList();
+    if (!ineligible.equals(ineligibleVoters)) {
+      ineligibleVoters = ineligible;
+      changedNanos = nowNanos;
+    }
   }
 
   /** The members whose zones this leader does not know yet. */

@@ -83,6 +83,17 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
+  @DisplayName("that leads waits a second before it replaces an ineligible voter, which may close")
+  void waitsForIneligibleVoter() {
+    listed = "abcd";
+    pass(2, time -> leading("abcD", "bcd", time));
+    review(leading("abcD", "bcd", "c", now));
+    assertEquals("", wanted());
+    pass(2, time -> leading("abcD", "bcd", "c", time));
+    assertEquals("abCd", wanted());
+  }
+
+  @Test
   @DisplayName("that leads removes a closing voter before it gives an observer the vote")
   void removesClosingVoterFirst() {
     listed = "abcd";

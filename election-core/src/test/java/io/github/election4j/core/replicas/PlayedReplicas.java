@@ -176,12 +176,18 @@ abstract class PlayedReplicas {
   }
 
   static NodeStatus leading(String members, String answering, long nowNanos) {
+    return leading(members, answering, "", nowNanos);
+  }
+
+  static NodeStatus leading(String members, String answering, String ineligible, long nowNanos) {
     Map<String, NodeStatus.Follower> followers = new HashMap<>();
     answering
         .chars()
         .forEach(
             letter ->
-                followers.put(Character.toString(letter), new NodeStatus.Follower(nowNanos, true)));
+                followers.put(
+                    Character.toString(letter),
+                    new NodeStatus.Follower(nowNanos, ineligible.indexOf(letter) < 0)));
     return new NodeStatus(
         sender('a'),
         5,
