@@ -93,14 +93,18 @@ final class Application {
   /**
    * A fixed list bootstraps a cluster only when all of its processes run. Two applications of one
    * replica each stay mixed, because their lists look like names that answer with the caller alone.
+   * So does an application of eight, whose list looks cut off.
    */
   void scaleForCalm() {
     ReplicaPlan plan = site.plan();
     if (plan.source() == ReplicaPlan.Source.FIXED || plan.source() == ReplicaPlan.Source.LYING) {
       pods.scale(plan.hosts());
     } else if (pods.all().isEmpty() || !plan.isOrderly()) {
+      int count = randomCount();
       pods.scale(
-          Math.max(randomCount(), plan.has(Quirk.ADDRESSES_RETURN) ? 2 : plan.minimumFounders()));
+          plan.has(Quirk.ADDRESSES_RETURN)
+              ? Math.clamp(count, 2, 7)
+              : Math.max(count, plan.minimumFounders()));
     }
   }
 

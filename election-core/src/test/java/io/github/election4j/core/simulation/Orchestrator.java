@@ -80,7 +80,7 @@ public final class Orchestrator {
     awaitLeaders();
     await(
         Application::areMembersRight,
-        3 * RECOVERY_NANOS + unmixingNanos(),
+        3 * RECOVERY_NANOS + unmixingNanos() + rolloutNanos(),
         Invariant.MEMBERS_IN_TIME);
     if (plan.faults().contains(Fault.INELIGIBLE)) {
       leaveOneEligible();
@@ -124,6 +124,11 @@ public final class Orchestrator {
    */
   private long unmixingNanos() {
     return plan.has(Quirk.ADDRESSES_RETURN) ? 3 * plan.stalenessNanos() : 0;
+  }
+
+  /** A rolling update that is under way may wait for the late status of one pod after another. */
+  private long rolloutNanos() {
+    return plan.listsPods() ? ReplicaPlan.MAX_REPLICAS * PodRecords.MAX_LAG_NANOS : 0;
   }
 
   /** Waits until a condition holds for all applications at once. */
