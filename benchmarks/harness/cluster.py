@@ -1,6 +1,7 @@
 """Three members of one contestant, and what they report."""
 
 import collections
+import contextlib
 import os
 import random
 import shutil
@@ -13,6 +14,7 @@ import time
 from contestants import JVM, MEMBERS, WARNINGS_ONLY
 
 Event = collections.namedtuple('Event', 'at member source role leader')
+Pause = collections.namedtuple('Pause', 'member after_leader since until')
 START_SECONDS = 60
 SOURCES = ('callback', 'getter')
 
@@ -76,7 +78,7 @@ class Cluster:
         self.module = f'{made}/members/{contestant.module}'
         self.cache = f'{self.module}/build/program.aot'
         self.changed = threading.Condition()
-        self.events, self.marks = [], []
+        self.events, self.marks, self.pauses = [], [], []
         self.processes, self.servers, self.alive = {}, [], set()
         self.folder = os.path.join(made, 'data')
         shutil.rmtree(self.folder, ignore_errors=True)
@@ -161,6 +163,9 @@ class Cluster:
             return None
         return leaders[0]
 
+    def last_leader(self):
+        return max(event for event in self.events if event.role == 'LEADER').member
+
     def calm(self, seconds):
         """The leader, when all have agreed for so long; what chance adds keeps faults off the beat of heartbeats."""
         self.wait(self.leader, START_SECONDS, 'no agreement')
@@ -239,10 +244,20 @@ class Cluster:
         return at
 
     def pause(self, member, seconds):
-        self.signal(member, signal.SIGSTOP)
-        time.sleep(seconds)
-        self.signal(member, signal.SIGCONT)
-        self.processes[member].was_paused = True
+        with self.paused(member):
+            time.sleep(seconds)
+
+    @contextlib.contextmanager
+    def paused(self, member):
+        members = sorted(self.processes)
+        after_leader = (members.index(member) - members.index(self.last_leader())) % len(members)
+        process, since = self.processes[member], self.signal(member, signal.SIGSTOP)
+        try:
+            yield since
+        finally:
+            process.child.send_signal(signal.SIGCONT)
+        process.was_paused = True
+        self.pauses.append(Pause(member, after_leader, since, micros()))
 
     def order(self, member, verb):
         """The moment at which the member begins to carry it out."""

@@ -7,11 +7,11 @@ import time
 
 import quota
 from cluster import SOURCES, micros
+from contestants import MEMBERS
 
 # Longer than the time after a start in which Election4j ignores delays.
 CALM_SECONDS = 4
 CPU_LIMIT = 0.25
-PAUSE_PERIOD, SHORTEST_PAUSE, LONGEST_PAUSE = 2, 0.1, 0.4
 
 # A question every millisecond would use up a tenth of the CPU limit.
 ARGS = ['--poll-millis', '5']
@@ -30,26 +30,30 @@ def limit(cluster, seed):
         yield dict(limited_by=means)
 
 
-@contextlib.contextmanager
-def pauses(cluster, seed):
-    """Members are counted from the leader, so that a seed stops the leader of every contestant equally often."""
-    chance, ended, members = random.Random(seed), threading.Event(), sorted(cluster.processes)
+def pausing(period, shortest, longest, choose):
+    """`choose` gives the members to stop, counted from the leader, so that a seed stops the leader of every contestant equally often."""
+    @contextlib.contextmanager
+    def applied(cluster, seed):
+        chance, ended, members = random.Random(seed), threading.Event(), sorted(cluster.processes)
 
-    def pause_until_ended():
-        length = PAUSE_PERIOD / 2
-        while not ended.wait(PAUSE_PERIOD - length):
-            first = members.index(cluster.leader() or members[0])
-            member = members[(first + chance.randrange(len(members))) % len(members)]
-            length = chance.uniform(SHORTEST_PAUSE, LONGEST_PAUSE)
-            cluster.pause(member, length)
+        def pause_until_ended():
+            length = period / 2
+            while not ended.wait(period - length):
+                first = members.index(cluster.last_leader())
+                with contextlib.ExitStack() as stopped:
+                    for after_leader in choose(chance):
+                        stopped.enter_context(cluster.paused(members[(first + after_leader) % len(members)]))
+                    length = chance.uniform(shortest, longest)
+                    time.sleep(length)
 
-    pausing = threading.Thread(target=pause_until_ended, daemon=True)
-    pausing.start()
-    try:
-        yield dict(seed=seed)
-    finally:
-        ended.set()
-        pausing.join()
+        pauser = threading.Thread(target=pause_until_ended, daemon=True)
+        pauser.start()
+        try:
+            yield dict(seed=seed)
+        finally:
+            ended.set()
+            pauser.join()
+    return applied
 
 
 def start_load(cluster):
@@ -68,7 +72,8 @@ CONDITIONS = {
     'cache': Condition('cache', cache, ['-Xmx1g'], ['--load', 'cache']),
     # The limit begins after the start, so the JVM is told what it would conclude in a container with that limit.
     'limit': Condition('CPU limit', limit, ['-XX:ActiveProcessorCount=1'], ['--load', 'bursts']),
-    'pauses': Condition('pauses', pauses),
+    'pauses': Condition('pauses', pausing(2, 0.1, 0.4, lambda chance: [chance.randrange(MEMBERS)])),
+    'leader': Condition('leader pauses', pausing(15, 0.6, 0.9, lambda chance: [0])),
 }
 
 

@@ -70,6 +70,8 @@ CONTESTANTS = {
                           zookeeper=True, all_know_leader=False, version='curator.version'),
     'floor': Contestant('baseline', 'floor', 'FloorMember', ['idle', 'kill', 'stop', 'transfer'], resident=True),
 }
+PROBED = Contestant('Election4j, probed', 'election4j', 'ProbedMember', [], jvm=QUIET, default_times=True)
+
 OURS = [name for name in CONTESTANTS if name.startswith('ours')]
 FLOOR = 'floor'
 PEERS = [name for name, contestant in CONTESTANTS.items() if contestant.version]

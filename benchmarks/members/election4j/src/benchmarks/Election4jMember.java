@@ -110,7 +110,7 @@ final class Election4jMember {
   }
 
   /** By the two getters that only read what is known; a status would gather all counters anew. */
-  private static Member.State state(Member member, Election election) {
+  static Member.State state(Member member, Election election) {
     String me = member.name();
     if (election.isLeader()) {
       return new Member.State(Member.LEADER, me);
