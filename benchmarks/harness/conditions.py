@@ -14,7 +14,8 @@ CALM_SECONDS = 4
 CPU_LIMIT = 0.25
 
 # A question every millisecond would use up a tenth of the CPU limit.
-ARGS = ['--poll-millis', '5']
+POLL_MILLIS = 5
+ARGS = ['--poll-millis', str(POLL_MILLIS)]
 
 
 @contextlib.contextmanager

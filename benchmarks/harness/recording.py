@@ -10,7 +10,7 @@ import time
 
 import phases
 from cluster import micros
-from conditions import CALM_SECONDS, CONDITIONS, Condition, pausing
+from conditions import CALM_SECONDS, CONDITIONS, POLL_MILLIS, Condition, pausing
 
 NEIGHBOURS, NEIGHBOUR_SECONDS = 24, 2
 WRITERS, WRITTEN_MIB = 4, 256
@@ -119,6 +119,8 @@ def rollout_with_pauses(cluster, seed):
 
 
 class Trace:
+    """It is scored from `calm` seconds after the first election; with None from the first start."""
+
     def __init__(self, about, seconds, condition, elections=1, calm=CALM_SECONDS):
         self.about, self.seconds, self.elections, self.calm = about, seconds, elections, calm
         given = condition if isinstance(condition, Condition) else Condition('', condition)
@@ -143,28 +145,25 @@ TRACES = {
     'rollout': Trace('The leader is stopped for 0.2 to 0.3 s every 3 s, and each member is closed and restarted.', 90, rollout_with_pauses),
     'many-elections': Trace('100 elections start. One process is killed and returns, and another closes and returns.', 90,
                             scripted((35, end('m0', 'kill')), (55, start('m0')), (70, end('m1', 'close')), (75, start('m1'))),
-                            elections=100, calm=0),
+                            elections=100, calm=None),
 }
 
 
 def record(cluster, trace, seed):
     """Returns the text of the trace."""
     cluster.start()
-    cluster.calm(trace.calm)
+    cluster.calm(trace.calm or 0)
     since = micros()
     with trace.condition.applied(cluster, seed):
         time.sleep(trace.seconds)
     until = micros()
     time.sleep(0.3)  # for the lines of a member that was paused at the end
     origin = min(at for at, _, text in cluster.marks if text == 'probing')
-    lost = sum(since <= at < until and text.startswith('lost ') and not is_closing(cluster, who, at) for at, who, text in cluster.marks)
+    since = origin if trace.calm is None else since
+    lost = sum(since <= at < until and text.startswith('lost ') and 'hands over' not in text for at, _, text in cluster.marks)
     head = [f'# {trace.about}', f'# The recorded members lost {lost} leaderships.', f'elections {trace.elections}',
             f'scored {(since - origin) // 1000} {(until - origin) // 1000}']
     return '\n'.join([*head, *(f'{(at - origin) // 1000} {line}' for at, line in sorted(lines(cluster)) if at < until), ''])
-
-
-def is_closing(cluster, member, at):
-    return max((when, text) for when, who, text in cluster.marks if who == member and when <= at and text in ('start', 'close'))[1] == 'close'
 
 
 def lines(cluster):
@@ -181,4 +180,6 @@ def lines(cluster):
             yield at, f'{member} fsync {int(rest[0]) // 1000}'
         elif verb == 'stalled' and not any(
                 pause.member == member and at - int(rest[0]) < pause.until and pause.since < at for pause in cluster.pauses):
-            yield at - int(rest[0]), f'{member} stall {int(rest[0]) // 1000}'
+            # The time between two questions includes the sleep of their thread, in which the process may have run.
+            stalled = int(rest[0]) - 1000 * POLL_MILLIS
+            yield at - stalled, f'{member} stall {stalled // 1000}'

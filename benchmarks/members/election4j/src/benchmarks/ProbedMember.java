@@ -7,12 +7,13 @@ package benchmarks;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.transport.socket.wiring.SocketProvider;
 import io.github.election4j.transport.socket.io.EventLoop;
 import io.github.election4j.transport.socket.io.NioPlatform;
 import io.github.election4j.transport.socket.io.SocketPlatform;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ import java.util.concurrent.CompletableFuture;
 final class ProbedMember {
 
   private static final String HOST = "127.0.0.1:";
+
+  /** A process that returns takes its share of many elections back, which is work for all. */
+  private static final Duration YIELD_AFTER = Duration.ofSeconds(3);
 
   private ProbedMember() {}
 
@@ -73,6 +77,7 @@ final class ProbedMember {
               .group(group)
               .members(count > 1 ? io.github.election4j.Member.rankedFor(group, members) : members)
               .stateDirectory(member.data().resolve("state"))
+              .yieldAfter(YIELD_AFTER)
               .transport(provider)
               .listener(
                   (at, event) -> {
