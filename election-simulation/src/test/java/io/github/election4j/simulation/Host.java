@@ -4,6 +4,7 @@
  */
 package io.github.election4j.simulation;
 
+import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.Configurations;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** One machine with its clock and its disk. It starts its process again whenever that has ended. */
 final class Host {
@@ -41,6 +43,7 @@ final class Host {
   private Optional<ProcessParts> running = Optional.empty();
   private int replacements;
   private boolean wasWiped;
+  private BiConsumer<String, ElectionEvent> listener = (group, event) -> {};
 
   Host(
       RunContext run,
@@ -110,7 +113,14 @@ final class Host {
     run.timeline().after(run.dice().millis(0, 200), this::startProcess);
   }
 
-  private void startProcess() {
+  /** Makes it one of these founders, and leaves {@link #startProcess} to the caller. */
+  void prepare(List<Member> givenFounders, BiConsumer<String, ElectionEvent> givenListener) {
+    founders = givenFounders;
+    self = givenFounders.get(number);
+    listener = givenListener;
+  }
+
+  void startProcess() {
     run.trace().add(self.id(), "starts");
     SimulatedProcess process = new SimulatedProcess(run, clock);
     TransportPlatform sockets = new TransportPlatform(run, network, names, process, number);
@@ -144,7 +154,9 @@ final class Host {
             Configurations.bootstrap(founders),
             parts.core().newRandom());
     try {
-      SimulatedMember member = new SimulatedMember(run, parts, group, machine, event -> {});
+      SimulatedMember member =
+          new SimulatedMember(
+              run, parts, group, machine, event -> listener.accept(group.name(), event));
       members.put(group.name(), member);
       member.start();
     } catch (IOException notBound) {

@@ -14,8 +14,10 @@ import java.util.Optional;
 /** One direction between two hosts. All times are true ones. */
 final class Link {
 
+  private static final long MIN_BASE_NANOS = 20_000;
+
   private final RunContext run;
-  private final long baseNanos;
+  private long baseNanos;
 
   private long stalledUntil;
   private long slowUntil;
@@ -25,7 +27,13 @@ final class Link {
 
   Link(RunContext run) {
     this.run = run;
-    baseNanos = run.dice().between(20_000, run.dice().oneIn(4) ? 8 * MILLISECOND : MILLISECOND);
+    baseNanos =
+        run.dice().between(MIN_BASE_NANOS, run.dice().oneIn(4) ? 8 * MILLISECOND : MILLISECOND);
+  }
+
+  /** Gives it the delay of a loopback interface. */
+  void makeLocal() {
+    baseNanos = MIN_BASE_NANOS;
   }
 
   long nextDelay() {

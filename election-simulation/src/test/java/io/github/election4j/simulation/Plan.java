@@ -118,6 +118,26 @@ record Plan(
         DelayTracker.Periods.DEFAULTS);
   }
 
+  /** This plan with times that do not stretch. */
+  Plan withFixed(ElectionSettings.Timing timing, Duration promise) {
+    ElectionSettings.Lease lease =
+        new ElectionSettings.Lease(
+            promise, maxClockDrift(), Activation.WHEN_EXCLUSIVE, refusedMeansDead());
+    return new Plan(
+        hosts,
+        founders,
+        members,
+        discovered,
+        elections.stream().map(each -> each.withTiming(timing).withLease(lease)).toList(),
+        yieldAfter,
+        repetition,
+        strayObserver,
+        faults,
+        maxFaultGapNanos,
+        List.of(1),
+        periods);
+  }
+
   private static ElectionSettings settings(
       String group, int slowness, double drift, boolean refusedMeansDead) {
     Duration interval = Duration.ofMillis(50).multipliedBy(slowness);

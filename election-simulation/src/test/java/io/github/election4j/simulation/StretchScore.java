@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation;
+
+import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
+
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.driver.TimesInForce;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.simulation.TraceReplay.Failure;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * What a choice of times costs on one {@link DelayTrace}.
+ *
+ * @param lost the leaderships that were lost although the leader had not failed
+ * @param lostLate those of them in the second half of the trace
+ * @param crashMillis the mean time without a leader after a crash at a random moment
+ * @param freezeMillis the same for a leader that freezes and never returns
+ */
+record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis) {
+
+  static final long SHORTEST_LEASE_MILLIS = 150;
+  private static final long LONGEST_LEASE_MILLIS = 2_000;
+
+  /** Each moment takes a replay of its own, because a failure changes all that follows it. */
+  private static final int MOMENTS = 8;
+
+  /** A replay of many elections takes seconds. */
+  private static final int MOMENTS_OF_MANY_ELECTIONS = 2;
+
+  /** The shortest fixed lease that loses no leadership, or else the longest, with its score. */
+  record Floor(long leaseMillis, StretchScore score) {}
+
+  static StretchScore ofStretching(DelayTrace trace, long seed) {
+    return of(trace, Plan.calm(trace.elections()), seed);
+  }
+
+  /** The leaderships that a fixed lease loses. */
+  static int lostWithFixed(DelayTrace trace, long leaseMillis, long seed) {
+    return new TraceReplay(trace, fixed(trace, leaseMillis), seed).losses().size();
+  }
+
+  /** Tries leases in steps of a tenth. */
+  static Floor floor(DelayTrace trace, long seed) {
+    long lease = SHORTEST_LEASE_MILLIS;
+    while (lease < LONGEST_LEASE_MILLIS
+        && new TraceReplay(trace, fixed(trace, lease), seed).losesAny()) {
+      lease = Math.min(lease + lease / 10, LONGEST_LEASE_MILLIS);
+    }
+    return new Floor(lease, of(trace, fixed(trace, lease), seed));
+  }
+
+  /** With the heartbeats and timeouts that stretching gives to a lease of that length. */
+  private static Plan fixed(DelayTrace trace, long leaseMillis) {
+    ElectionSettings defaults = ElectionSettings.DEFAULTS;
+    TimesInForce times =
+        TimesInForce.of(leaseMillis * MILLISECOND, defaults.timing(), MachineSettings.of(defaults));
+    return Plan.calm(trace.elections()).withFixed(times.timing(), Duration.ofMillis(leaseMillis));
+  }
+
+  private static StretchScore of(DelayTrace trace, Plan plan, long seed) {
+    List<Long> losses = new TraceReplay(trace, plan, seed).losses();
+    long half = (trace.fromNanos() + trace.untilNanos()) / 2;
+    return new StretchScore(
+        losses.size(),
+        (int) losses.stream().filter(nanos -> nanos >= half).count(),
+        meanMillis(trace, plan, seed, Failure.CRASH),
+        meanMillis(trace, plan, seed, Failure.FREEZE));
+  }
+
+  /** One moment lies in each equal part of the trace, so that a few of them cover it all. */
+  private static long meanMillis(DelayTrace trace, Plan plan, long seed, Failure failure) {
+    Dice dice = new Dice(seed);
+    int moments = trace.elections() > 1 ? MOMENTS_OF_MANY_ELECTIONS : MOMENTS;
+    long part = (trace.untilNanos() - trace.fromNanos()) / moments;
+    long total =
+        IntStream.range(0, moments)
+            .mapToLong(i -> trace.fromNanos() + i * part + dice.between(0, part))
+            .map(at -> new TraceReplay(trace, plan, seed).timeWithoutLeader(failure, at))
+            .sum();
+    return total / moments / MILLISECOND;
+  }
+}
