@@ -207,7 +207,12 @@ final class ReplicaChoice {
       faults.add(
           "replicaAddress",
           address.orElse("not set"),
-          "expected the address of this process: " + unresolved.getMessage());
+          "expected the address of this process%s: %s"
+              .formatted(
+                  address.isEmpty() && list.isPods()
+                      ? ", since the API server has not listed its pod"
+                      : "",
+                  unresolved.getMessage()));
       return List.of();
     }
   }
@@ -234,9 +239,20 @@ final class ReplicaChoice {
     if (own.name().equals(HostLookups.hostName())) {
       return List.of();
     }
-    return list.pods().stream()
+    return podsOf(list).stream()
         .filter(pod -> pod.uid().equals(own.uid()))
         .map(pod -> ReplicaList.memberAt(pod.address()))
         .toList();
+  }
+
+  /**
+   * The first request of a JVM with little CPU can spend its whole timeout on loading TLS classes.
+   */
+  private static List<PodSource.Pod> podsOf(ReplicaList list) {
+    try {
+      return list.pods();
+    } catch (UncheckedIOException firstFailure) {
+      return list.pods();
+    }
   }
 }

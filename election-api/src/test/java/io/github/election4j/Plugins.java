@@ -66,7 +66,12 @@ record Plugins(Path folder) {
   private static final String POD_SOURCE =
       """
       public OwnPod ownPod() { return new OwnPod("own", "report-own"); }
+      private static boolean warm;
       public java.util.List<Pod> list(String selector, int port) throws java.io.IOException {
+        if (selector.equals("slow") && !warm) {
+          warm = true;
+          throw new java.io.IOException("timed out");
+        }
         if (selector.equals("down")) throw new java.io.IOException("no reply");
         return java.util.List.of(
             new Pod("both", "report-both", "n", "[fd00:0:0:0:0:0:0:1]:" + port),
@@ -92,7 +97,10 @@ record Plugins(Path folder) {
     return provider("Engine", "ElectionEngine", "", ENGINE);
   }
 
-  /** Its pod is "own". It lists pods of both families, and fails for the selector "down". */
+  /**
+   * Its pod is "own". It lists pods of both families, fails for the selector "down", and once for
+   * "slow".
+   */
   Plugins podSource() throws IOException {
     return provider("Pods", "PodSource", "", POD_SOURCE);
   }

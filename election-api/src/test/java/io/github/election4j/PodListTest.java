@@ -134,6 +134,14 @@ class PodListTest {
   }
 
   @Test
+  @DisplayName("is requested again for the own address if the first request fails")
+  void repeatsTheFirstRequest() {
+    assertEquals(
+        "127.0.0.3:1 over any",
+        Election.builder().replicas("kubernetes:slow:1").start().toString());
+  }
+
+  @Test
   @DisplayName("names the artifact that is missing")
   void namesMissingArtifact() {
     restoreLoader();
