@@ -41,9 +41,13 @@ final class Cluster {
   private final NameService names;
 
   Cluster(RunContext run) {
+    this(run, () -> newClock(run));
+  }
+
+  Cluster(RunContext run, Supplier<NodeClock> newClock) {
     this.run = run;
     int size = run.plan().hosts();
-    List<NodeClock> clocks = Stream.generate(() -> newClock(run)).limit(size).toList();
+    List<NodeClock> clocks = Stream.generate(newClock).limit(size).toList();
     // One more host, for the impostor.
     network = new Network(run, size + 1);
     names = new NameService(run);
@@ -72,6 +76,10 @@ final class Cluster {
 
   List<Host> hosts() {
     return hosts;
+  }
+
+  List<GroupRecord> groups() {
+    return groups;
   }
 
   Network network() {

@@ -113,7 +113,7 @@ final class Host {
     run.timeline().after(run.dice().millis(0, 200), this::startProcess);
   }
 
-  /** Makes it one of these founders, and leaves {@link #startProcess} to the caller. */
+  /** Makes this host one of these founders, and leaves {@link #startProcess} to the caller. */
   void prepare(List<Member> givenFounders, BiConsumer<String, ElectionEvent> givenListener) {
     founders = givenFounders;
     self = givenFounders.get(number);

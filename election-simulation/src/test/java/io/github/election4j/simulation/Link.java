@@ -31,7 +31,7 @@ final class Link {
         run.dice().between(MIN_BASE_NANOS, run.dice().oneIn(4) ? 8 * MILLISECOND : MILLISECOND);
   }
 
-  /** Gives it the delay of a loopback interface. */
+  /** Gives this link the delay of a loopback interface. */
   void makeLocal() {
     baseNanos = MIN_BASE_NANOS;
   }

@@ -30,12 +30,22 @@ final class Network implements SimulatedTcp.Conditions {
   private final RunContext run;
   private final List<List<Link>> links = new ArrayList<>();
   private final SimulatedTcp tcp = new SimulatedTcp(this);
+  private int minWindow;
 
   Network(RunContext run, int hosts) {
     this.run = run;
     for (int from = 0; from < hosts; from++) {
       links.add(Stream.generate(() -> new Link(run)).limit(hosts).toList());
     }
+  }
+
+  /**
+   * Gives new connections at least the smallest window of a real kernel. A smaller one and a
+   * lasting round trip of 300 ms carry 1 kB a second, which is less than the heartbeats of one
+   * election.
+   */
+  void useRealWindows() {
+    minWindow = WINDOWS.get(1);
   }
 
   /** The name of a host in reports, which is also the id of its first member. */
@@ -77,7 +87,7 @@ final class Network implements SimulatedTcp.Conditions {
 
   @Override
   public int nextWindow() {
-    return run.dice().oneOf(WINDOWS);
+    return Math.max(run.dice().oneOf(WINDOWS), minWindow);
   }
 
   @Override

@@ -35,6 +35,7 @@ class SlowHostsTest {
     Dice dice = new Dice(seed);
     RunContext run = RunContext.of(Plan.calm(2), dice);
     Cluster cluster = new Cluster(run);
+    cluster.network().useRealWindows();
     cluster.boot();
     run.timeline().runUntil(5 * SECOND);
     Host slow = dice.oneOf(cluster.hosts());

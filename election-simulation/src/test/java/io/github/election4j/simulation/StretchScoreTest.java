@@ -5,6 +5,7 @@
 package io.github.election4j.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class StretchScoreTest {
       """;
 
   @Test
-  @DisplayName("is that of the golden file")
+  @DisplayName("is that of the golden file, and a crash costs at most twice the floor")
   void matchesTheGoldenFile() throws IOException {
     List<DelayTrace> traces = new ArrayList<>();
     try (Stream<Path> files = Files.list(FOLDER.resolve("traces"))) {
@@ -61,6 +62,9 @@ class StretchScoreTest {
   private static String row(DelayTrace trace) {
     StretchScore ours = StretchScore.ofStretching(trace, SEED);
     StretchScore.Floor floor = StretchScore.floor(trace, SEED);
+    assertTrue(
+        ours.crashMillis() <= 2 * floor.score().crashMillis(),
+        () -> "%s: %s, %s".formatted(trace.name(), ours, floor));
     return Stream.of(
             trace.name(),
             ours.lost(),

@@ -13,8 +13,6 @@ import io.github.election4j.core.simulation.NodeClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Three hosts that suffer the delays of a {@link DelayTrace} and no others: their clocks are exact,
@@ -46,15 +44,11 @@ final class TraceReplay {
   TraceReplay(DelayTrace trace, Plan plan, long seed) {
     this.trace = trace;
     run = RunContext.of(plan, new Dice(seed));
-    List<NodeClock> clocks =
-        Stream.generate(() -> new NodeClock(0, NodeClock.TRUE_RATE)).limit(HOSTS).toList();
-    Network network = new Network(run, HOSTS);
-    NameService names = new NameService(run);
-    groups = plan.elections().stream().map(each -> GroupRecord.of(run, each, clocks)).toList();
-    hosts =
-        IntStream.range(0, HOSTS)
-            .mapToObj(i -> new Host(run, network, names, i, clocks.get(i), groups))
-            .toList();
+    Cluster cluster = new Cluster(run, () -> new NodeClock(0, NodeClock.TRUE_RATE));
+    groups = cluster.groups();
+    hosts = cluster.hosts();
+    Network network = cluster.network();
+    network.useRealWindows();
     List<Member> founders = hosts.stream().map(host -> host.self().withPriority(1)).toList();
     for (Host host : hosts) {
       network.linksOf(host.number()).forEach(Link::makeLocal);

@@ -4,12 +4,9 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.ElectionMachine;
-import io.github.election4j.core.machine.InheritedPromise;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.StretchRule;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import java.util.Optional;
@@ -17,64 +14,66 @@ import java.util.Optional;
 /**
  * What a member learns about delays from the leader that it follows: the promise that this leader
  * asks for, and a pause that has cost it the leadership (design, section 7, Stretching). Confined
- * to the executor, except for {@link #inheritedNanos}.
+ * to the executor, except for {@link #promiseNanos}.
  */
 final class FollowedLeader {
 
-  private final ElectionMachine machine;
-  private final MachineSettings settings;
-  private final long toleratedNanos;
+  private static final long NO_TERM = -1;
 
-  private volatile InheritedPromise inherited;
+  private final ElectionMachine machine;
+  private final long keepNanos;
 
   /** The leader that this member follows, or that has fallen silent and has not answered since. */
   private Optional<Sender> leader = Optional.empty();
 
-  private long givenUpNanos;
+  private volatile long followedTerm = NO_TERM;
+  private volatile long askedNanos;
+  private volatile long givenUpNanos;
 
-  FollowedLeader(ElectionMachine machine, DelayTracker delays) {
+  /** {@code keepNanos} is for how long the promise of a former leader counts. */
+  FollowedLeader(ElectionMachine machine, long keepNanos) {
     this.machine = machine;
-    settings = machine.settings();
-    toleratedNanos = new StretchRule(settings).toleratedNanos(settings.promiseNanos());
-    inherited = InheritedPromise.initial(delays.inheritanceNanos(), settings, delays.warmNanos());
+    this.keepNanos = keepNanos;
   }
 
   void onStep(Input input, long nowNanos) {
-    long term = machine.followsLeader() ? machine.term() : InheritedPromise.NO_TERM;
+    long term = machine.followsLeader() ? machine.term() : NO_TERM;
     if (input instanceof Input.RequestReceived received
         && received.request() instanceof PeerRequest.Heartbeat heartbeat
         && heartbeat.header().term() == term) {
       leader = Optional.of(heartbeat.header().sender());
-    } else if (term != inherited.followedTerm()) {
+    } else if (term != followedTerm) {
       givenUpNanos = nowNanos;
       // A leader that was followed until another term began has not fallen silent.
-      leader = leader.filter(former -> machine.term() == inherited.followedTerm());
+      leader = leader.filter(former -> machine.term() == followedTerm);
     }
-    inherited = inherited.after(term, machine.promiseInForceNanos(), settings, nowNanos);
+    if (term != NO_TERM) {
+      askedNanos = machine.promiseInForceNanos();
+    }
+    followedTerm = term;
   }
 
-  long inheritedNanos(long nowNanos) {
-    return inherited.nanos(nowNanos);
+  /** The promise that the leader asks for, or that the last one did until recently; or else 0. */
+  long promiseNanos(long nowNanos) {
+    return followedTerm != NO_TERM || nowNanos - givenUpNanos < keepNanos ? askedNanos : 0;
   }
 
   /**
-   * A leader that fell silent and answers again from the same process was only paused. Its
-   * successor learns of the pause here, and would otherwise lose its own leadership to the next
-   * one. A leader that has stepped down by itself answers at once, and no lease outlasts a pause
-   * above the ceiling.
+   * A leader that fell silent and answers again from the same process was only delayed, for the
+   * election timeout and the time since. Its successor learns of that here, and would otherwise
+   * lose its own leadership to the next delay.
    */
   Optional<Delay> onReply(Sender sender, long nowNanos) {
     if (machine.followsLeader()
         || leader.filter(former -> former.id().equals(sender.id())).isEmpty()) {
       return Optional.empty();
     }
-    long unansweredNanos = nowNanos - givenUpNanos;
-    long silentNanos = unansweredNanos + settings.timing().minElectionNanos();
-    boolean wasPaused =
-        leader.get().incarnation() == sender.incarnation()
-            && unansweredNanos > toleratedNanos
-            && silentNanos <= settings.maxPromiseNanos();
+    boolean sameProcess = leader.get().incarnation() == sender.incarnation();
     leader = Optional.empty();
-    return wasPaused ? Optional.of(new Delay(Delay.Kind.LEADER, silentNanos)) : Optional.empty();
+    MachineSettings settings = machine.settings();
+    long timeoutNanos = settings.stretched(settings.timing().minElectionNanos(), askedNanos);
+    return sameProcess
+        ? Optional.of(new Delay(Delay.Kind.LEADER, timeoutNanos + nowNanos - givenUpNanos))
+        : Optional.empty();
   }
 }

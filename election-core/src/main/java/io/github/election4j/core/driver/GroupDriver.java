@@ -550,7 +550,7 @@ public final class GroupDriver {
             (tookNanos, failure) -> {
               if (failure == null) {
                 context.listener().onWriteEnded(true, tookNanos);
-                stretcher.onWritten(record.ballot().term(), tookNanos, platform.nanoTime());
+
                 executor.execute(this::onDurable);
               } else {
                 context.listener().onWriteEnded(false, platform.nanoTime() - sinceNanos);
@@ -680,7 +680,7 @@ public final class GroupDriver {
     NodeView last = view.current();
     announce(new ElectionEvent.Stopped(last.term(), last.cluster().failure()));
     timer.cancel();
-    stretcher.onEnded(platform.nanoTime());
+    stretcher.onEnded();
     ended.complete(null);
     requests.refuseAll();
     replies.end();

@@ -7,7 +7,6 @@ package io.github.election4j.core.driver;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Cause;
-import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;

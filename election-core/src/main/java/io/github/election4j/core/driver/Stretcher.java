@@ -5,14 +5,11 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionSettings.Timing;
-import io.github.election4j.Role;
-import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.LeaseRenewal;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.machine.StretchRule;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Verdict;
@@ -28,6 +25,9 @@ import java.util.Optional;
  * <p>Confined to the executor, except where it says otherwise.
  */
 final class Stretcher {
+
+  /** A JVM that starts beside 100 elections delays them by about a second. */
+  private static final int BUSY_FACTOR = 5;
 
   private final DelayTracker delays;
   private final ElectionMachine machine;
@@ -45,7 +45,7 @@ final class Stretcher {
   private volatile long wantedNanos;
 
   private volatile long measuredNanos;
-  private volatile long writtenTerm;
+
   private boolean running;
   private volatile TimesInForce inForce;
 
@@ -67,7 +67,7 @@ final class Stretcher {
     renewal = machine.leaseRenewal();
     wantedNanos = settings.promiseNanos();
     measuredNanos = settings.promiseNanos();
-    leader = new FollowedLeader(machine, delays);
+    leader = new FollowedLeader(machine, delays.briefNanos());
     ceiling = timesOf(settings.maxPromiseNanos()).timing();
     inForce = new TimesInForce(settings.promiseNanos(), configured);
   }
@@ -76,9 +76,18 @@ final class Stretcher {
 
   /** For any thread. */
   void onDelay(Delay.Kind kind, long nanos, long nowNanos) {
-    Delay delay = new Delay(kind, nanos);
-    if (rule.isNearMiss(delay.nanos())) {
-      delays.onMeasured(delay, nowNanos);
+    onDelay(new Delay(kind, nanos), nowNanos);
+  }
+
+  /**
+   * A pause that not even the ceiling tolerates is no reason for a longer lease, which would only
+   * slow down the next failover. A quorum that is so slow is one, because elections need the
+   * timeouts of the ceiling.
+   */
+  private void onDelay(Delay delay, long nowNanos) {
+    boolean isPause = delay.kind() == Delay.Kind.TIMER || delay.kind() == Delay.Kind.LEADER;
+    if (rule.isNearMiss(delay.nanos()) && !(isPause && rule.isBeyondCeiling(delay.nanos()))) {
+      delays.onDelay(delay, nowNanos);
     }
   }
 
@@ -104,17 +113,6 @@ final class Stretcher {
     return current.lease().held() && delay < nowNanos - current.lease().fromNanos() ? delay : 0;
   }
 
-  /**
-   * Counts the first write of each term. If all writes counted, the write after a shrink would
-   * stretch the times again. For any thread, one at a time.
-   */
-  void onWritten(long term, long tookNanos, long nowNanos) {
-    if (term != writtenTerm) {
-      writtenTerm = term;
-      onDelay(Delay.Kind.WRITE, tookNanos, nowNanos);
-    }
-  }
-
   /** Takes the reply or failure of any call, before the machine gets it. */
   void onCallEnded(Input result, Duration timeout, long tookNanos, long nowNanos) {
     if (result instanceof Input.ReplyReceived received) {
@@ -124,7 +122,7 @@ final class Stretcher {
       }
       leader
           .onReply(received.reply().header().sender(), nowNanos)
-          .ifPresent(pause -> delays.onMeasured(pause, nowNanos));
+          .ifPresent(pause -> onDelay(pause, nowNanos));
     }
     // Without a leader, a late result of a candidacy shows that no quorum has been quicker. A
     // pre-vote that times out shows nothing, because its peer may be down.
@@ -144,33 +142,33 @@ final class Stretcher {
     }
   }
 
-  /**
-   * Called while the view still shows the lease. This counts during the warm-up too, because it has
-   * cost a leadership.
-   */
+  /** Called while the view still shows the lease. */
   void onLeaseExpired(long nowNanos) {
-    long least = rule.toleratedNanos(settings.promiseNanos());
-    delays.remember(
-        new Delay(Delay.Kind.EXPIRY, Math.max(least, quorumDelayNanos(nowNanos))), nowNanos);
+    long least = settings.toleratedNanos(settings.promiseNanos());
+    onDelay(Delay.Kind.EXPIRY, Math.max(least, quorumDelayNanos(nowNanos)), nowNanos);
   }
 
   void onStarted(long nowNanos) {
     running = true;
-    delays.onElectionStarted(nowNanos);
+    delays.onElectionStarted();
+    onBusy(nowNanos);
   }
 
   /**
-   * A process closes, dies or returns, which gives work to all elections that it shares with this
-   * one. For any thread.
+   * A process starts, closes, dies or returns, which gives work to all elections that it shares
+   * with this one. A few elections need no longer lease for that. For any thread.
    */
   void onBusy(long nowNanos) {
-    delays.onBusy(nowNanos);
+    long expectedNanos = delays.expected().nanos();
+    if (rule.isNearMiss(expectedNanos)) {
+      onDelay(Delay.Kind.ELECTIONS, BUSY_FACTOR * expectedNanos, nowNanos);
+    }
   }
 
-  void onEnded(long nowNanos) {
+  void onEnded() {
     if (running) {
       running = false;
-      delays.onElectionEnded(nowNanos);
+      delays.onElectionEnded();
     }
   }
 
@@ -179,7 +177,7 @@ final class Stretcher {
   /** Whether {@link #nextInput} has one. For any thread. */
   boolean isOutdated(long nowNanos) {
     long measured = rule.promiseFor(delays.longest(nowNanos).nanos());
-    return measured != measuredNanos || Math.max(measured, inheritedNanos(nowNanos)) != wantedNanos;
+    return measured != measuredNanos || wantedNanos(measured, nowNanos) != wantedNanos;
   }
 
   /** The input for the machine, if the delays call for another promise than it knows. */
@@ -191,7 +189,7 @@ final class Stretcher {
     if (measured != before && delays.isFirstToReport(settings, measured)) {
       listener.onStretched(timesOf(before), timesOf(measured), longest);
     }
-    long wanted = Math.max(measured, inheritedNanos(nowNanos));
+    long wanted = wantedNanos(measured, nowNanos);
     if (wanted == wantedNanos) {
       return Optional.empty();
     }
@@ -199,10 +197,14 @@ final class Stretcher {
     return Optional.of(new Input.PromiseWanted(wanted));
   }
 
-  /** A leader must not grow to an inherited promise: its followers would take that as measured. */
-  private long inheritedNanos(long nowNanos) {
-    long nanos = leader.inheritedNanos(nowNanos);
-    return view.current().role() == Role.LEADER ? Math.min(nanos, inForce.promiseNanos()) : nanos;
+  /**
+   * A process that still loads classes asks for at least twice the configured promise, because the
+   * lease of its votes would otherwise expire before its first heartbeat is answered.
+   */
+  private long wantedNanos(long measured, long nowNanos) {
+    long own = Math.max(measured, delays.isWarmingUp(nowNanos) ? 2 * settings.promiseNanos() : 0);
+    long inherited = rule.inheritedFrom(leader.promiseNanos(nowNanos));
+    return Math.min(Math.max(own, inherited), settings.maxPromiseNanos());
   }
 
   /** Reads the machine after a step, before the effects of that step are executed. */
@@ -225,7 +227,7 @@ final class Stretcher {
   }
 
   boolean isTooSlowToRepeat(Peer peer) {
-    return rule.isDistant(peer.roundTripNanos(), inForce.promiseNanos());
+    return settings.isDistant(peer.roundTripNanos(), inForce.promiseNanos());
   }
 
   /** For any thread. */

@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Clock;
 import java.util.Optional;

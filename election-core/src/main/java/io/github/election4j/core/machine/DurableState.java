@@ -166,10 +166,13 @@ final class DurableState {
     }
   }
 
-  void raiseLongestPromise(long promiseNanos) {
+  /**
+   * Stores {@code storedNanos}, which is no shorter, unless the stored length covers the promise.
+   */
+  void raiseLongestPromise(long promiseNanos, long storedNanos) {
     latestPromiseNanos = promiseNanos;
     if (promiseNanos > longestPromiseNanos) {
-      longestPromiseNanos = promiseNanos;
+      longestPromiseNanos = storedNanos;
       dirty = true;
     }
   }

@@ -31,13 +31,11 @@ final class HandOver {
   private final RaftState state;
   private final StepDown stepDown;
   private final LeaderDuties duties;
-  private final StretchRule stretch;
 
   HandOver(RaftState state, StepDown stepDown, LeaderDuties duties) {
     this.duties = duties;
     this.state = state;
     this.stepDown = stepDown;
-    stretch = new StretchRule(state.settings);
   }
 
   void onResignRequested(Optional<String> wanted, long nowNanos) {
@@ -271,7 +269,7 @@ final class HandOver {
    */
   private void stretchIfSlow(Ack successor) {
     MachineSettings settings = state.settings;
-    if (successor.distanceNanos() <= stretch.toleratedNanos(settings.promiseNanos())) {
+    if (successor.distanceNanos() <= settings.toleratedNanos(settings.promiseNanos())) {
       return;
     }
     RequestHeader header = state.header(state.nextRound());
@@ -339,7 +337,7 @@ final class HandOver {
                 // A distant member gets plain heartbeats, so its round is the newest.
                 .thenComparing(
                     member ->
-                        !stretch.isDistant(
+                        !state.settings.isDistant(
                             lastAck(leading, member.id()).distanceNanos(),
                             state.settings.promiseNanos()))
                 .thenComparingLong(member -> lastAck(leading, member.id()).round().number())

@@ -85,8 +85,8 @@ public sealed interface Input {
   record RepetitionEnded() implements Input {}
 
   /**
-   * The delays of this process call for promises of this length, in this and later leaderships. See
-   * {@link StretchRule}. Any length is safe.
+   * The delays of this process call for promises of this length, in this and later leaderships. Any
+   * length is safe.
    */
   record PromiseWanted(long promiseNanos) implements Input {}
 

@@ -96,6 +96,43 @@ public record MachineSettings(
     return Lease.lengthNanos(ofPromiseNanos, maxClockDrift);
   }
 
+  /** How late a round may be confirmed before the lease from the round before ends. */
+  public long toleratedNanos(long ofPromiseNanos) {
+    return leaseNanos(ofPromiseNanos) - heartbeatNanosFor(ofPromiseNanos);
+  }
+
+  /**
+   * Whether a peer is too distant for repeated heartbeats. If it refuses the first beat, three
+   * round trips lie between two confirmations: those of a plain heartbeat, of the beat, and of the
+   * next plain one.
+   */
+  public boolean isDistant(long roundTripNanos, long ofPromiseNanos) {
+    return 3 * roundTripNanos > toleratedNanos(ofPromiseNanos);
+  }
+
+  /**
+   * What to ask of a peer that has refused a promise: the configured one, doubled as often as it
+   * stays shorter. The limit of a member with these times, fixed, is one of those lengths.
+   */
+  long shorterThan(long refusedNanos) {
+    long promise = promiseNanos;
+    while (2 * promise < refusedNanos) {
+      promise *= 2;
+    }
+    return promise;
+  }
+
+  /**
+   * The length that a member writes to its disk for a promise: the configured one, doubled until it
+   * covers the promise, within the ceiling. A promise that grows in small steps would otherwise
+   * wait for an fsync at each. Safety: never shorter than the promise.
+   */
+  long storedNanos(long ofPromiseNanos) {
+    return ofPromiseNanos <= promiseNanos
+        ? ofPromiseNanos
+        : Math.max(ofPromiseNanos, clamp(2 * shorterThan(ofPromiseNanos)));
+  }
+
   /** The nearest length between the configured promise and the ceiling. */
   long clamp(long wantedNanos) {
     return Math.clamp(wantedNanos, promiseNanos, maxPromiseNanos);
@@ -107,19 +144,13 @@ public record MachineSettings(
   }
 
   /**
-   * The heartbeat interval for a peer that has granted a promise. It stays as configured up to the
-   * longest promise that a member with these times, fixed, would grant: such a member would
-   * otherwise time out between two heartbeats.
+   * The heartbeat interval for a peer that has granted a promise. Only the part of the promise that
+   * a member with these times, fixed, would refuse lengthens it: such a member would otherwise time
+   * out between two heartbeats.
    */
   public long heartbeatNanosFor(long grantedNanos) {
-    return isLongPromise(grantedNanos)
-        ? Math.max(timing.heartbeatNanos, grantedNanos / HEARTBEATS_PER_LONG_PROMISE)
-        : timing.heartbeatNanos;
-  }
-
-  /** Whether a member with these times, fixed, would refuse a promise. */
-  boolean isLongPromise(long nanos) {
-    return nanos > 2 * timing.maxElectionNanos;
+    long aboveFixedNanos = grantedNanos - 2 * timing.maxElectionNanos;
+    return Math.max(timing.heartbeatNanos, aboveFixedNanos / HEARTBEATS_PER_LONG_PROMISE);
   }
 
   /** The times at the ceiling, which any member with these settings may be using. */

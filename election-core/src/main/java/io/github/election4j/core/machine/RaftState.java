@@ -354,7 +354,7 @@ final class RaftState {
       promise = member.voter() ? promiseLimit(member.id(), promise) : promise;
     }
     if (promise > settings.promiseNanos()) {
-      durable.raiseLongestPromise(promise);
+      durable.raiseLongestPromise(promise, settings.storedNanos(promise));
     }
     return promise;
   }
@@ -399,7 +399,7 @@ final class RaftState {
   }
 
   void onPromiseRefused(String peer, long promiseNanos) {
-    long shorter = new StretchRule(settings).shorterThan(promiseNanos);
+    long shorter = settings.shorterThan(promiseNanos);
     promiseLimits = promiseLimits.with(peer, incarnations, shorter, this::isCalled);
   }
 
@@ -491,7 +491,7 @@ final class RaftState {
 
   void promise(long term, String holder, long nowNanos, long promiseNanos) {
     promises = promises.with(term, holder, nowNanos, promiseNanos);
-    durable.raiseLongestPromise(promiseNanos);
+    durable.raiseLongestPromise(promiseNanos, settings.storedNanos(promiseNanos));
     forgetLongPromises(nowNanos);
   }
 
@@ -502,7 +502,8 @@ final class RaftState {
   void forgetLongPromises(long nowNanos) {
     if (durable.longestPromiseNanos() > settings.promiseNanos()) {
       durable.lowerLongestPromise(
-          Math.max(promises.longestOwedNanos(nowNanos), settings.promiseNanos()));
+          settings.storedNanos(
+              Math.max(promises.longestOwedNanos(nowNanos), settings.promiseNanos())));
     }
   }
 

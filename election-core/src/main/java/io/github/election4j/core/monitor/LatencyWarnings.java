@@ -7,7 +7,6 @@ package io.github.election4j.core.monitor;
 import io.github.election4j.ElectionCounters.Writes;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.StretchRule;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -74,7 +73,7 @@ final class LatencyWarnings {
     long longest = settings.maxPromiseNanos();
     isFixed = longest == settings.promiseNanos();
     ceilingNanos = settings.stretched(settings.timing().minElectionNanos(), longest);
-    toleratedNanos = new StretchRule(settings).toleratedNanos(longest);
+    toleratedNanos = settings.toleratedNanos(longest);
   }
 
   void onTimerLate(long nanos) {

@@ -8,12 +8,12 @@ import io.github.election4j.ElectionEvent;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
+import io.github.election4j.core.driver.Delay;
 import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.BootstrapOptions;
 import io.github.election4j.core.machine.Configurations;
-import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.NodeView.OtherFounders;
 import io.github.election4j.spi.ElectionPlan;
@@ -330,13 +330,13 @@ public final class OperatorMessages {
   }
 
   private static String describe(Delay delay) {
-    long millis = TimeUnit.NANOSECONDS.toMillis(delay.measuredNanos());
+    long millis = TimeUnit.NANOSECONDS.toMillis(delay.nanos());
     return switch (delay.kind()) {
       case TIMER -> "a timer woke up %d ms late".formatted(millis);
       case QUORUM -> "a quorum replied %d ms late".formatted(millis);
       case EXPIRY -> "a lease expired after a delay of more than %d ms".formatted(millis);
       case LEADER -> "the previous leader was silent for %d ms, and was alive".formatted(millis);
-      case WRITE -> "an fsync took %d ms".formatted(millis);
+
       case ELECTIONS -> "this process runs many elections";
       case NONE -> "no delay was measured";
     };

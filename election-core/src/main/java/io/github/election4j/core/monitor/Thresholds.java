@@ -6,7 +6,6 @@ package io.github.election4j.core.monitor;
 
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.StretchRule;
 
 /**
  * The monitor's thresholds, which follow the times in force. With the configured times a healthy
@@ -25,12 +24,12 @@ final class Thresholds {
 
   private final long configuredSilenceNanos;
   private final MachineSettings settings;
-  private final StretchRule rule;
+
   private volatile TimesInForce inForce;
 
   Thresholds(MachineSettings settings, TimesInForce configured) {
     this.settings = settings;
-    rule = new StretchRule(settings);
+
     inForce = configured;
     configuredSilenceNanos =
         LONG_SILENCE_TIMEOUTS * configured.timing().maxElectionTimeout().toNanos();
@@ -53,12 +52,12 @@ final class Thresholds {
 
   /** How late a reply may be before the lease from the heartbeat before ends. */
   long toleratedNanos() {
-    return rule.toleratedNanos(inForce.promiseNanos());
+    return settings.toleratedNanos(inForce.promiseNanos());
   }
 
   /** The same for the configured times, which is the least that {@link #toleratedNanos} returns. */
   long leastToleratedNanos() {
-    return rule.toleratedNanos(settings.promiseNanos());
+    return settings.toleratedNanos(settings.promiseNanos());
   }
 
   boolean isAboveCeiling(long promiseNanos) {

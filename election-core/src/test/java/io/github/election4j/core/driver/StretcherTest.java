@@ -34,7 +34,7 @@ class StretcherTest {
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(Timing.WIDE.minElectionTimeout());
     cluster = VirtualCluster.of(all, options);
     cluster.startAll();
-    // Outlasts the busy period of DelayTracker, which stretches the lease after a start.
+    // Outlasts the warm-up, in which the lease is longer.
     pass(Duration.ofSeconds(20));
     leader = cluster.active().getFirst();
     followers = cluster.members().stream().filter(each -> each != leader).toList();
@@ -103,7 +103,7 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("stretch when the first fsync of its term was slow")
+  @DisplayName("stretch when the votes wait for slow disks")
   void slowFsync() {
     followers.forEach(follower -> follower.fsync = Duration.ofMillis(250));
 
@@ -119,7 +119,7 @@ class StretcherTest {
   @DisplayName("stretch for many elections when a peer dies, before it can return")
   void peerDies() {
     for (int election = 1; election < 100; election++) {
-      leader.environment.delays().onElectionStarted(cluster.nowNanos());
+      leader.environment.delays().onElectionStarted();
     }
     pass(Duration.ofSeconds(70));
     long atRest = leader.driver.times().promiseNanos();

@@ -206,7 +206,7 @@ class StretchTest {
     a.acknowledge("c");
     a.acknowledge("c");
     assertEquals(HEARTBEAT, untilNextRound(a));
-    assertEquals(CEILING / 5, untilNextRound(a));
+    assertEquals((CEILING - 2 * MachineDriver.MAX_ELECTION) / 5, untilNextRound(a));
   }
 
   @Test
@@ -216,7 +216,7 @@ class StretchTest {
     want(a, CEILING);
     a.elect("b");
 
-    assertEquals(CEILING / 5, untilNextRound(a));
+    assertEquals((CEILING - 2 * MachineDriver.MAX_ELECTION) / 5, untilNextRound(a));
     assertEquals(
         (500 + CEILING + MachineDriver.MIN_ELECTION) * MachineDriver.MILLISECOND,
         a.machine().settings().bootstrapWaitNanos());

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.ElectionCounters.Writes;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.MachineSettings;
-import io.github.election4j.core.machine.StretchRule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,12 +109,12 @@ class LatencyWarningsTest {
     LatencyWarnings latency = started(FIXED.stretchingUpTo(millis(2_000)));
     latency.onTimerLate(millis(1_600));
     now += LatencyWarnings.START_NANOS + 1;
-    assertEquals(Optional.empty(), warned(() -> latency.onTimerLate(millis(1_236))));
+    assertEquals(Optional.empty(), warned(() -> latency.onTimerLate(millis(1_356))));
     assertEquals(Optional.empty(), warned(() -> latency.onWriteEnded(millis(2_000))));
     String warning = warned(() -> latency.onTimerLate(millis(1_600))).orElseThrow();
-    assertTrue(warning.contains("A delay above 1236 ms"), warning);
+    assertTrue(warning.contains("A delay above 1356 ms"), warning);
     assertTrue(
-        warning.endsWith("or set stretchUpTo (--stretch-up-to) to 6 s on all members."), warning);
+        warning.endsWith("or set stretchUpTo (--stretch-up-to) to 5 s on all members."), warning);
   }
 
   @Test
@@ -127,9 +126,7 @@ class LatencyWarningsTest {
       fresh.onTimerLate(late);
       now += LatencyWarnings.START_NANOS + 1;
       MachineSettings advice = advised(FIXED, warned(() -> fresh.onTimerLate(late)).orElseThrow());
-      assertTrue(
-          new StretchRule(advice).toleratedNanos(advice.maxPromiseNanos()) >= 2 * late,
-          advice::toString);
+      assertTrue(advice.toleratedNanos(advice.maxPromiseNanos()) >= 2 * late, advice::toString);
     }
   }
 

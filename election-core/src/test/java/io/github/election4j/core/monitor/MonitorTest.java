@@ -17,16 +17,15 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.Counter;
+import io.github.election4j.core.driver.Delay;
 import io.github.election4j.core.driver.PeerListener;
 import io.github.election4j.core.driver.PublishedView;
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Configurations;
-import io.github.election4j.core.machine.Delay;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.machine.StretchRule;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
@@ -64,7 +63,7 @@ class MonitorTest {
               Duration.ofMillis(1_200),
               Duration.ofMillis(600)));
   private static final Duration TOLERATED =
-      Duration.ofNanos(new StretchRule(SETTINGS).toleratedNanos(SETTINGS.promiseNanos()));
+      Duration.ofNanos(SETTINGS.toleratedNanos(SETTINGS.promiseNanos()));
   private static final long TOLERATED_NANOS = TOLERATED.toNanos();
   private static final Sender SENDER = new Sender("b", 1, 77);
   private static final Heartbeat HEARTBEAT =
@@ -246,7 +245,7 @@ class MonitorTest {
             Delay.Kind.TIMER, "a timer woke up 85 ms late",
             Delay.Kind.QUORUM, "a quorum replied 85 ms late",
             Delay.Kind.EXPIRY, "a lease expired after a delay of more than 85 ms",
-            Delay.Kind.WRITE, "an fsync took 85 ms",
+            Delay.Kind.LEADER, "the previous leader was silent for 85 ms, and was alive",
             Delay.Kind.ELECTIONS, "this process runs many elections")
         .forEach(
             (kind, reason) ->

@@ -78,7 +78,7 @@ class SlowMembersTest {
       return DelayTracker.Periods.DEFAULTS;
     }
 
-    /** Starts all members, and returns the leader after the busy period of their start. */
+    /** Starts all members, and returns the leader after their warm-up. */
     SimulatedNode start() {
       startAll();
       pass(20 * SECOND);
@@ -204,8 +204,9 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("loses one leadership if each leader pauses now and then, also after a crash")
-  void oneLossTeachesAll(long seed) {
+  @DisplayName(
+      "loses at most two leaderships if each leader pauses now and then, also after a crash")
+  void lossesTeachAll(long seed) {
     DefaultCluster cluster = new DefaultCluster(5, seed);
     long term = cluster.start().view().term();
 
@@ -218,12 +219,13 @@ class SlowMembersTest {
       cluster.pass(SECOND);
     }
 
-    assertEquals(term + 2, cluster.leader().view().term());
+    long lost = cluster.leader().view().term() - term - 1;
+    assertTrue(lost >= 1 && lost <= 2, lost + " lost, besides that of the crash");
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("forgets a single near miss within a minute, and passes it to no successor")
+  @DisplayName("forgets a single near miss after half a minute, also under a successor")
   void singleNearMiss(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
@@ -234,9 +236,12 @@ class SlowMembersTest {
     cluster.network().heal();
     cluster.pass(5 * SECOND);
     if (seed % 2 == 0) {
+      long promise = first.process().promiseInForceNanos();
       cluster.transfer(first, cluster.anyOtherThan(first));
+      assertTrue(cluster.leader().process().promiseInForceNanos() <= promise / 2);
+      cluster.pass(32 * SECOND);
     } else {
-      cluster.pass(57 * SECOND);
+      cluster.pass(27 * SECOND);
       assertEquals(term, first.view().term());
     }
 

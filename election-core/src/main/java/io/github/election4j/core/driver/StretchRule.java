@@ -1,0 +1,65 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.core.machine.MachineSettings;
+
+/**
+ * Chooses the length of the promise that fits a delay (design, section 7 rule 2, Near misses).
+ * Immutable and pure. Safety does not depend on the choice.
+ */
+final class StretchRule {
+
+  /**
+   * A promise grows by whole steps, 50 ms by default, because each change interrupts the repeated
+   * heartbeats.
+   */
+  private static final int STEPS_PER_PROMISE = 3;
+
+  /**
+   * A stretched lease tolerates so much more than the longest delay, because the next one may be
+   * longer. A margin in proportion to the delay scores worse: it is too small after the first short
+   * delays of a load, and larger than needed after its long ones.
+   */
+  private static final int MARGIN_STEPS = 4;
+
+  private final MachineSettings settings;
+  private final long stepNanos;
+  private final long normalDelayNanos;
+
+  StretchRule(MachineSettings settings) {
+    this.settings = settings;
+    stepNanos = Math.ceilDiv(settings.promiseNanos(), STEPS_PER_PROMISE);
+    normalDelayNanos = settings.toleratedNanos(settings.promiseNanos()) / 2;
+  }
+
+  /** Whether a delay takes more than half of what the configured lease tolerates. */
+  boolean isNearMiss(long delayNanos) {
+    return delayNanos > normalDelayNanos;
+  }
+
+  boolean isBeyondCeiling(long delayNanos) {
+    return delayNanos > settings.toleratedNanos(settings.maxPromiseNanos());
+  }
+
+  /** The shortest promise that tolerates a delay with the margin, or else the ceiling. */
+  long promiseFor(long delayNanos) {
+    long promise = settings.promiseNanos();
+    while (isNearMiss(delayNanos)
+        && promise < settings.maxPromiseNanos()
+        && settings.toleratedNanos(promise) < delayNanos + MARGIN_STEPS * stepNanos) {
+      promise = Math.min(promise + stepNanos, settings.maxPromiseNanos());
+    }
+    return promise;
+  }
+
+  /**
+   * The promise that a follower takes over from its leader. It is shorter by the margin, or a
+   * stretch would never end while leaders keep changing.
+   */
+  long inheritedFrom(long promiseNanos) {
+    return Math.max(settings.promiseNanos(), promiseNanos - MARGIN_STEPS * stepNanos);
+  }
+}

@@ -1,0 +1,32 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.ElectionSettings;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The lengths of promise that a member stores, and asks for after a refusal. */
+class PromiseLengthsTest {
+
+  private static final long MILLISECOND = MachineDriver.MILLISECOND;
+  private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
+  private static final MachineSettings SETTINGS = FIXED.stretchingUpTo(2_000 * MILLISECOND);
+
+  @ParameterizedTest(name = "after a refusal of {0} ms it tries {1} ms")
+  @CsvSource({"2000,1200", "1200,600", "601,600", "300,150", "151,150"})
+  void stepsDownOneLength(long refused, long next) {
+    assertEquals(next * MILLISECOND, SETTINGS.shorterThan(refused * MILLISECOND));
+  }
+
+  @ParameterizedTest(name = "for a promise of {0} ms it stores {1} ms")
+  @CsvSource({"100,100", "150,150", "151,300", "350,600", "600,600", "1250,2000", "3000,3000"})
+  void storesADoubledLength(long promise, long stored) {
+    assertEquals(stored * MILLISECOND, SETTINGS.storedNanos(promise * MILLISECOND));
+    assertEquals(promise * MILLISECOND, FIXED.storedNanos(promise * MILLISECOND));
+  }
+}
