@@ -21,19 +21,27 @@ def process(pid):
     with open(f'/proc/{pid}/status') as file:
         status = dict(line.split(':', 1) for line in file)
     return dict(cpu=(int(fields[11]) + int(fields[12])) / TICKS, resident=int(status['VmRSS'].split()[0]) / 1024,
-                threads=int(status['Threads']), switches=switches(pid))
+                threads=int(status['Threads']), switches=switches(pid), jit=jit(pid))
+
+
+def of_threads(pid, name):
+    """The text of that file, for each thread that is there now."""
+    for thread in os.listdir(f'/proc/{pid}/task'):
+        try:
+            with open(f'/proc/{pid}/task/{thread}/{name}') as file:
+                yield file.read()
+        except OSError:
+            pass  # it has ended meanwhile
 
 
 def switches(pid):
-    """Voluntary ones, of the threads that are there now."""
-    total = 0
-    for thread in os.listdir(f'/proc/{pid}/task'):
-        try:
-            with open(f'/proc/{pid}/task/{thread}/status') as file:
-                total += sum(int(line.split()[1]) for line in file if line.startswith('voluntary_ctxt'))
-        except OSError:
-            pass  # it has ended meanwhile
-    return total
+    """The voluntary context switches."""
+    return sum(int(line.split()[1]) for status in of_threads(pid, 'status') for line in status.splitlines() if line.startswith('voluntary_ctxt'))
+
+
+def jit(pid):
+    """The CPU seconds of the JVM's compiler threads."""
+    return sum(int(ticks) for stat in of_threads(pid, 'stat') if 'CompilerThre' in stat for ticks in stat.rsplit(')', 1)[1].split()[11:13]) / TICKS
 
 
 def loopback():

@@ -9,7 +9,7 @@ from cluster import Event, micros, millis
 LOSS_SECONDS = 60
 
 # Election4j ignores delays in the first three seconds of its elections; after that, this pause stretches its times to the ceiling.
-STARTING_SECONDS, PAUSE_SECONDS = 3.5, 0.5
+STARTING_SECONDS, PAUSE_SECONDS = 3.5, 1.25
 
 
 def repeated(once):
@@ -119,21 +119,28 @@ def idle(cluster, plan):
     leader = cluster.calm(0)
     for process in cluster.processes.values():
         process.say('poll off')  # at once: what the getters leave behind is no part of a member's size
-    time.sleep(7)
+    began, rows = time.monotonic(), []
+    for rest in plan.rests:
+        time.sleep(max(0, began + rest - time.monotonic()))
+        rows.append(dict(at_rest(cluster, plan.idle), leader=leader, after_seconds=rest))
+    return rows
+
+
+def at_rest(cluster, idle_seconds):
     pids = {name: process.child.pid for name, process in cluster.processes.items()}
     pids.update({f'zookeeper{number}': server.pid for number, server in enumerate(cluster.servers)})
     before, (bytes_before, packets_before), since = {name: machine.process(pid) for name, pid in pids.items()}, machine.loopback(), micros()
-    time.sleep(plan.idle)
+    time.sleep(idle_seconds)
     after, (bytes_after, packets_after), until = {name: machine.process(pid) for name, pid in pids.items()}, machine.loopback(), micros()
     seconds = (until - since) / 1e6
-    return [dict(
-        seconds=round(seconds, 1), leader=leader,
+    return dict(
+        seconds=round(seconds, 1),
         packets_a_second=round((packets_after - packets_before) / seconds, 1),
         bytes_a_second=round((bytes_after - bytes_before) / seconds),
         processes={name: dict(
             cpu_seconds=round(after[name]['cpu'] - before[name]['cpu'], 2), resident_mib=round(after[name]['resident']),
-            threads=after[name]['threads'],
-            switches_a_second=round((after[name]['switches'] - before[name]['switches']) / seconds)) for name in pids})]
+            jit_seconds=round(after[name]['jit'] - before[name]['jit'], 2), threads=after[name]['threads'],
+            switches_a_second=round((after[name]['switches'] - before[name]['switches']) / seconds)) for name in pids})
 
 
 PHASES = {'idle': idle, 'kill': repeated(kill), 'tenth': repeated(tenth), 'hang': repeated(hang), 'stop': repeated(stop), 'transfer': repeated(transfer)}

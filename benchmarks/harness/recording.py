@@ -1,5 +1,6 @@
 """Records the delays of real members as traces, which StretchScoreTest replays. DelayTrace describes the format."""
 
+import concurrent.futures
 import contextlib
 import os
 import signal
@@ -71,10 +72,10 @@ def scripted(*steps):
                 time.sleep(max(0, began + second - time.monotonic()))
                 step(cluster)
 
-        runner = threading.Thread(target=run, daemon=True)
-        runner.start()
-        yield {}
-        runner.join()
+        with concurrent.futures.ThreadPoolExecutor(1) as runner:
+            steps_done = runner.submit(run)
+            yield {}
+            steps_done.result()  # raises what a step has raised, so that no trace lacks a step
     return applied
 
 
@@ -119,7 +120,7 @@ def rollout_with_pauses(cluster, seed):
 
 
 class Trace:
-    """It is scored from `calm` seconds after the first election; with None from the first start."""
+    """A trace is scored from `calm` seconds after the first election; with None from the first start."""
 
     def __init__(self, about, seconds, condition, elections=1, calm=CALM_SECONDS):
         self.about, self.seconds, self.elections, self.calm = about, seconds, elections, calm

@@ -100,12 +100,13 @@ def idle(results):
             for name, process in sorted(row['processes'].items()):
                 of = ' (leader)' if name == row['leader'] else ' (ZooKeeper)' if name.startswith('z') else ''
                 whole = name == 'm0'
-                rows.append([CONTESTANTS[run['contestant']].title + of, f'{process["cpu_seconds"]:.2f}', str(process['resident_mib']),
+                rows.append([CONTESTANTS[run['contestant']].title + of, str(row['after_seconds']), f'{process["cpu_seconds"]:.2f}',
+                             f'{process["jit_seconds"]:.2f}', str(process['resident_mib']),
                              str(process['threads']), str(process['switches_a_second']),
                              number(row['packets_a_second']) if whole else '', f'{row["bytes_a_second"]:,}' if whole else ''])
     if not rows:
         return ''
-    heads = ['', 'CPU s', 'resident MiB', 'threads', 'switches/s', 'packets/s', 'bytes/s']
+    heads = ['', 'after s', 'CPU s', 'of the JIT', 'resident MiB', 'threads', 'switches/s', 'packets/s', 'bytes/s']
     return f'### {results["settings"]["idle_seconds"]} s without a loss\n\n' + table(heads, rows) + '\n'
 
 
@@ -117,7 +118,7 @@ def summary(results):
         took = [values(results, phase, name, key_of(phase)) for phase in phases]
         rest = [dict(process, cpu_seconds=process['cpu_seconds'] * 60 / row['seconds'])
                 for run in results['runs'] if (run['contestant'], run['phase']) == (name, 'idle')
-                for row in run['rows'] for process in row['processes'].values()]
+                for row in run['rows'][:1] for process in row['processes'].values()]
         parts = results['footprint'][name]
         rows.append([CONTESTANTS[name].title, *(f'{number(median(ms))} / {number(ms[-1])}' if ms else '' for ms in took),
                      number(sum(process['cpu_seconds'] for process in rest)) if rest else '',

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  */
 final class Election4jMember {
 
-  private static final String HOST = "127.0.0.1:";
+  static final String HOST = "127.0.0.1:";
 
   private Election4jMember() {}
 

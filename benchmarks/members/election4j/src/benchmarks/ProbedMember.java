@@ -27,8 +27,6 @@ import java.util.concurrent.CompletableFuture;
  */
 final class ProbedMember {
 
-  private static final String HOST = "127.0.0.1:";
-
   /** A process that returns takes its share of many elections back, which is work for all. */
   private static final Duration YIELD_AFTER = Duration.ofSeconds(3);
 
@@ -66,7 +64,8 @@ final class ProbedMember {
       throws IOException {
     List<io.github.election4j.Member> members = new ArrayList<>();
     for (int port : member.ports()) {
-      members.add(io.github.election4j.Member.of(member.nameOf(port), HOST + port));
+      members.add(
+          io.github.election4j.Member.of(member.nameOf(port), Election4jMember.HOST + port));
     }
     List<ElectionBuilder> builders = new ArrayList<>();
     int count = Integer.parseInt(member.option("elections", "1"));
