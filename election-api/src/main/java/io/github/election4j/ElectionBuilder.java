@@ -363,9 +363,10 @@ public final class ElectionBuilder {
    * Sets how far the timeouts may grow, or <em>stretch</em>, when this process observes delays.
    * When a process sees delays that come close to ending a lease, such as pauses of the garbage
    * collector, its members lengthen the lease, the election timeouts and the RPC timeout in
-   * proportion. They return to the configured times 30 s after a single such delay, and five
-   * minutes after one that has recurred. Longer times make a failover slower, and never affect
-   * safety. {@link Election#timing()} returns the times in effect.
+   * proportion. They return to the configured times 30 s after a single such delay, two minutes
+   * after one that has cost a leadership, and five after one that has recurred. Longer times make a
+   * failover slower, and never affect safety. {@link Election#timing()} returns the times in
+   * effect.
    *
    * <p>By default the times begin at {@link ElectionSettings.Timing#LOCAL} and stretch up to 2 s,
    * the timeout of {@link ElectionSettings.Timing#WIDE}. If you set a preset or any time, all times

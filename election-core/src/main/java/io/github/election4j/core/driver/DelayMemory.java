@@ -11,16 +11,19 @@ import java.util.List;
  * The delays that count for the length of a lease (design, section 7 rule 3, Shrinking). Each
  * counts until its deadline, and the longest that counts wins. Immutable and pure.
  *
- * <p>A delay counts for a tenth of {@code periodNanos}, so a single one, such as the start of
- * another JVM, soon stops slowing failovers. A delay has <em>recurred</em> if the process had one
- * as long before that tenth and within the period. Then it counts for the whole period. An estimate
- * never recurs.
+ * <table>
+ *   <caption>For how long a delay counts, with the default {@code periodNanos} of five minutes</caption>
+ *   <tr><td>30 s<td>a near miss, so the start of another JVM soon stops slowing failovers
+ *   <tr><td>2 min<td>a delay that has cost a leadership
+ *   <tr><td>5 min<td>a delay as far as it has <em>recurred</em>: one as long was measured between 30 s and five minutes earlier
+ * </table>
  *
  * @param entries the delays of the last period that may still count, or show a recurrence
  */
 record DelayMemory(long periodNanos, List<Entry> entries) {
 
   private static final int BRIEF_TIMES_PER_PERIOD = 10;
+  private static final int BRIEF_TIMES_AFTER_A_LOSS = 4;
 
   /**
    * Deadlines that are closer than this fraction of the period are equal, which bounds the list.
@@ -29,8 +32,11 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
 
   record Entry(Delay delay, long measuredNanos, long deadlineNanos) {
 
+    /** An estimate covers no measured delay, because it cannot show a recurrence in its place. */
     boolean covers(Delay other, long untilNanos) {
-      return delay.nanos() >= other.nanos() && deadlineNanos - untilNanos >= 0;
+      return (!isEstimate(delay) || isEstimate(other))
+          && delay.nanos() >= other.nanos()
+          && deadlineNanos - untilNanos >= 0;
     }
   }
 
@@ -38,16 +44,21 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
     return new DelayMemory(periodNanos, List.of());
   }
 
-  /** For how long a delay counts that has not recurred. */
+  /** For how long a single near miss counts. */
   long briefNanos() {
     return periodNanos / BRIEF_TIMES_PER_PERIOD;
   }
 
   /** The memory with one more delay; the same instance if that changes nothing. */
   DelayMemory with(Delay delay, long nowNanos) {
-    Entry brief = new Entry(delay, nowNanos, nowNanos + briefNanos());
+    long countsNanos =
+        switch (delay.kind()) {
+          case EXPIRY, LEADER -> BRIEF_TIMES_AFTER_A_LOSS * briefNanos();
+          case NONE, TIMER, QUORUM, ELECTIONS -> briefNanos();
+        };
+    Entry single = new Entry(delay, nowNanos, nowNanos + countsNanos);
     if (isEstimate(delay)) {
-      return with(brief);
+      return with(single);
     }
     Delay earlier = Delay.NONE;
     for (Entry entry : entries) {
@@ -56,7 +67,7 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
         earlier = earlier.longer(entry.delay());
       }
     }
-    return with(new Entry(delay.shorter(earlier), nowNanos, nowNanos + periodNanos)).with(brief);
+    return with(new Entry(delay.shorter(earlier), nowNanos, nowNanos + periodNanos)).with(single);
   }
 
   private static boolean isEstimate(Delay delay) {

@@ -90,7 +90,7 @@ public final class DelayTracker {
     return nowNanos - warmNanos < 0;
   }
 
-  /** For how long a delay counts that has not recurred. */
+  /** For how long a single near miss counts. */
   long briefNanos() {
     return requireNonNull(memory.get()).briefNanos();
   }

@@ -10,6 +10,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Sender;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What a member learns about delays from the leader that it follows: the promise that this leader
@@ -25,6 +26,9 @@ final class FollowedLeader {
 
   /** The leader that this member follows, or that has fallen silent and has not answered since. */
   private Optional<Sender> leader = Optional.empty();
+
+  /** When the first call to that leader began that has failed since it fell silent. */
+  private OptionalLong unansweredSinceNanos = OptionalLong.empty();
 
   private volatile long followedTerm = NO_TERM;
   private volatile long askedNanos;
@@ -44,6 +48,7 @@ final class FollowedLeader {
       leader = Optional.of(heartbeat.header().sender());
     } else if (term != followedTerm) {
       givenUpNanos = nowNanos;
+      unansweredSinceNanos = OptionalLong.empty();
       // A leader that was followed until another term began has not fallen silent.
       leader = leader.filter(former -> machine.term() == followedTerm);
     }
@@ -58,22 +63,40 @@ final class FollowedLeader {
     return followedTerm != NO_TERM || nowNanos - givenUpNanos < keepNanos ? askedNanos : 0;
   }
 
+  /** A call to a peer that began at {@code sentNanos} has failed. */
+  void onCallFailed(String peer, long sentNanos) {
+    if (isGivenUp(peer) && unansweredSinceNanos.isEmpty() && sentNanos - givenUpNanos >= 0) {
+      unansweredSinceNanos = OptionalLong.of(sentNanos);
+    }
+  }
+
   /**
-   * A leader that fell silent and answers again from the same process was only delayed, for the
+   * A leader that fell silent and answers again from the same process was only paused, for the
    * election timeout and the time since. Its successor learns of that here, and would otherwise
-   * lose its own leadership to the next delay.
+   * lose its own leadership to the next pause.
+   *
+   * <p>A leader that answers at once has stepped down by itself. Its lease has probably expired, so
+   * the delay was at least what that lease tolerated. Counting the election timeout instead would
+   * double the promise whenever a leader steps down for another reason.
    */
-  Optional<Delay> onReply(Sender sender, long nowNanos) {
-    if (machine.followsLeader()
-        || leader.filter(former -> former.id().equals(sender.id())).isEmpty()) {
+  Optional<Delay> onReply(Sender sender, long sentNanos, long nowNanos) {
+    if (!isGivenUp(sender.id())) {
       return Optional.empty();
     }
-    boolean sameProcess = leader.get().incarnation() == sender.incarnation();
+    boolean sameProcess = leader.orElseThrow().incarnation() == sender.incarnation();
+    long unansweredNanos = nowNanos - unansweredSinceNanos.orElse(sentNanos);
     leader = Optional.empty();
     MachineSettings settings = machine.settings();
     long timeoutNanos = settings.stretched(settings.timing().minElectionNanos(), askedNanos);
-    return sameProcess
-        ? Optional.of(new Delay(Delay.Kind.LEADER, timeoutNanos + nowNanos - givenUpNanos))
-        : Optional.empty();
+    long delayNanos =
+        unansweredNanos > settings.toleratedNanos(settings.promiseNanos())
+            ? timeoutNanos + nowNanos - givenUpNanos
+            : settings.toleratedNanos(askedNanos);
+    return sameProcess ? Optional.of(new Delay(Delay.Kind.LEADER, delayNanos)) : Optional.empty();
+  }
+
+  private boolean isGivenUp(String peer) {
+    return !machine.followsLeader()
+        && leader.filter(former -> former.id().equals(peer)).isPresent();
   }
 }

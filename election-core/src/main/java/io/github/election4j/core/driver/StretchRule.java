@@ -57,9 +57,12 @@ final class StretchRule {
 
   /**
    * The promise that a follower takes over from its leader. It is shorter by the margin, or a
-   * stretch would never end while leaders keep changing.
+   * stretch would never end while leaders keep changing. Under a low ceiling less is deducted, or a
+   * slow successor could not win its election.
    */
   long inheritedFrom(long promiseNanos) {
-    return Math.max(settings.promiseNanos(), promiseNanos - MARGIN_STEPS * stepNanos);
+    long roomNanos = settings.maxPromiseNanos() - settings.promiseNanos();
+    long deductedNanos = Math.min(MARGIN_STEPS * stepNanos, roomNanos / MARGIN_STEPS);
+    return Math.max(settings.promiseNanos(), promiseNanos - deductedNanos);
   }
 }

@@ -121,8 +121,10 @@ final class Stretcher {
         return;
       }
       leader
-          .onReply(received.reply().header().sender(), nowNanos)
+          .onReply(received.reply().header().sender(), nowNanos - tookNanos, nowNanos)
           .ifPresent(pause -> onDelay(pause, nowNanos));
+    } else if (result instanceof Input.CallFailed failed) {
+      leader.onCallFailed(failed.peer(), nowNanos - tookNanos);
     }
     // Without a leader, a late result of a candidacy shows that no quorum has been quicker. A
     // pre-vote that times out shows nothing, because its peer may be down.

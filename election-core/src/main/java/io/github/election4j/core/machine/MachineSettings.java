@@ -153,6 +153,13 @@ public record MachineSettings(
     return Math.max(timing.heartbeatNanos, aboveFixedNanos / HEARTBEATS_PER_LONG_PROMISE);
   }
 
+  /** The same for a leader of an earlier version, which divides the whole of a long promise. */
+  public long longestHeartbeatNanosFor(long grantedNanos) {
+    return grantedNanos > 2 * timing.maxElectionNanos
+        ? grantedNanos / HEARTBEATS_PER_LONG_PROMISE
+        : timing.heartbeatNanos;
+  }
+
   /** The times at the ceiling, which any member with these settings may be using. */
   public Timing ceiling() {
     return timingFor(maxPromiseNanos);

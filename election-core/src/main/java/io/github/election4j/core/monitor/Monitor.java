@@ -363,7 +363,7 @@ public final class Monitor implements GroupListener {
   @Override
   public void onTimesChanged(TimesInForce inForce) {
     thresholds.follow(inForce);
-    leaderSilence.setInterval(inForce.timing().heartbeatInterval().toNanos());
+    leaderSilence.setInterval(thresholds.longestIntervalNanos());
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For how long a delay counts: design, section 7 rule 3. */
@@ -43,6 +44,15 @@ class DelayMemoryTest {
     assertEquals(
         List.of(300L, 100L, 100L, 0L),
         List.of(millisAt(29), millisAt(30), millisAt(49), millisAt(50)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EXPIRY", "LEADER"})
+  @DisplayName("A delay that has cost a leadership counts for two minutes")
+  void remembersALoss(Delay.Kind kind) {
+    add(kind, 300, 0);
+
+    assertEquals(List.of(300L, 0L), List.of(millisAt(119), millisAt(120)));
   }
 
   @Test
@@ -99,5 +109,15 @@ class DelayMemoryTest {
       assertTrue(memory.entries().size() < 150, () -> memory.entries().size() + " entries");
     }
     assertEquals(0, millisAt(1_200));
+  }
+
+  @Test
+  @DisplayName("An estimate between two delays does not hide that they recur")
+  void estimateKeepsEvidence() {
+    add(Delay.Kind.TIMER, 400, 0);
+    add(Delay.Kind.ELECTIONS, 500, 40);
+    add(Delay.Kind.TIMER, 400, 90);
+
+    assertEquals(400, millisAt(179));
   }
 }

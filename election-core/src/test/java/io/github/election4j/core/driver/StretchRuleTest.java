@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.MachineSettings;
 import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,5 +42,13 @@ class StretchRuleTest {
   @CsvSource({"0,150", "150,150", "350,150", "400,200", "2000,1800"})
   void inheritsLess(long asked, long inherited) {
     assertEquals(inherited * MILLISECOND, RULE.inheritedFrom(asked * MILLISECOND));
+  }
+
+  @Test
+  @DisplayName("Under a low ceiling a follower inherits most of a stretch")
+  void inheritsUnderALowCeiling() {
+    StretchRule rule = new StretchRule(FIXED.stretchingUpTo(350 * MILLISECOND));
+
+    assertEquals(300 * MILLISECOND, rule.inheritedFrom(350 * MILLISECOND));
   }
 }

@@ -271,6 +271,15 @@ class MonitorTest {
     assertEquals(List.of(), observations);
   }
 
+  @Test
+  @DisplayName("is not late if it keeps the interval of an earlier version")
+  void intervalOfAnEarlierVersion() {
+    PeerListener peer = peer();
+    monitor.onTimesChanged(TimesInForce.of(1_200_000_000, Timing.LOCAL, SETTINGS));
+    peer.onBeatHeard(HEARTBEAT, clock.nanoTime() + Duration.ofMillis(250).toNanos());
+    assertEquals(List.of(), observations);
+  }
+
   private static Monitor monitorOf(Member self, Role role, Configuration configuration) {
     NodeView view =
         new NodeView(

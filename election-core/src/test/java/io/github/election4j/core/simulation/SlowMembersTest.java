@@ -25,6 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Clusters with the default settings and periods, whose members have lasting or recurring delays of
@@ -263,5 +264,58 @@ class SlowMembersTest {
     }
 
     assertEquals(List.of(), cluster.nodes().stream().filter(cluster::isStretched).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  @DisplayName(
+      "stretches by little more than the margin for each leader that steps down without a release")
+  void stepDownsDoNotDouble(long seed) {
+    DefaultCluster cluster = new DefaultCluster(3, seed);
+    cluster.start();
+
+    for (int change = 0; change < 3; change++) {
+      SimulatedNode leader = cluster.leader();
+      cluster.nodes().forEach(node -> node.setEligible(node.equals(leader)));
+      cluster.pass(SECOND);
+      leader.deliver(new Input.ResignRequested(Optional.empty()));
+      cluster.pass(50 * MILLISECOND);
+      cluster.nodes().forEach(node -> node.setEligible(true));
+      cluster.pass(19 * SECOND);
+    }
+
+    long promise = cluster.leader().process().promiseInForceNanos();
+    assertTrue(promise <= SETTINGS.promiseNanos() + 3 * 300 * MILLISECOND, promise + " ns");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {35, 45, 90})
+  @DisplayName("loses at most two leaderships if the leader pauses less often than every 30 s")
+  void rarePauses(int periodSeconds) {
+    DefaultCluster cluster = new DefaultCluster(5, 2);
+    long term = cluster.start().view().term();
+
+    for (int pause = 0; pause < 6; pause++) {
+      cluster.leader().pause(700 * MILLISECOND);
+      cluster.pass(periodSeconds * SECOND);
+    }
+
+    long lost = cluster.leader().view().term() - term;
+    assertTrue(lost <= 2, lost + " lost");
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  @DisplayName("loses no second leadership to a pause that is shorter than the one 40 s before")
+  void shorterPauseInBetween(long seed) {
+    DefaultCluster cluster = new DefaultCluster(3, seed);
+    long term = cluster.start().view().term();
+
+    for (long millis : List.of(900L, 600L, 880L)) {
+      cluster.leader().pause(millis * MILLISECOND);
+      cluster.pass(20 * SECOND);
+    }
+
+    assertEquals(term + 1, cluster.leader().view().term());
   }
 }
