@@ -5,6 +5,7 @@ import random
 import threading
 import time
 
+import phases
 import quota
 from cluster import SOURCES, micros
 from contestants import MEMBERS
@@ -89,7 +90,17 @@ def endure(cluster, condition, seconds, seed):
     ended = [name for name, process in cluster.processes.items() if process.child.poll() is not None]
     if ended:
         raise TimeoutError(f'{", ".join(ended)} ended during the run')
-    return dict(notes, **outcome(cluster, since, until))
+    row = dict(notes, **outcome(cluster, since, until))
+    if cluster.contestant.stretches:
+        row['kill_ms'] = kill_leader(cluster)
+    return row
+
+
+def kill_leader(cluster):
+    """What a crash costs with the times that the condition has left."""
+    killed = {}
+    phases.kill(cluster, cluster.calm(0), killed)
+    return killed['leader_ms']
 
 
 def outcome(cluster, since, until):

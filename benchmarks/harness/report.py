@@ -170,7 +170,8 @@ def in_order(runs):
 def steadiness_cell(run):
     if 'failed' in run:
         return 'failed'
-    return f'{run["lost"]} ({run["lost_in_second_half"]}); {run["no_leader_seconds"]:.1f} s'
+    kill = f'; kill {run["kill_ms"] / 1000:.2f} s' if 'kill_ms' in run else ''
+    return f'{run["lost"]} ({run["lost_in_second_half"]}); {run["no_leader_seconds"]:.1f} s{kill}'
 
 
 def steadiness_summary(runs):
@@ -209,7 +210,7 @@ def steadiness(runs):
 
 
 def steadiness_line(run):
-    said = run.get('failed') or f'lost {steadiness_cell(run)} without a leader; lost at {run["lost_at_seconds"]}'
+    said = run.get('failed') or f'lost {steadiness_cell(run)}; lost at {run["lost_at_seconds"]}'
     return f'{run["condition"]:8} {run["contestant"]:16} {said} (neighbours {run["neighbours"]})'
 
 
