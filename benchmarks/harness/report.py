@@ -100,8 +100,8 @@ def idle(results):
             for name, process in sorted(row['processes'].items()):
                 of = ' (leader)' if name == row['leader'] else ' (ZooKeeper)' if name.startswith('z') else ''
                 whole = name == 'm0'
-                rows.append([CONTESTANTS[run['contestant']].title + of, str(row['after_seconds']), f'{process["cpu_seconds"]:.2f}',
-                             f'{process["jit_seconds"]:.2f}', str(process['resident_mib']),
+                rows.append([CONTESTANTS[run['contestant']].title + of, str(row.get('after_seconds', '')), f'{process["cpu_seconds"]:.2f}',
+                             f'{process["jit_seconds"]:.2f}' if 'jit_seconds' in process else '', str(process['resident_mib']),
                              str(process['threads']), str(process['switches_a_second']),
                              number(row['packets_a_second']) if whole else '', f'{row["bytes_a_second"]:,}' if whole else ''])
     if not rows:

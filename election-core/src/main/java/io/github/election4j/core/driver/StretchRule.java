@@ -25,6 +25,11 @@ final class StretchRule {
    */
   private static final int MARGIN_STEPS = 4;
 
+  /**
+   * The margin is at most so many times the delay, so the least near miss slows a failover little.
+   */
+  private static final int MAX_MARGIN_FACTOR = 3;
+
   private final MachineSettings settings;
   private final long stepNanos;
   private final long normalDelayNanos;
@@ -46,10 +51,11 @@ final class StretchRule {
 
   /** The shortest promise that tolerates a delay with the margin, or else the ceiling. */
   long promiseFor(long delayNanos) {
+    long marginNanos = Math.min(MARGIN_STEPS * stepNanos, MAX_MARGIN_FACTOR * delayNanos);
     long promise = settings.promiseNanos();
     while (isNearMiss(delayNanos)
         && promise < settings.maxPromiseNanos()
-        && settings.toleratedNanos(promise) < delayNanos + MARGIN_STEPS * stepNanos) {
+        && settings.toleratedNanos(promise) < delayNanos + marginNanos) {
       promise = Math.min(promise + stepNanos, settings.maxPromiseNanos());
     }
     return promise;
