@@ -397,8 +397,8 @@ class KubernetesPodSourceTest {
 
   @Test
   @DisplayName("says that a stopped server does not answer")
-  void stopped() throws IOException {
-    server.close();
+  void stopped() throws Exception {
+    server.stop();
     assertFails("the API server at 127.0.0.1 does not answer", this::list);
   }
 

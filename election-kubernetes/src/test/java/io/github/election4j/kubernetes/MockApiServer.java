@@ -35,6 +35,7 @@ final class MockApiServer implements AutoCloseable {
   }
 
   private final ServerSocket listener;
+  private final Thread acceptor;
   private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
   private final List<List<String>> requests = new CopyOnWriteArrayList<>();
   private volatile SSLContext context;
@@ -42,7 +43,7 @@ final class MockApiServer implements AutoCloseable {
   MockApiServer(String ip, Issued certificate) throws IOException, GeneralSecurityException {
     present(certificate);
     listener = new ServerSocket(0, 50, InetAddress.getByName(ip));
-    Thread.ofPlatform().daemon().start(this::serve);
+    acceptor = Thread.ofPlatform().daemon().start(this::serve);
   }
 
   void present(Issued issued) throws IOException, GeneralSecurityException {
@@ -76,6 +77,12 @@ final class MockApiServer implements AutoCloseable {
   /** The lines of each request so far. */
   List<List<String>> requests() {
     return List.copyOf(requests);
+  }
+
+  /** Returns when connections are refused. A closed port listens until its accept has returned. */
+  void stop() throws IOException, InterruptedException {
+    close();
+    acceptor.join();
   }
 
   private void serve() {

@@ -79,7 +79,7 @@ class DelayMemoryTest {
   @DisplayName("Delays that keep growing recur too")
   void growingDelaysRecur() {
     for (int pause = 0; pause < 4; pause++) {
-      add(Delay.Kind.TIMER, 600 + 100 * pause, 15 * pause);
+      add(Delay.Kind.TIMER, 600 + 100L * pause, 15L * pause);
     }
 
     assertEquals(700, millisAt(100));
