@@ -73,15 +73,21 @@ record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis)
         meanMillis(trace, plan, seed, Failure.FREEZE));
   }
 
-  /** One moment lies in each equal part of the trace, so that a few of them cover it all. */
+  /**
+   * One moment lies in each equal part of the trace, so that a few of them cover it all. Each has a
+   * seed of its own, because the member that happens to lead decides which delays count.
+   */
   private static long meanMillis(DelayTrace trace, Plan plan, long seed, Failure failure) {
     Dice dice = new Dice(seed);
     int moments = trace.elections() > 1 ? MOMENTS_OF_MANY_ELECTIONS : MOMENTS;
     long part = (trace.untilNanos() - trace.fromNanos()) / moments;
     long total =
         IntStream.range(0, moments)
-            .mapToLong(i -> trace.fromNanos() + i * part + dice.between(0, part))
-            .map(at -> new TraceReplay(trace, plan, seed).timeWithoutLeader(failure, at))
+            .mapToLong(
+                i ->
+                    new TraceReplay(trace, plan, seed + i)
+                        .timeWithoutLeader(
+                            failure, trace.fromNanos() + i * part + dice.between(0, part)))
             .sum();
     return total / moments / MILLISECOND;
   }
