@@ -246,7 +246,8 @@ final class ReplicaChoice {
   }
 
   /**
-   * The first request of a JVM with little CPU can spend its whole timeout on loading TLS classes.
+   * Repeats a failed request once, because the first request of a JVM with little CPU can spend its
+   * whole timeout on loading TLS classes.
    */
   private static List<PodSource.Pod> podsOf(ReplicaList list) {
     try {

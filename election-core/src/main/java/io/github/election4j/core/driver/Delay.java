@@ -10,21 +10,40 @@ public record Delay(Kind kind, long nanos) {
   public static final Delay NONE = new Delay(Kind.NONE, 0);
 
   /**
-   * The signs of delay (design, section 7 rule 2, Near misses). Each is here because {@code
-   * StretchScoreTest} is worse without it.
+   * The signs of delay, and when each counts (design, section 7 rule 2, Near misses). Each is here
+   * because {@code StretchScoreTest} is worse without it.
    */
   public enum Kind {
-    NONE,
+    NONE(/* isLoss= */ false, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ true),
     /** A timer woke up late. */
-    TIMER,
+    TIMER(/* isLoss= */ false, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ false),
     /** The quorum of a leader or candidate replied late, or the leader read its replies late. */
-    QUORUM,
+    QUORUM(/* isLoss= */ false, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ true),
     /** A lease expired. The delay was at least what that lease tolerated. */
-    EXPIRY,
+    EXPIRY(/* isLoss= */ true, /* countsInWarmUp= */ true, /* countsBeyondCeiling= */ true),
     /** A leader that was silent for this long, and was given up, has answered again. */
-    LEADER,
+    LEADER(/* isLoss= */ true, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ false),
     /** The process runs many elections, which may all have work at once. This is an estimate. */
-    ELECTIONS
+    ELECTIONS(/* isLoss= */ false, /* countsInWarmUp= */ true, /* countsBeyondCeiling= */ true);
+
+    /** The delay has cost a leadership, so {@link DelayMemory} keeps it longer. */
+    final boolean isLoss;
+
+    /** If late timers and peers counted, every start of a JVM would slow the next failover. */
+    final boolean countsInWarmUp;
+
+    /**
+     * A pause that not even the ceiling tolerates is no reason for a longer lease, which would only
+     * slow the next failover. A quorum that is so slow is one, because elections then need the
+     * timeouts of the ceiling.
+     */
+    final boolean countsBeyondCeiling;
+
+    Kind(boolean isLoss, boolean countsInWarmUp, boolean countsBeyondCeiling) {
+      this.isLoss = isLoss;
+      this.countsInWarmUp = countsInWarmUp;
+      this.countsBeyondCeiling = countsBeyondCeiling;
+    }
   }
 
   Delay longer(Delay other) {

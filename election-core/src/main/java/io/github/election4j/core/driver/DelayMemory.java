@@ -51,11 +51,7 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
 
   /** The memory with one more delay; the same instance if that changes nothing. */
   DelayMemory with(Delay delay, long nowNanos) {
-    long countsNanos =
-        switch (delay.kind()) {
-          case EXPIRY, LEADER -> BRIEF_TIMES_AFTER_A_LOSS * briefNanos();
-          case NONE, TIMER, QUORUM, ELECTIONS -> briefNanos();
-        };
+    long countsNanos = (delay.kind().isLoss ? BRIEF_TIMES_AFTER_A_LOSS : 1) * briefNanos();
     Entry single = new Entry(delay, nowNanos, nowNanos + countsNanos);
     if (isEstimate(delay)) {
       return with(single);

@@ -56,15 +56,8 @@ public final class DelayTracker {
     memory = new AtomicReference<>(DelayMemory.empty(periods.period().toNanos()));
   }
 
-  /**
-   * Remembers a delay. During the warm-up a late timer or peer does not count, because every start
-   * of a JVM would otherwise slow down the failovers that follow.
-   */
   void onDelay(Delay delay, long nowNanos) {
-
-    if (!isWarmingUp(nowNanos)
-        || delay.kind() == Delay.Kind.EXPIRY
-        || delay.kind() == Delay.Kind.ELECTIONS) {
+    if (delay.kind().countsInWarmUp || !isWarmingUp(nowNanos)) {
       memory.updateAndGet(before -> before.with(delay, nowNanos));
     }
   }

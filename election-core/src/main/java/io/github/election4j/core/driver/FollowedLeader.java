@@ -89,7 +89,7 @@ final class FollowedLeader {
     MachineSettings settings = machine.settings();
     long timeoutNanos = settings.stretched(settings.timing().minElectionNanos(), askedNanos);
     long delayNanos =
-        unansweredNanos > settings.toleratedNanos(settings.promiseNanos())
+        unansweredNanos > settings.leastToleratedNanos()
             ? timeoutNanos + nowNanos - givenUpNanos
             : settings.toleratedNanos(askedNanos);
     return sameProcess ? Optional.of(new Delay(Delay.Kind.LEADER, delayNanos)) : Optional.empty();

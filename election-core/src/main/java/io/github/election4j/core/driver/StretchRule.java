@@ -37,7 +37,7 @@ final class StretchRule {
   StretchRule(MachineSettings settings) {
     this.settings = settings;
     stepNanos = Math.ceilDiv(settings.promiseNanos(), STEPS_PER_PROMISE);
-    normalDelayNanos = settings.toleratedNanos(settings.promiseNanos()) / 2;
+    normalDelayNanos = settings.leastToleratedNanos() / 2;
   }
 
   /** Whether a delay takes more than half of what the configured lease tolerates. */
@@ -63,12 +63,12 @@ final class StretchRule {
 
   /**
    * The promise that a follower takes over from its leader. It is shorter by the margin, or a
-   * stretch would never end while leaders keep changing. Under a low ceiling less is deducted, or a
-   * slow successor could not win its election.
+   * stretch would never end while leaders keep changing. At most a quarter of the range up to the
+   * ceiling is deducted, or under a low ceiling a slow successor could not win its election.
    */
   long inheritedFrom(long promiseNanos) {
     long roomNanos = settings.maxPromiseNanos() - settings.promiseNanos();
-    long deductedNanos = Math.min(MARGIN_STEPS * stepNanos, roomNanos / MARGIN_STEPS);
+    long deductedNanos = Math.min(MARGIN_STEPS * stepNanos, roomNanos / 4);
     return Math.max(settings.promiseNanos(), promiseNanos - deductedNanos);
   }
 }

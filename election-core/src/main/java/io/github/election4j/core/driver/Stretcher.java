@@ -79,14 +79,9 @@ final class Stretcher {
     onDelay(new Delay(kind, nanos), nowNanos);
   }
 
-  /**
-   * A pause that not even the ceiling tolerates is no reason for a longer lease, which would only
-   * slow down the next failover. A quorum that is so slow is one, because elections need the
-   * timeouts of the ceiling.
-   */
   private void onDelay(Delay delay, long nowNanos) {
-    boolean isPause = delay.kind() == Delay.Kind.TIMER || delay.kind() == Delay.Kind.LEADER;
-    if (rule.isNearMiss(delay.nanos()) && !(isPause && rule.isBeyondCeiling(delay.nanos()))) {
+    if (rule.isNearMiss(delay.nanos())
+        && (delay.kind().countsBeyondCeiling || !rule.isBeyondCeiling(delay.nanos()))) {
       delays.onDelay(delay, nowNanos);
     }
   }
@@ -146,7 +141,7 @@ final class Stretcher {
 
   /** Called while the view still shows the lease. */
   void onLeaseExpired(long nowNanos) {
-    long least = settings.toleratedNanos(settings.promiseNanos());
+    long least = settings.leastToleratedNanos();
     onDelay(Delay.Kind.EXPIRY, Math.max(least, quorumDelayNanos(nowNanos)), nowNanos);
   }
 
@@ -158,7 +153,7 @@ final class Stretcher {
 
   /**
    * A process starts, closes, dies or returns, which gives work to all elections that it shares
-   * with this one. A few elections need no longer lease for that. For any thread.
+   * with this one. With few elections that is no near miss, and is ignored. For any thread.
    */
   void onBusy(long nowNanos) {
     long expectedNanos = delays.expected().nanos();
@@ -206,7 +201,7 @@ final class Stretcher {
   private long wantedNanos(long measured, long nowNanos) {
     long own = Math.max(measured, delays.isWarmingUp(nowNanos) ? 2 * settings.promiseNanos() : 0);
     long inherited = rule.inheritedFrom(leader.promiseNanos(nowNanos));
-    return Math.min(Math.max(own, inherited), settings.maxPromiseNanos());
+    return settings.clamp(Math.max(own, inherited));
   }
 
   /** Reads the machine after a step, before the effects of that step are executed. */

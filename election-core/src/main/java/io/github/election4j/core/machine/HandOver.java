@@ -269,7 +269,7 @@ final class HandOver {
    */
   private void stretchIfSlow(Ack successor) {
     MachineSettings settings = state.settings;
-    if (successor.distanceNanos() <= settings.toleratedNanos(settings.promiseNanos())) {
+    if (successor.distanceNanos() <= settings.leastToleratedNanos()) {
       return;
     }
     RequestHeader header = state.header(state.nextRound());

@@ -101,6 +101,11 @@ public record MachineSettings(
     return leaseNanos(ofPromiseNanos) - heartbeatNanosFor(ofPromiseNanos);
   }
 
+  /** What the lease of the configured promise tolerates. Stretched times tolerate more. */
+  public long leastToleratedNanos() {
+    return toleratedNanos(promiseNanos);
+  }
+
   /**
    * Whether a peer is too distant for repeated heartbeats. If it refuses the first beat, three
    * round trips lie between two confirmations: those of a plain heartbeat, of the beat, and of the
@@ -134,7 +139,7 @@ public record MachineSettings(
   }
 
   /** The nearest length between the configured promise and the ceiling. */
-  long clamp(long wantedNanos) {
+  public long clamp(long wantedNanos) {
     return Math.clamp(wantedNanos, promiseNanos, maxPromiseNanos);
   }
 

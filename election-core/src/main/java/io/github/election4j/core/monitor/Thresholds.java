@@ -29,7 +29,6 @@ final class Thresholds {
 
   Thresholds(MachineSettings settings, TimesInForce configured) {
     this.settings = settings;
-
     inForce = configured;
     configuredSilenceNanos =
         LONG_SILENCE_TIMEOUTS * configured.timing().maxElectionTimeout().toNanos();
@@ -57,7 +56,7 @@ final class Thresholds {
 
   /** The same for the configured times, which is the least that {@link #toleratedNanos} returns. */
   long leastToleratedNanos() {
-    return settings.toleratedNanos(settings.promiseNanos());
+    return settings.leastToleratedNanos();
   }
 
   /**
