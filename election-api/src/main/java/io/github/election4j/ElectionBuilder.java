@@ -597,7 +597,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Chooses an installed transport by its name. Not needed if only one is installed.
+   * Chooses an installed transport by its name. Not needed if only one is installed, apart from
+   * {@code inmemory}.
    *
    * @param name for example {@code socket}
    * @return this builder

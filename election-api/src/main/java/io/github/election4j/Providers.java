@@ -55,13 +55,20 @@ final class Providers {
     return Optional.empty();
   }
 
-  /** Chooses the transport with the given name; without a name, the only one installed. */
+  /**
+   * Chooses the transport with the given name; without a name, the only one installed. The
+   * transport {@code inmemory} gives way to another, because its jar is also installed for {@code
+   * ManualElection}.
+   */
   Optional<TransportProvider> transport(Optional<String> name, Faults faults) {
     Found<TransportProvider> found = find(TransportProvider.class, TransportProvider::name);
     List<Candidate<TransportProvider>> matching =
         found.usable().stream()
             .filter(candidate -> name.map(candidate.name()::equals).orElse(true))
             .toList();
+    if (name.isEmpty() && matching.size() == 2) {
+      matching = matching.stream().filter(each -> !each.name().equals("inmemory")).toList();
+    }
     if (matching.size() == 1) {
       return Optional.of(matching.get(0).instance());
     }

@@ -86,6 +86,14 @@ class ProvidersTest {
   }
 
   @Test
+  @DisplayName("takes the transport inmemory beside another one only by its name")
+  void inMemoryGivesWay() throws IOException {
+    install("\"inmemory\"", "\"alpha\"");
+    assertEquals("a over alpha", builder().start().toString());
+    assertEquals("a over inmemory", builder().transport("inmemory").start().toString());
+  }
+
+  @Test
   @DisplayName("refuses two transports of the same name")
   void sameName() throws IOException {
     install("\"same\"", "\"same\"");
