@@ -48,6 +48,7 @@
     <module>election-jfr</module>
     <module>election-jmx</module>
     <module>election-kubernetes</module>
+    <module>election-spring-boot-starter</module>
     <module>election-cli</module>
     <module>module-info-docs</module>
   </modules>
@@ -144,6 +145,11 @@
       <dependency>
         <groupId>io.github.election4j</groupId>
         <artifactId>election-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.election4j</groupId>
+        <artifactId>election-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>
@@ -652,12 +658,12 @@
       </build>
     </profile>
 
-    <!-- What every folder with a module of the library gets, and the root does not. -->
+    <!-- What every folder with main sources gets, and the root does not. -->
     <profile>
       <id>module</id>
       <activation>
         <file>
-          <exists>${basedir}/src/main/java/module-info.java</exists>
+          <exists>${basedir}/src/main/java</exists>
         </file>
       </activation>
       <build>

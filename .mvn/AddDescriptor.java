@@ -9,8 +9,8 @@ import java.util.spi.ToolProvider;
 import java.util.zip.ZipFile;
 
 /**
- * Adds the module descriptor to a jar, unless the jar has the current one. A jar that is written
- * again makes Maven recompile every module that depends on it.
+ * Adds the module descriptor, if there is one, to a jar that lacks the current one. A jar that is
+ * written again makes Maven recompile every module that depends on it.
  */
 final class AddDescriptor {
 
@@ -23,7 +23,8 @@ final class AddDescriptor {
       System.err.println("usage: AddDescriptor JAR CLASSES DATE");
       System.exit(2);
     }
-    if (!isCurrent(Path.of(args[0]), Path.of(args[1], DESCRIPTOR))) {
+    Path descriptor = Path.of(args[1], DESCRIPTOR);
+    if (Files.exists(descriptor) && !isCurrent(Path.of(args[0]), descriptor)) {
       String[] update = {
         "--update", "--file=" + args[0], "--date=" + args[2], "-C", args[1], DESCRIPTOR
       };

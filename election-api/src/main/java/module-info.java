@@ -31,8 +31,8 @@
  *       must be found.
  *   <li>A transport: {@code io.github.election4j.transport.socket} or another one. The builder uses
  *       the instance that the program gave it, else the transport of the given name, else the only
- *       one found. Otherwise the error lists the transports found and where they are. A broken
- *       provider does not hide the others.
+ *       one found; {@code inmemory} counts only if there is no other. Otherwise the error lists the
+ *       transports found and where they are. A broken provider does not hide the others.
  *   <li>Monitoring plug-ins: any number, or none. Each one monitors every member. The modules
  *       {@code io.github.election4j.jfr} and {@code io.github.election4j.jmx} provide one each.
  *   <li>For replicas with a list of pods: {@code io.github.election4j.kubernetes}.
@@ -50,7 +50,7 @@
  * @uses io.github.election4j.spi.PodSource lists the pods of replicas on Kubernetes; at most one
  * @uses io.github.election4j.spi.TransportProvider carries the messages; chosen as described above
  */
-@SuppressWarnings("module") // The modules of the core and the command are built after this one.
+@SuppressWarnings("module") // The modules that get qualified exports are built after this one.
 module io.github.election4j {
   exports io.github.election4j;
   exports io.github.election4j.spi;
@@ -60,7 +60,8 @@ module io.github.election4j {
       io.github.election4j.core;
   exports io.github.election4j.settings to
       io.github.election4j.cli,
-      io.github.election4j.core;
+      io.github.election4j.core,
+      io.github.election4j.spring;
 
   uses io.github.election4j.spi.ElectionEngine;
   uses io.github.election4j.spi.ElectionObserverProvider;

@@ -37,6 +37,8 @@ class StagedFilesTest {
   private static final String BOM = "election-bom";
 
   private static final Pattern MANAGED = Pattern.compile("<artifactId>(election-[a-z-]+)<");
+  private static final Pattern DEPENDENCY =
+      Pattern.compile("(?s)<dependency>\\s*<groupId>([^<]*)<.*?</dependency>");
   private static final Pattern DEVELOPER = Pattern.compile("<developer>\\s*<name>([^<]*)<");
   private static final Pattern MAIL = Pattern.compile("[\\w.-]+@[\\w.-]+\\.[a-z]{2,}");
 
@@ -73,6 +75,21 @@ class StagedFilesTest {
           List.of("The Election4j Authors"),
           DEVELOPER.matcher(pom).results().map(developer -> developer.group(1)).toList());
     }
+  }
+
+  @Test
+  @DisplayName("no POM brings another group along, and only the starter expects one")
+  void noDependencies() throws IOException {
+    Set<String> expecting = new TreeSet<>();
+    for (String artifact : artifacts()) {
+      for (MatchResult dependency : DEPENDENCY.matcher(pom(artifact)).results().toList()) {
+        if (!dependency.group(1).equals("io.github.election4j")) {
+          assertTrue(dependency.group().contains("<scope>provided</scope>"), dependency::group);
+          expecting.add(artifact);
+        }
+      }
+    }
+    assertEquals(Set.of("election-spring-boot-starter"), expecting);
   }
 
   @Test

@@ -1,0 +1,36 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import io.github.election4j.Election;
+import java.util.function.Supplier;
+import org.springframework.boot.actuate.health.Health;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Offers each {@link HealthCheck} as the {@code HealthIndicator} of Spring Boot 3.5. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(HealthIndicator.class)
+class Boot3Health {
+
+  @Bean
+  HealthIndicator electionHealthIndicator(Election election) {
+    return indicator(HealthCheck.liveness(election));
+  }
+
+  @Bean
+  HealthIndicator electionVoteHealthIndicator(Election election) {
+    return indicator(HealthCheck.readiness(election));
+  }
+
+  private static HealthIndicator indicator(Supplier<HealthCheck> checks) {
+    return () -> {
+      HealthCheck check = checks.get();
+      return (check.isUp() ? Health.up() : Health.down()).withDetails(check.details()).build();
+    };
+  }
+}

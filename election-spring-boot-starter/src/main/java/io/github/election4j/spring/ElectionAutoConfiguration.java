@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import io.github.election4j.Election;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/**
+ * Starts a member from the properties {@code election.*}, as the bean {@code election}. The member
+ * votes at once, may lead when the application is ready, and hands over when the shutdown begins.
+ * With Actuator it has the health indicators {@code election} and {@code electionVote}, and with
+ * Micrometer the meters {@code election.*}.
+ *
+ * <p>If the application defines an {@link Election} bean, none of this applies.
+ *
+ * @since 0.1
+ */
+@AutoConfiguration
+@ConditionalOnMissingBean(Election.class)
+@Import({Boot3Health.class, Boot4Health.class, ElectionAutoConfiguration.Meters.class})
+public final class ElectionAutoConfiguration {
+
+  private final ElectionEnvironment settings;
+
+  ElectionAutoConfiguration(ConfigurableEnvironment environment) {
+    settings = new ElectionEnvironment(environment);
+  }
+
+  /** Never lazy, because the other members need its vote even if no bean here uses it. */
+  @Lazy(false)
+  @Bean(destroyMethod = "close")
+  Election election() {
+    return settings.isStandalone()
+        ? StandaloneMember.start(settings.taskGrace())
+        : settings.builder().eligible(false).start();
+  }
+
+  @Bean
+  ElectionLifecycle electionLifecycle(Election election, ApplicationContext context) {
+    return new ElectionLifecycle(election, context, settings.isEligible());
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(MeterBinder.class)
+  static class Meters {
+
+    @Bean
+    MeterBinder electionMetrics(Election election) {
+      return meters -> {
+        meters.gauge("election.active", election, it -> it.isLeader() ? 1 : 0);
+        meters.gauge("election.ready", election, it -> it.health().ready() ? 1 : 0);
+        FunctionCounter.builder("election.task.failures", election, it -> it.tasks().failures())
+            .register(meters);
+        FunctionCounter.builder("election.runs.cut.short", election, Election::runsCutShort)
+            .register(meters);
+      };
+    }
+  }
+}

@@ -1,0 +1,58 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionHealth;
+import io.github.election4j.ElectionStatus;
+import io.github.election4j.Role;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/** The result of a health indicator, without the types that differ between versions of Boot. */
+record HealthCheck(boolean isUp, Map<String, Object> details) {
+
+  /** Down only if the member must be restarted. A missing leader is no reason for that. */
+  static Supplier<HealthCheck> liveness(Election election) {
+    return () -> {
+      ElectionHealth health = election.health();
+      return of(health.live(), health, election.status());
+    };
+  }
+
+  /**
+   * Down until the member has joined, so that a rollout waits for it. It then stays up without a
+   * leader, or each failover would take all pods out of service.
+   */
+  static Supplier<HealthCheck> readiness(Election election) {
+    AtomicBoolean hasJoined = new AtomicBoolean();
+    return () -> {
+      ElectionHealth health = election.health();
+      ElectionStatus status = election.status();
+      // Only a replica has this gauge. It needs no vote, because the leader picks the voters.
+      Long stalled = election.namedCounters().byName().get("replica-stalled");
+      if (stalled != null) {
+        hasJoined.compareAndSet(false, health.ready() || stalled == 1);
+        return of(hasJoined.get(), health, status);
+      }
+      boolean votes =
+          health.condition() != ElectionHealth.Condition.JOINING && status.role() != Role.OBSERVER;
+      hasJoined.compareAndSet(false, votes && health.ready());
+      return of(votes && hasJoined.get(), health, status);
+    };
+  }
+
+  private static HealthCheck of(boolean isUp, ElectionHealth health, ElectionStatus status) {
+    Map<String, Object> details = new LinkedHashMap<>();
+    details.put("member", status.memberId());
+    details.put("role", status.role().name());
+    status.leader().ifPresent(leader -> details.put("leader", leader.id()));
+    details.put("term", status.term());
+    details.put("reason", health.detail());
+    return new HealthCheck(isUp, details);
+  }
+}

@@ -1,0 +1,263 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.OnFailure;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.ManualElection;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.StandardEnvironment;
+
+@DisplayName("With the starter,")
+class ElectionAutoConfigurationTest {
+
+  private final List<ServerSocket> silentPeers = new ArrayList<>();
+  private final List<String> members = new ArrayList<>();
+  private final Map<String, Object> variables = new HashMap<>();
+  private final List<Class<?>> sources = new ArrayList<>(List.of(Application.class));
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void reservePorts() throws IOException {
+    for (String id : List.of("a", "b", "c", "d", "e")) {
+      silentPeers.add(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
+      members.add(id + "=127.0.0.1:" + silentPeers.getLast().getLocalPort());
+    }
+    silentPeers.removeFirst().close();
+    variables.put("ELECTION_ID", "a");
+    variables.put("ELECTION_STATE", folder.resolve("state").toString());
+  }
+
+  @AfterEach
+  void closePeers() throws IOException {
+    for (ServerSocket peer : silentPeers) {
+      peer.close();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"task-grace", "taskGrace", "task.grace"})
+  @DisplayName("a variable overrides the file's key")
+  void variableOverrides(String key) throws IOException {
+    variables.put("ELECTION_TASK_GRACE", "${grace}");
+    variables.put("ELECTION_MEMBERS", String.join(",", members.subList(0, 3)));
+    String file = list(5).replace("members", "member") + "grace=7s\nelection." + key + "=20s";
+    try (ConfigurableApplicationContext application = run(file, "")) {
+      assertEquals(3, size(application));
+    }
+    // A member does not show its grace, so a refusal shows whose value was read.
+    assertRefused(file.replace("grace=7s", "grace=soon"), "soon");
+  }
+
+  @Test
+  @DisplayName("a profile's list of three replaces a text of one member, and a list of five")
+  void profileReplacesTheList() throws IOException {
+    for (String base : List.of(alone(), list(5))) {
+      try (ConfigurableApplicationContext application = run(base, list(3))) {
+        assertEquals(3, size(application));
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a text beside a different list in one file stops the start")
+  void textBesideAList() {
+    assertRefused(alone() + list(3), "the list election.members");
+  }
+
+  @Test
+  @DisplayName("a misspelt key or variable stops the start")
+  void misspelt() {
+    assertRefused(alone() + "election.task-grase=20s", "election.task-grase");
+    variables.put("ELECTION_TLS_CRT", "a.pem");
+    assertRefused(alone(), "ELECTION_TLS_CRT");
+  }
+
+  @Test
+  @DisplayName("the variables of a Kubernetes service named election do no harm")
+  void variablesOfAService() throws IOException {
+    variables.put("ELECTION_SERVICE_HOST", "127.0.0.1");
+    variables.put("ELECTION_PORT", "tcp://127.0.0.1:7400");
+    variables.put("ELECTION_PORT_7400_TCP_PROTO", "tcp");
+    try (ConfigurableApplicationContext application = run(alone(), "")) {
+      assertTrue(application.getBean(Election.class).isEligible());
+    }
+  }
+
+  @Test
+  @DisplayName("a member with eligible=false stays ineligible when the application is ready")
+  void ineligible() throws IOException {
+    variables.put("ELECTION_ELIGIBLE", "false");
+    try (ConfigurableApplicationContext application = run(alone(), "")) {
+      assertFalse(application.getBean(Election.class).isEligible());
+    }
+  }
+
+  @Test
+  @DisplayName("a variable overrides another name of its setting in the file")
+  void variableOverridesAnotherName() throws IOException {
+    try (ConfigurableApplicationContext application =
+        run(
+            alone() + "election.state-directory=" + folder.resolve("other").toUri().getPath(),
+            "")) {
+      assertEquals(1, size(application));
+    }
+    assertTrue(Files.exists(folder.resolve("state")));
+    assertFalse(Files.exists(folder.resolve("other")));
+  }
+
+  @Test
+  @DisplayName("an application without settings does not start, and is told both ways")
+  void withoutSettings() {
+    variables.clear();
+    Exception refusal = assertThrows(RuntimeException.class, () -> run("", "").close());
+    String action = new SettingsFailureAnalyzer().analyze(refusal).getAction();
+    assertTrue(action.matches(".*election\\.replicas.*election\\.standalone.*"), action);
+  }
+
+  @Test
+  @DisplayName("standalone applications all lead when they are ready, and open no port")
+  void standalone() throws IOException {
+    String file = list(3) + "election.standalone=true";
+    int port = Integer.parseInt(members.getFirst().replaceFirst(".*:", ""));
+    try (ConfigurableApplicationContext first = run(file, "");
+        ConfigurableApplicationContext second = run(file, "");
+        ServerSocket unused = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      assertTrue(first.getBean(Election.class).isLeader());
+      assertTrue(second.getBean(Election.class).isLeader());
+      assertTrue(unused.isBound());
+      for (HealthIndicator check : first.getBeansOfType(HealthIndicator.class).values()) {
+        assertEquals(Status.UP, check.health().getStatus());
+        assertEquals("standalone", check.health().getDetails().get("leader"));
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a standalone member retries a failed task, and leads again after resigning")
+  void standaloneRecovers() throws Exception {
+    try (ConfigurableApplicationContext application = run("election.standalone=true", "")) {
+      Election election = application.getBean(Election.class);
+      election.whileLeader(
+          leadership -> {
+            throw new IOException("expected by the test");
+          },
+          OnFailure.retry());
+      Await.until("the task has run again", () -> election.tasks().failures() > 1);
+
+      election.resign(Duration.ZERO);
+      Await.until("it leads again", election::isLeader);
+    }
+  }
+
+  @Test
+  @DisplayName("only standalone=true switches the election off")
+  void notStandalone() throws IOException {
+    for (String value : List.of("false", "")) {
+      String file = list(3) + "election.standalone=true";
+      try (ConfigurableApplicationContext application = run(file, "election.standalone=" + value)) {
+        assertEquals(3, size(application));
+      }
+    }
+    assertRefused("election.standalone=maybe", "standalone is 'maybe'");
+    assertRefused(alone() + "election.enabled=false", "election.enabled");
+  }
+
+  @Test
+  @DisplayName("the application's own Election bean wins, and is left alone")
+  void ownBean() throws IOException {
+    sources.add(OwnElection.class);
+    try (ConfigurableApplicationContext application = run("", "")) {
+      Election election = application.getBean(Election.class);
+      assertEquals("own", election.status().memberId());
+      assertFalse(election.isEligible());
+      assertEquals(Map.of(), application.getBeansOfType(HealthIndicator.class));
+    }
+  }
+
+  @EnableAutoConfiguration
+  static class Application {}
+
+  static class OwnElection {
+
+    @Bean
+    Election own() {
+      Election election = new ManualElection("own");
+      election.eligible(false);
+      return election;
+    }
+  }
+
+  private void assertRefused(String file, String expected) {
+    Exception refusal = assertThrows(RuntimeException.class, () -> run(file, "").close());
+    String message = NestedExceptionUtils.getMostSpecificCause(refusal).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+
+  private ConfigurableApplicationContext run(String base, String profile) throws IOException {
+    Files.writeString(folder.resolve("application.properties"), base);
+    Files.writeString(folder.resolve("application-prod.properties"), profile);
+    SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
+    application.setWebApplicationType(WebApplicationType.NONE);
+    application.setEnvironment(
+        new StandardEnvironment() {
+          @Override
+          public Map<String, Object> getSystemEnvironment() {
+            return variables;
+          }
+        });
+    return application.run(
+        "--spring.config.location=" + folder.toUri(),
+        "--spring.profiles.active=prod",
+        "--spring.main.banner-mode=off",
+        "--logging.level.root=off");
+  }
+
+  private String alone() {
+    return "election.members=" + members.getFirst() + "\n";
+  }
+
+  private String list(int size) {
+    StringBuilder lines = new StringBuilder();
+    for (int index = 0; index < size; index++) {
+      lines.append("election.members[%d]=%s\n".formatted(index, members.get(index)));
+    }
+    return lines.toString();
+  }
+
+  private static int size(ConfigurableApplicationContext application) {
+    return application.getBean(Election.class).status().members().size();
+  }
+}

@@ -1,0 +1,84 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.Election;
+import io.github.election4j.settings.Setting;
+import io.github.election4j.settings.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Generates the file from which IDEs complete the keys. {@code -Dgolden.update} writes it. */
+@DisplayName("The metadata")
+class MetadataTest {
+
+  private static final Path FILE =
+      Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
+
+  @Test
+  @DisplayName("has each row of the table of settings, and the key of the starter")
+  void current() throws IOException {
+    List<String> properties = new ArrayList<>();
+    Settings.ALL.forEach(setting -> properties.add(property(setting)));
+    properties.add(
+        property(
+            ElectionEnvironment.STANDALONE,
+            "java.lang.Boolean",
+            "Lead without an election and without a port; only for development and tests.",
+            Optional.of("false")));
+    String expected = "{\"properties\": [\n" + String.join(",\n", properties) + "\n]}\n";
+    if (Boolean.getBoolean("golden.update")) {
+      Files.writeString(FILE, expected);
+    }
+    assertEquals(expected, Files.readString(FILE), "stale; run this test with -Dgolden.update");
+  }
+
+  /** The help of a setting is written for the command, so its options become keys here. */
+  private static String property(Setting setting) {
+    Optional<String> value = setting.valueIn(Election.builder());
+    boolean isSwitch = setting.placeholder().isEmpty();
+    String help = setting.help().replace("; repeat for each", "; list each");
+    String description =
+        Character.toUpperCase(help.charAt(0))
+            + help.substring(1)
+            + (isSwitch ? "." : ". Value: " + setting.placeholder() + ".")
+            + (value.isPresent() || setting.defaultText().isEmpty()
+                ? ""
+                : " Default: " + setting.defaultText() + ".");
+    String type = setting.isList() ? "java.util.List<java.lang.String>" : "java.lang.String";
+    return property(
+        plural(setting.key()),
+        isSwitch ? "java.lang.Boolean" : type,
+        description.replaceAll("--member\\b", "--members").replace("--", "election."),
+        value);
+  }
+
+  private static String property(
+      String key, String type, String description, Optional<String> defaultValue) {
+    return "  {\"name\": \"election.%s\", \"type\": \"%s\", %s\"description\": %s}"
+        .formatted(
+            key,
+            type,
+            defaultValue.map(value -> "\"defaultValue\": " + quoted(value) + ", ").orElse(""),
+            quoted(description));
+  }
+
+  /** The manual's properties say {@code members}, whereas the option is repeated. */
+  private static String plural(String key) {
+    return key.equals("member") ? "members" : key;
+  }
+
+  private static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+}
