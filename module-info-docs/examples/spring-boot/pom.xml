@@ -12,81 +12,36 @@
   </parent>
 
   <groupId>com.example</groupId>
-  <artifactId>example-spring-boot</artifactId>
+  <artifactId>report</artifactId>
   <version>1</version>
-  <description>The Spring Boot recipe of the manual. It is not a module of the build: .ci/spring runs it.</description>
+  <description>A Spring Boot service whose job runs on one of its replicas. Copy this folder to begin your own.</description>
 
   <properties>
     <java.version>21</java.version>
   </properties>
 
   <dependencies>
-    <!-- The jars of the working tree, so that nothing is installed. An application declares ordinary dependencies. -->
     <dependency>
       <groupId>io.github.election4j</groupId>
-      <artifactId>election-api</artifactId>
-      <version>${election4j.version}</version>
-      <scope>system</scope>
-      <systemPath>${election4j.root}/election-api/target/election-api-${election4j.version}.jar</systemPath>
-    </dependency>
-    <dependency>
-      <groupId>io.github.election4j</groupId>
-      <artifactId>election-core</artifactId>
-      <version>${election4j.version}</version>
-      <scope>system</scope>
-      <systemPath>${election4j.root}/election-core/target/election-core-${election4j.version}.jar</systemPath>
-    </dependency>
-    <dependency>
-      <groupId>io.github.election4j</groupId>
-      <artifactId>election-transport-socket</artifactId>
-      <version>${election4j.version}</version>
-      <scope>system</scope>
-      <systemPath>${election4j.root}/transport-socket/target/election-transport-socket-${election4j.version}.jar</systemPath>
-    </dependency>
-    <dependency>
-      <groupId>io.github.election4j</groupId>
-      <artifactId>election-transport-inmemory</artifactId>
-      <version>${election4j.version}</version>
-      <scope>system</scope>
-      <systemPath>${election4j.root}/transport-inmemory/target/election-transport-inmemory-${election4j.version}.jar</systemPath>
-    </dependency>
-
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <artifactId>election-spring-boot-starter</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
+      <artifactId>spring-boot-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-test</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework</groupId>
-      <artifactId>spring-test</artifactId>
+      <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
-    <!-- All recipes share ElectionMetrics. -->
-    <sourceDirectory>../frameworks/src/test/java</sourceDirectory>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <includes>
-            <include>**/ElectionMetrics.java</include>
-          </includes>
-        </configuration>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

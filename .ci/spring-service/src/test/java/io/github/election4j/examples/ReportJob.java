@@ -5,11 +5,13 @@
 package io.github.election4j.examples;
 
 import io.github.election4j.Election;
+import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /** A job that every process schedules and only the leader runs. */
 @Component
+@EnableScheduling
 record ReportJob(Election election, Reports reports) {
 
   @Scheduled(fixedDelayString = "${report.period}")

@@ -42,15 +42,12 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The tests share one cluster, because starting it takes longer than most of them. The manual's
- * {@code PagesTest} checks that the page shows the classes that run here.
- */
-@DisplayName("In three processes with the Spring Boot recipe,")
+/** The tests share one cluster, because starting it takes longer than most of them. */
+@DisplayName("In three processes with the starter,")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
-class SpringRecipeTest {
+class LifecycleTest {
 
   private static final List<String> IDS = List.of("a", "b", "c");
   private static final String WITH_VIRTUAL_THREADS = "b";
@@ -63,7 +60,7 @@ class SpringRecipeTest {
   /** Longer than the lease and the longest election timeout of the timing {@code wide}. */
   private static final Duration ELECTION_TIME = Duration.ofSeconds(5);
 
-  /** A stall of the machine spoils one measurement of the gap; a wrong recipe spoils all. */
+  /** A stall of the machine spoils one measurement of the gap; a wrong life cycle spoils all. */
   private static final int MEASUREMENTS = 3;
 
   private final Map<String, ServiceProcess> services = new HashMap<>();
@@ -76,7 +73,7 @@ class SpringRecipeTest {
   void startCluster(@TempDir Path folder) throws IOException {
     this.folder = folder;
     backend = new Backend();
-    Files.writeString(folder.resolve("application.properties"), propertiesOfThePage());
+    Files.write(folder.resolve("application.properties"), Page.properties());
     List<ServerSocket> reserved = new ArrayList<>();
     for (String id : IDS) {
       for (Map<String, Integer> ports : List.of(electionPorts, httpPorts)) {
@@ -142,13 +139,18 @@ class SpringRecipeTest {
 
   @Test
   @Order(3)
-  @DisplayName("each member is live, and the meters show the leader")
+  @DisplayName("each member is live, and health and meters show the leader")
   void healthAndMetrics() throws Exception {
     Call run = next(JOB);
     run.succeed();
     for (String id : IDS) {
       ServiceProcess service = services.get(id);
-      assertTrue(get(service, "/actuator/health/liveness/election").contains("\"UP\""));
+      String live = get(service, "/actuator/health/liveness/election");
+      assertTrue(live.contains("\"UP\""), live);
+      assertTrue(
+          live.contains(
+              "\"leader\":\"%s\",\"term\":%d,\"reason\":".formatted(run.member(), run.term())),
+          live);
       assertTrue(get(service, VOTE).contains("\"UP\""));
       assertEquals(1, meter(service, "election.ready"));
       assertEquals(id.equals(run.member()) ? 1 : 0, meter(service, "election.active"));
@@ -303,28 +305,14 @@ class SpringRecipeTest {
     environment.put("ELECTION_STATE", folder.resolve(id).toString());
     // A busy machine does not cost this lease, and only a hand-over is faster than its 2 s.
     environment.put("ELECTION_TIMING", "wide");
-    // The class path of the tests also has the transport in memory.
-    environment.put("ELECTION_TRANSPORT", "socket");
     environment.put("REPORT_PERIOD", PERIOD.toString());
     environment.put("BACKEND_PORT", Integer.toString(backend.port()));
     environment.put("SPRING_MAIN_LAZYINITIALIZATION", "true");
     environment.put("SPRING_THREADS_VIRTUAL_ENABLED", "" + id.equals(WITH_VIRTUAL_THREADS));
     environment.put("MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", "health,metrics");
-    environment.put("MANAGEMENT_ENDPOINT_HEALTH_SHOWCOMPONENTS", "always");
+    environment.put("MANAGEMENT_ENDPOINT_HEALTH_SHOWDETAILS", "always");
     Path log = Path.of("target", id + ".log");
     services.put(id, ServiceProcess.start(environment, httpPorts.get(id), log));
-  }
-
-  /**
-   * The settings of all frameworks and those of Spring Boot, as the page has them, without those of
-   * replicas.
-   */
-  private static String propertiesOfThePage() throws IOException {
-    return Pattern.compile("(?m)^(election\\.(?!replicas |group )|management\\.)\\S+ = .*$")
-        .matcher(Files.readString(Path.of("..", "..", "embedding.md")))
-        .results()
-        .map(line -> line.group() + "\n")
-        .collect(Collectors.joining());
   }
 
   private void assertNoRunFor(Duration time) throws Exception {

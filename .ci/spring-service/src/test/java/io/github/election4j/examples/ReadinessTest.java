@@ -16,13 +16,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -31,16 +27,12 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-@DisplayName("Among replicas with the Spring Boot recipe and the page's properties,")
+@DisplayName("Among replicas with the starter and the page's properties,")
 @Timeout(300)
-class SpringReplicasTest {
+class ReadinessTest {
 
   private static final List<String> CHECKS =
       List.of("/actuator/health/readiness", "/actuator/health");
-
-  /** All lines but those of a member with a disk. */
-  private static final Pattern PROPERTY =
-      Pattern.compile("(?m)^(election\\.(?!id |members |state )|management\\.)\\S+ = .*$");
 
   private final HttpClient http =
       HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
@@ -61,7 +53,7 @@ class SpringReplicasTest {
     String list = twoFreeAddresses();
     start(list, "0");
     start(list, "0");
-    List<Election> both = services.stream().map(SpringReplicasTest::election).toList();
+    List<Election> both = services.stream().map(ReadinessTest::election).toList();
     // Of two replicas only one keeps its vote.
     await(() -> both.stream().anyMatch(each -> each.status().role() == Role.OBSERVER));
     await(() -> both.stream().allMatch(each -> each.health().ready()));
@@ -104,22 +96,12 @@ class SpringReplicasTest {
   }
 
   private ConfigurableApplicationContext start(String list, String staleness) throws IOException {
-    String page = Files.readString(Path.of("..", "..", "embedding.md"));
     services.add(
-        new SpringApplicationBuilder(SpringElection.class, Web.class)
-            .properties(
-                PROPERTY
-                    .matcher(page)
-                    .results()
-                    .map(MatchResult::group)
-                    .map(line -> line.replace(" = ", "="))
-                    .toArray(String[]::new))
+        new SpringApplicationBuilder(Web.class)
+            .properties(Page.properties().toArray(String[]::new))
             .run(
-                "--POD_NAMESPACE=test",
                 "--election.replicas=" + list,
                 "--election.replica-staleness=" + staleness,
-                // The class path of the tests also has the transport in memory.
-                "--election.transport=socket",
                 "--server.address=127.0.0.1",
                 "--server.port=0",
                 "--spring.main.banner-mode=off",

@@ -31,8 +31,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The application around the recipe. Its startup, its job and its slow request each call the test's
- * {@link Backend}, so the test sees when they begin and decides when and how they end.
+ * The application around the starter. Its startup, its job and its slow request each call the
+ * test's {@link Backend}, so the test sees when they begin and decides when and how they end.
  */
 @RestController
 @SpringBootApplication(proxyBeanMethods = false)
@@ -74,7 +74,7 @@ class ReportService {
 
   /**
    * Spring waits 30 s for its scheduler, and with virtual threads not at all for a cron job.
-   * Without that wait, only the recipe protects a run.
+   * Without that wait, only the starter protects a run.
    */
   @Bean
   static DefaultLifecycleProcessor lifecycleProcessor() {

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.examples;
+package com.example.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -14,14 +14,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
-/** The manual's example of an application's own test, which starts no real member. */
-@SpringBootTest(
-    classes = {SpringElection.class, ReportJob.class},
-    properties = "report.period=10",
-    webEnvironment = WebEnvironment.NONE)
+@SpringBootTest
 class ReportJobTest {
 
   private static final ManualElection MANUAL = new ManualElection("test");
@@ -40,11 +35,12 @@ class ReportJobTest {
   }
 
   @Test
-  void writesReportsOnlyAsTheLeader() throws InterruptedException {
-    assertNull(TERMS.poll(100, TimeUnit.MILLISECONDS));
+  void writesOneReportWhenItBecomesTheLeader() throws InterruptedException {
+    assertNull(TERMS.poll(1500, TimeUnit.MILLISECONDS));
 
     MANUAL.grant();
 
     assertEquals(1L, TERMS.poll(10, TimeUnit.SECONDS));
+    assertNull(TERMS.poll(1500, TimeUnit.MILLISECONDS));
   }
 }

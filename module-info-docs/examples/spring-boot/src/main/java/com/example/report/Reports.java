@@ -1,0 +1,12 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package com.example.report;
+
+/** The work of {@link ReportJob}. */
+interface Reports {
+
+  /** Writes one report, with the term as its fencing token. */
+  void write(long term) throws Exception;
+}
