@@ -53,6 +53,7 @@ class PlantedFaultsTest {
 
   @Test
   @Tag("thorough")
+  @Tag("planted")
   @DisplayName("is found by the simulation, each of them")
   void isFound(@TempDir Path directory) throws Exception {
     MutantTable table = new MutantTable(TABLES.resolve("mutants.md"));
@@ -73,6 +74,7 @@ class PlantedFaultsTest {
   /** Design, section 4 rule 16, Repetition: an end that is never announced costs no promise. */
   @Test
   @Tag("thorough")
+  @Tag("planted")
   @DisplayName("makes no two members active if it only keeps the ends of repetitions off the wire")
   void silenceIsNoConsent(@TempDir Path directory) throws Exception {
     for (Mutant mutant : Mutant.all(HARMLESS)) {

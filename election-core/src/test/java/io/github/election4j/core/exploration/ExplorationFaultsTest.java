@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** An exploration that finds nothing may be blind: faults are put into the machine. */
 @Tag("thorough")
+@Tag("planted")
 @DisplayName("A fault put into the machine is found by exploration:")
 @Tag("proof")
 class ExplorationFaultsTest {

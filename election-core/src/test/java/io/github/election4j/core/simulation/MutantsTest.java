@@ -39,6 +39,7 @@ class MutantsTest {
 
   @Test
   @Tag("thorough")
+  @Tag("planted")
   @DisplayName("is found by the simulation, each of them")
   void isFound(@TempDir Path directory) throws Exception {
     List<Mutant> mutants = new ArrayList<>(Mutant.all());
