@@ -8,19 +8,21 @@ from pathlib import Path
 
 MANIFEST = Path('module-info-docs/examples/kubernetes/replicas.yaml')
 DNS_MANIFEST = MANIFEST.with_name('replicas-dns.yaml')
-DEPLOYMENT_PAGE = Path('module-info-docs/deployment.md')
-EMBEDDING_PAGE = Path('module-info-docs/embedding.md')
 
 
-def yaml_blocks(heading):
-    """Those of the deployment page from a heading on."""
-    _, text = DEPLOYMENT_PAGE.read_text().split(f'# {heading}\n')
-    return re.findall(r'(?ms)^```yaml\n(.*?)^```$', text)
+def page(name):
+    return Path('module-info-docs', name).read_text()
+
+
+def yaml_blocks(name):
+    return re.findall(r'(?ms)^```yaml\n(.*?)^```$', page(name))
 
 
 def spring_properties():
-    """The recipe's settings for replicas: all but those of a member with a disk."""
-    return re.findall(r'(?m)^(?:election\.(?!id |members |state )|management\.)\S+ = .*$', EMBEDDING_PAGE.read_text())
+    """The settings for Kubernetes and for the probes. The page's other blocks are for one machine."""
+    blocks = re.findall(r'(?ms)^```properties\n(.*?)^```$', page('spring.md'))
+    settings, probes = (block for block in blocks if 'kubernetes:' in block or block.startswith('management.'))
+    return (settings + probes).splitlines()
 
 
 def parse(api, document):

@@ -1,4 +1,4 @@
-# Any number of pods, of which one runs /usr/local/bin/report. The page deployment.md explains the choices.
+# Any number of pods, of which one runs /usr/local/bin/report. The page kubernetes.md explains the choices.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: report}

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the command lines and variables of the Compose files for replicas in {@code deployment.md}.
- * Each container is a process with a loopback address, and a hosts file stands for Docker's DNS.
+ * Runs the command lines and variables of the Compose files for replicas in {@code docker.md}. Each
+ * container is a process with a loopback address, and a hosts file stands for Docker's DNS.
  */
 @DisplayName("Three replicas elect a leader after a bootstrap wait of 2.2 s with the Compose file")
 @Tag("thorough")
@@ -150,7 +150,7 @@ class ComposeProcessTest {
   /** Reads the Compose file that has this text, and returns the words of its command. */
   private List<String> readService(String text) throws Exception {
     service =
-        block("deployment.md", "services:", text)
+        block("docker.md", "services:", text)
             .replace(":7400", ":" + LoopbackPorts.find(1).getFirst())
             .replace("${COMPOSE_PROJECT_NAME}", "shop");
     Matcher command = COMMAND.matcher(service);

@@ -75,7 +75,7 @@ class RecipesProcessTest {
 
     follow(block(deployment, "--priority 0"));
     follow(block(deployment, "until election status"));
-    List<String> hooks = all(HOOK, deployment);
+    List<String> hooks = all(HOOK, Files.readString(BOOK.resolve("kubernetes-disks.md")));
     assertFalse(hooks.isEmpty(), "no manifest has a command");
     String leader = leader();
     for (String hook : hooks) {

@@ -275,15 +275,15 @@ class RecipesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ini, Environment=", "yaml, '- '"})
+  @CsvSource({"systemd.md, ini, Environment=", "docker.md, yaml, '- '"})
   @DisplayName(
       "the variables of the unit and of the Compose file for a Java program start a member")
-  void variables(String language, String prefix) throws IOException {
+  void variables(String page, String language, String prefix) throws IOException {
     String address = "127.0.0.1:" + freePorts().get("7400");
     String unused = "127.0.0.1:" + freePorts().get("7400");
     Pattern assignment = Pattern.compile(prefix + "(ELECTION_\\w+)=(.*)");
     Map<String, String> variables = new HashMap<>();
-    for (MarkdownBlock block : MarkdownBlock.read(Path.of("deployment.md"))) {
+    for (MarkdownBlock block : MarkdownBlock.read(Path.of(page))) {
       if (block.language().equals(language)) {
         // Without the other machines. The Compose file needs two founders, so it gets a second
         // port.

@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RunConfigTest {
 
   private static final Path PAGE = Path.of("..", "module-info-docs", "command.md");
-  private static final Path RECIPES = Path.of("..", "module-info-docs", "deployment.md");
   private static final Pattern OWN_KEYS = Pattern.compile("The command adds [^:]*");
   private static final Pattern KEY = Pattern.compile("`([^`]+)`");
   private static final Pattern FILE =
@@ -122,10 +121,12 @@ class RunConfigTest {
   }
 
   @Test
-  @DisplayName("accepts the files that deployment.md shows for systemd and Kubernetes")
+  @DisplayName("accepts the files that the manual shows for systemd and Kubernetes")
   void acceptsThePage() throws Exception {
-    List<String> files =
-        FILE.matcher(Files.readString(RECIPES)).results().map(found -> found.group(1)).toList();
+    String recipes =
+        Files.readString(PAGE.resolveSibling("systemd.md"))
+            + Files.readString(PAGE.resolveSibling("kubernetes-disks.md"));
+    List<String> files = FILE.matcher(recipes).results().map(found -> found.group(1)).toList();
     assertEquals(2, files.size());
     for (String text : files) {
       Files.writeString(file, text);
