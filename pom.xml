@@ -257,6 +257,7 @@
             <failOnWarnings>true</failOnWarnings>
             <notimestamp>true</notimestamp>
             <quiet>true</quiet>
+            <additionalJOption>-J${quick.jvm}</additionalJOption>
           </configuration>
         </plugin>
         <plugin>

@@ -13,7 +13,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-/** The application around the Spring recipe. Its job writes the marks that {@code report} does. */
+/** The application around the starter. Its job writes the marks that {@code report} does. */
 @SpringBootApplication(proxyBeanMethods = false)
 class SpringReport {
 

@@ -1,4 +1,4 @@
-# Calls what everybody calls, `.ci/run`, on the oldest and the newest JDK that the library is for.
+# Runs the parts of `.ci/run` side by side, and its tests on the oldest and the newest supported JDK.
 # That script needs Linux, so Windows and macOS test the library and run the demo.
 name: ci
 
@@ -16,25 +16,31 @@ concurrency:
 
 jobs:
   verify:
-    name: JDK ${{ matrix.jdk }}
+    name: ${{ matrix.part }}, JDK ${{ matrix.jdk }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 40
     strategy:
       fail-fast: false
       matrix:
-        jdk: [21, 25]
+        include:
+          - {part: tests, jdk: 21}
+          - {part: tests, jdk: 25}
+          - {part: faults, jdk: 25}
+          - {part: packaging, jdk: 25}
     steps:
       # Actions are pinned by commit: a tag may be moved.
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+          # .ci/upgrade builds the last release from the history.
+          fetch-depth: 0
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
           cache: maven
       # A runner has other JDKs, too.
-      - run: .ci/run -Dtoolchain.jdk.version='[${{ matrix.jdk }},${{ matrix.jdk }}.9999)'
+      - run: .ci/run ${{ matrix.part }} -Dtoolchain.jdk.version='[${{ matrix.jdk }},${{ matrix.jdk }}.9999)'
 
   other-systems:
     name: ${{ matrix.os }}, JDK ${{ matrix.jdk }}
@@ -49,10 +55,10 @@ jobs:
       # Maven 3.9 adds these to every call, also to the one in ./election.
       MAVEN_ARGS: -B -ntp -Dtoolchain.jdk.version=[${{ matrix.jdk }},${{ matrix.jdk }}.9999]
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
           persist-credentials: false
-      - uses: actions/setup-java@c5195efecf7bdfc987ee8bae7a71cb8b11521c00 # v4.7.1
+      - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
           java-version: ${{ matrix.jdk }}
