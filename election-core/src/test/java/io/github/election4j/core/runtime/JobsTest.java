@@ -342,6 +342,7 @@ class JobsTest {
 
     @Test
     @DisplayName("is cut short if a hand-over makes it skip a nested runIfLeader")
+    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void skipsNestedTask() {
       Election leader = leaderWith(LONG);
 
@@ -421,6 +422,7 @@ class JobsTest {
 
     @Test
     @DisplayName("keeps failing() true until it succeeds itself")
+    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void failuresBelongToTheirJob() throws Exception {
       Election leader = leaderWith(LONG);
       LeadershipTask broken =
@@ -440,6 +442,7 @@ class JobsTest {
 
     @Test
     @DisplayName("differs from runIfLeader, which is interrupted at once and returns true")
+    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void runIfLeader() throws Exception {
       Election leader = leaderWith(LONG);
       FutureTask<Boolean> call = inBackground(() -> leader.runIfLeader(this::work));
@@ -454,6 +457,7 @@ class JobsTest {
 
     @Test
     @DisplayName("is like a task in that I/O which a hand-over has ended is no failure")
+    @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
     void handOverIsNoFailure() throws Exception {
       Election leader = leaderWith(LONG);
       leader.whileLeader(this::workOverSocket);

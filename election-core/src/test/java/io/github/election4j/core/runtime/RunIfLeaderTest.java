@@ -35,6 +35,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A run of runIfLeader")
+@SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
 class RunIfLeaderTest {
 
   private static <T> FutureTask<T> inBackground(Callable<T> work) {

@@ -119,6 +119,7 @@ class ManualElectionTest {
 
   @Test
   @DisplayName("runs a call only as the leader, and leaves no interrupt behind")
+  @SuppressWarnings("deprecation") // runIfLeader is released, and must keep working
   void runIfLeader() throws Exception {
     assertFalse(election.runIfLeader(this::work));
     election.grant();
