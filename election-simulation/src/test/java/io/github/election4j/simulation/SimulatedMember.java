@@ -4,24 +4,15 @@
  */
 package io.github.election4j.simulation;
 
-import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
-import io.github.election4j.core.driver.CloseSequence;
-import io.github.election4j.core.driver.Eligibility;
-import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
-import io.github.election4j.core.driver.PeerHandler;
-import io.github.election4j.core.driver.PublishedView;
-import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.monitor.LeaseMargin;
-import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
@@ -37,22 +28,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * One start of one member: the real machine, driver, monitor, transport and close. It wires and
- * starts them in the order of the core's runtime, which cannot run here because it blocks.
+ * One start of one member: the real machine, driver, monitor, transport and close. It starts them
+ * in the order of the core's runtime, which cannot run here because it blocks.
  */
 final class SimulatedMember {
 
   private final RunContext run;
   private final ProcessParts parts;
   private final ElectionSettings settings;
-  private final LeaseMargin margin = new LeaseMargin();
   private final MemberChecker checker;
-  private final PublishedView view;
-  private final NonBlockingTransport transport;
-  private final MemberLog log;
-  private final GroupDriver driver;
-  private final Monitor monitor;
-  private final PeerHandler peers;
+  private final WiredDriver wired;
 
   private Optional<ReplicaDriver> replica = Optional.empty();
 
@@ -71,41 +56,33 @@ final class SimulatedMember {
     settings = group.settings();
     Member self = machine.self();
     checker = new MemberChecker(run, group, parts.process(), parts.host(), self.id(), machine);
-    view = new PublishedView(machine.view(), parts.core(), this::onLease);
     TransportContext context =
         new TransportContext(group.name(), self, machine.sender().incarnation());
     String name = group.name() + "/" + self.id();
-    transport =
-        new ObservedTransport(
-            parts.provider().open(context),
-            checker,
-            new RenewalPreemption(run, parts, view, name, this::check));
-    log = MemberLog.beforeStart(group.name(), self.id());
-    Monitor.Sources sources =
-        new Monitor.Sources(
-            view,
-            margin,
-            machine.sender().identity(),
-            transport::counters,
-            () -> new ElectionCounters.Events(0, 0),
-            observation -> {});
-    monitor = new Monitor(self, settings, machine.settings(), parts.core(), log, sources);
-    Outputs outputs =
-        new Outputs(
-            transport,
-            record ->
-                machine.isReplica()
-                    ? CompletableFuture.completedFuture(0L)
-                    : parts.storage().save(group.name(), record),
-            checker.tasks(),
-            (at, event, beforeListener) -> {
-              run.trace().add(name, summaryOf(event));
-              events.accept(event);
-            },
-            monitor,
-            () -> {});
-    driver = new GroupDriver(parts.environment(), machine, settings, view, outputs, log);
-    peers = new PeerHandler(driver, settings, monitor, log);
+    NonBlockingTransport sockets = parts.provider().open(context);
+    wired =
+        WiredDriver.wire(
+            parts.environment(),
+            machine,
+            settings,
+            (before, after, nowNanos) -> check(),
+            (view, monitor) ->
+                new Outputs(
+                    new ObservedTransport(
+                        sockets,
+                        checker,
+                        new RenewalPreemption(run, parts, view, name, this::check)),
+                    record ->
+                        machine.isReplica()
+                            ? CompletableFuture.completedFuture(0L)
+                            : parts.storage().save(group.name(), record),
+                    checker.tasks(),
+                    (at, event, beforeListener) -> {
+                      run.trace().add(name, summaryOf(event));
+                      events.accept(event);
+                    },
+                    monitor,
+                    () -> {}));
   }
 
   /** Leaves out the addresses of members, which would fill the screen. */
@@ -115,23 +92,18 @@ final class SimulatedMember {
         : event;
   }
 
-  private void onLease(Lease before, Lease after, long nowNanos) {
-    margin.onLease(before, after, nowNanos);
-    check();
-  }
-
   /** Shows the checker the view that readers see now. */
   void check() {
-    checker.onView(view.current());
-    checker.onTiming(driver.times().timing());
+    checker.onView(wired.view().current());
+    checker.onTiming(wired.driver().times().timing());
   }
 
   boolean hasConfiguredTimes() {
-    return driver.times().timing().equals(settings.timing());
+    return wired.driver().times().timing().equals(settings.timing());
   }
 
   NodeView view() {
-    return view.current();
+    return wired.view().current();
   }
 
   boolean isActive() {
@@ -144,18 +116,11 @@ final class SimulatedMember {
 
   /** Makes it a replica. Call it before {@link #start}. */
   void steer(ReplicaPolicy policy, Supplier<CompletableFuture<Listing>> lookup) {
-    ReplicaDriver steering =
-        new ReplicaDriver(
-            policy,
-            parts.environment(),
-            new ReplicaDriver.Parts(driver, view, transport, log, lookup));
-    driver.setSteering(steering);
-    monitor.setReplica(steering);
-    replica = Optional.of(steering);
+    replica = Optional.of(wired.steer(policy, lookup));
   }
 
   boolean isUnconfirmed() {
-    return driver.ineligibility().contains(Eligibility.Reason.UNCONFIRMED);
+    return wired.isUnconfirmed();
   }
 
   boolean isStalled() {
@@ -163,7 +128,7 @@ final class SimulatedMember {
   }
 
   String describe() {
-    return view().role() + ", " + monitor.health().detail();
+    return wired.describe();
   }
 
   void start() {
@@ -172,11 +137,13 @@ final class SimulatedMember {
             && run.now() < Plan.FAULTS_END_NANOS
             && run.dice().oneIn(3));
     parts.await(
-        driver.start(eligible),
+        wired.driver().start(eligible),
         Duration.ofMinutes(1),
         () -> {
-          transport.serve(new ObservedHandler(peers, checker, run.plan().repetition()));
-          Registration unused = driver.addTask(leadership -> {}, false);
+          wired
+              .transport()
+              .serve(new ObservedHandler(wired.handler(), checker, run.plan().repetition()));
+          Registration unused = wired.driver().addTask(leadership -> {}, false);
           serving = true;
           replica.ifPresent(ReplicaDriver::start);
           if (!eligible) {
@@ -193,12 +160,12 @@ final class SimulatedMember {
   /** Gives the machine a command, and does not wait for the outcome. */
   @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
   void command(Input input) {
-    driver.submitAsync(input);
+    wired.driver().submitAsync(input);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
   void setEligible(boolean eligible) {
-    parts.main().execute(() -> driver.setEligible(eligible));
+    parts.main().execute(() -> wired.driver().setEligible(eligible));
   }
 
   void beIneligibleFor(long nanos) {
@@ -213,7 +180,7 @@ final class SimulatedMember {
 
   void fail() {
     checker.expectFailure();
-    parts.main().execute(() -> peers.onTransportFailed("an injected fault"));
+    parts.main().execute(() -> wired.handler().onTransportFailed("an injected fault"));
   }
 
   void close(Runnable onClosed) {
@@ -222,9 +189,7 @@ final class SimulatedMember {
     parts
         .main()
         .execute(
-            () ->
-                CloseSequence.begin(driver, view, parts.core(), log)
-                    .finish(timeout, this::await, () -> closeTransport(onClosed)));
+            () -> wired.beginClose().finish(timeout, this::await, () -> closeTransport(onClosed)));
   }
 
   private void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
@@ -234,7 +199,7 @@ final class SimulatedMember {
   /** Production releases the store at the driver's end, so no new start can come before that. */
   private void closeTransport(Runnable onClosed) {
     checker.onTransportClosed();
-    transport.close();
-    parts.await(driver.ended(), Duration.ofMinutes(1), onClosed);
+    wired.transport().close();
+    parts.await(wired.driver().ended(), Duration.ofMinutes(1), onClosed);
   }
 }

@@ -8,6 +8,7 @@ import static io.github.election4j.core.simulation.Nanos.SECOND;
 
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
+import io.github.election4j.core.driver.FakeTaskThread;
 import io.github.election4j.core.driver.TaskLauncher;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,14 +55,12 @@ final class SimulatedTasks implements TaskLauncher {
     return run.dice().millis(0, run.dice().oneOf(List.of(3, 3, 300, 1_500)));
   }
 
-  private final class TaskRun implements Run {
+  private final class TaskRun extends FakeTaskThread {
     private final Leadership leadership;
-    private final Runnable onEnd;
-    private boolean interrupted;
 
     TaskRun(Leadership leadership, Runnable onEnd) {
+      super(onEnd);
       this.leadership = leadership;
-      this.onEnd = onEnd;
     }
 
     @Override
@@ -84,29 +83,8 @@ final class SimulatedTasks implements TaskLauncher {
     }
 
     @Override
-    public void interrupt() {
-      if (!interrupted) {
-        interrupted = true;
-        thread.executeAt(run.now() + nextCleanUpNanos(), this::end);
-      }
-    }
-
-    private void end() {
-      running.remove(leadership);
-      onEnd.run();
-    }
-
-    @Override
-    public void interruptAsync() {
-      interrupt();
-    }
-
-    @Override
-    public void awaitInterrupt() {}
-
-    @Override
-    public boolean isCurrentThread() {
-      return false;
+    protected void onInterrupt() {
+      thread.executeAt(run.now() + nextCleanUpNanos(), () -> end(() -> running.remove(leadership)));
     }
   }
 }

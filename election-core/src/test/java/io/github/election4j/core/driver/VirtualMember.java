@@ -4,20 +4,16 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.core.driver.VirtualTasks.Job;
-import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.monitor.LeaseMargin;
 import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.simulation.SimulatedPlatform;
 import io.github.election4j.spi.Evidence;
@@ -26,7 +22,6 @@ import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -83,7 +78,6 @@ public final class VirtualMember {
 
   private void newProcess() {
     VirtualCluster.Setup setup = cluster.setup();
-    ElectionSettings settings = setup.settings();
     platform =
         new SimulatedPlatform(cluster.timeline(), cluster.newClock(), new SplittableRandom(disks));
     NodeIdentity identity =
@@ -92,31 +86,29 @@ public final class VirtualMember {
             : new NodeIdentity(self, 0, secret())
                 .withFirstTermFromClock(setup.firstTermFromClock());
     machine = new ElectionMachine(identity, setup.machine(), disk, founders, random);
-    LeaseMargin margin = new LeaseMargin();
-    view = new PublishedView(machine.view(), platform, margin);
-    MemberLog log = MemberLog.beforeStart(settings.group(), id());
-    Monitor.Sources sources =
-        new Monitor.Sources(
-            view,
-            margin,
-            machine.sender().identity(),
-            Map::of,
-            () -> new ElectionCounters.Events(0, 0),
-            observation -> {});
-    monitor = new Monitor(self, settings, machine.settings(), platform, log, sources);
-    Outputs outputs =
-        new Outputs(
-            cluster.newTransport(this),
-            this::write,
-            tasks.launcher(),
-            (at, event, before) ->
-                leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,
-            reportingToCluster(monitor),
-            () -> {});
     environment = Environment.start(platform);
-    driver = new GroupDriver(environment, machine, settings, view, outputs, log);
-    monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort);
-    handler = new PeerHandler(driver, settings, monitor, log);
+    WiredDriver wired =
+        WiredDriver.wire(
+            environment,
+            machine,
+            setup.settings(),
+            (before, after, nowNanos) -> {},
+            (published, listener) -> newOutputs(listener));
+    view = wired.view();
+    monitor = wired.monitor();
+    driver = wired.driver();
+    handler = wired.handler();
+  }
+
+  private Outputs newOutputs(GroupListener listener) {
+    return new Outputs(
+        cluster.newTransport(this),
+        this::write,
+        tasks.launcher(),
+        (at, event, before) ->
+            leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,
+        reportingToCluster(listener),
+        () -> {});
   }
 
   private long secret() {

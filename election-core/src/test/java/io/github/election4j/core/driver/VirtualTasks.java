@@ -73,33 +73,28 @@ final class VirtualTasks {
     }
   }
 
-  private final class ScriptedRun implements TaskLauncher.Run {
+  private final class ScriptedRun extends FakeTaskThread {
 
     private final Job job;
     private final LeadershipTask task;
     private final Leadership leadership;
-    private final Runnable onEnd;
-    private boolean ended;
 
     ScriptedRun(Job job, LeadershipTask task, Leadership leadership, Runnable onEnd) {
+      super(onEnd);
       this.job = job;
       this.task = task;
       this.leadership = leadership;
-      this.onEnd = onEnd;
     }
 
     @Override
     public void start() {
       job.running = true;
       job.starts.add(timeline.now() / 1_000_000);
-      job.failsAfter.ifPresent(time -> timeline.after(time.toNanos(), () -> end(true)));
+      job.failsAfter.ifPresent(
+          time -> timeline.after(time.toNanos(), () -> end(() -> finish(true))));
     }
 
-    private void end(boolean fails) {
-      if (ended) {
-        return;
-      }
-      ended = true;
+    private void finish(boolean fails) {
       job.running = false;
       try {
         if (fails) {
@@ -108,25 +103,12 @@ final class VirtualTasks {
       } catch (Exception escaped) {
         throw new AssertionError("the tracker must take the failure", escaped);
       }
-      onEnd.run();
     }
 
     @Override
-    public void interrupt() {
-      timeline.after(job.endsAfterInterrupt.toNanos(), () -> end(job.throwsWhenInterrupted));
-    }
-
-    @Override
-    public void interruptAsync() {
-      interrupt();
-    }
-
-    @Override
-    public void awaitInterrupt() {}
-
-    @Override
-    public boolean isCurrentThread() {
-      return false;
+    protected void onInterrupt() {
+      timeline.after(
+          job.endsAfterInterrupt.toNanos(), () -> end(() -> finish(job.throwsWhenInterrupted)));
     }
   }
 }

@@ -9,10 +9,9 @@ import io.github.election4j.core.driver.Environment;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.PeerHandler;
-import io.github.election4j.core.driver.PublishedView;
 import io.github.election4j.core.driver.TaskCalls;
 import io.github.election4j.core.driver.TaskThread;
-import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
@@ -32,13 +31,11 @@ final class NodeProcess {
   private final SplittableRandom random;
   private final SimulatedPlatform platform;
   private final ElectionMachine machine;
-  private final PublishedView view;
   private final StepObserver observer;
   private final SimulatedTransport transport;
   private final SimulatedWrites writes;
   private final SimulatedTasks tasks;
-  private final GroupDriver driver;
-  private final PeerHandler handler;
+  private final WiredDriver wired;
   private final long graceNanos;
 
   /** A request that was taken in, and when, on the node's clock. */
@@ -58,30 +55,27 @@ final class NodeProcess {
     ElectionSettings settings = node.driverSettings();
     platform = new SimulatedPlatform(node.cluster().timeline(), node.clock(), random.split());
     observer = new StepObserver(this, machine, settings.timing());
-    view = new PublishedView(machine.view(), platform, observer);
     transport = new SimulatedTransport(this, random.split());
     writes = new SimulatedWrites(this, random.split());
     tasks = new SimulatedTasks(this, random.split());
     graceNanos = settings.handOver().taskGrace().toNanos();
-    MemberLog log = new MemberLog(settings.group(), node.id(), () -> view.current().term());
     Runnable onEnd = () -> output(() -> node.processStopped(view().role()));
     Outputs outputs = new Outputs(transport, writes::save, tasks, observer, observer, onEnd);
     Environment environment = Environment.start(platform, node.cluster().delayPeriods());
-    driver = new GroupDriver(environment, machine, settings, view, outputs, log);
-    handler = new PeerHandler(driver, settings, observer, log);
+    wired = WiredDriver.wire(environment, machine, settings, observer, (view, monitor) -> outputs);
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // Nobody waits for the first write here.
   void start() {
-    driver.start(node.isEligible());
+    wired.driver().start(node.isEligible());
     // SimulatedTasks decides how long a run takes, and never calls the task.
-    driver.addTask(leadership -> {}, false);
+    wired.driver().addTask(leadership -> {}, false);
   }
 
   /** Reads the node's word when it runs, because a pause may reorder two of these calls. */
   @SuppressWarnings("FutureReturnValueIgnored") // The watch sees the step.
   void onEligibilityChanged() {
-    platform.runAfter(0, () -> driver.setEligible(node.isEligible()));
+    platform.runAfter(0, () -> wired.driver().setEligible(node.isEligible()));
   }
 
   SimulatedNode node() {
@@ -110,7 +104,10 @@ final class NodeProcess {
 
   /** Begins a call of {@code runJobIfLeader}. Empty if the job may not start. */
   Optional<TaskCalls.Call> beginJob(TaskThread.Borrowed caller) {
-    return driver.calls().begin(Optional.of("job"), view.currentLeadership(), () -> caller);
+    return wired
+        .driver()
+        .calls()
+        .begin(Optional.of("job"), wired.view().currentLeadership(), () -> caller);
   }
 
   long graceNanos() {
@@ -118,7 +115,7 @@ final class NodeProcess {
   }
 
   PeerHandler handler() {
-    return handler;
+    return wired.handler();
   }
 
   Sender sender() {
@@ -127,7 +124,7 @@ final class NodeProcess {
 
   /** What it shows to readers that take no lock. */
   NodeView view() {
-    return view.current();
+    return wired.view().current();
   }
 
   long promiseInForceNanos() {
@@ -151,9 +148,9 @@ final class NodeProcess {
         () -> {
           switch (input) {
             case Input.PeerSuspected suspected -> transport.suspect(suspected.peer());
-            case Input.ProcessDead dead -> handler.refused(dead.peer(), dead.incarnation());
+            case Input.ProcessDead dead -> wired.handler().refused(dead.peer(), dead.incarnation());
             case Input.ClockJumped jumped -> platform.jumpWallClock(jumped.nanos());
-            default -> driver.submit(input);
+            default -> wired.driver().submit(input);
           }
         });
   }

@@ -4,26 +4,18 @@
  */
 package io.github.election4j.core.simulation;
 
-import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
-import io.github.election4j.core.driver.CloseSequence;
-import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.Environment;
-import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.driver.FakeTaskThread;
 import io.github.election4j.core.driver.Outputs;
-import io.github.election4j.core.driver.PeerHandler;
-import io.github.election4j.core.driver.PublishedView;
-import io.github.election4j.core.driver.TaskLauncher;
-import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.monitor.LeaseMargin;
-import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
@@ -41,7 +33,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -56,12 +47,8 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   private final Exclusivity exclusivity;
   private final SimulatedPlatform platform;
   private final MachineSettings settings;
-  private final PublishedView view;
-  private final MemberLog log;
-  private final GroupDriver driver;
+  private final WiredDriver wired;
   private final ReplicaDriver replica;
-  private final Monitor monitor;
-  private final PeerHandler handler;
 
   private boolean listening = true;
 
@@ -82,46 +69,34 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     ElectionMachine machine =
         new ElectionMachine(
             identity, settings, Optional.empty(), Configuration.NONE, platform.newRandom());
-    view = new PublishedView(machine.view(), platform, (before, after, nowNanos) -> check());
-    log = MemberLog.beforeStart(run.plan.settings().group(), self.id());
-    Monitor.Sources sources =
-        new Monitor.Sources(
-            view,
-            new LeaseMargin(),
-            identity.identityHint(),
-            Map::of,
-            () -> new ElectionCounters.Events(0, 0),
-            observation -> {});
-    monitor = new Monitor(self, run.plan.settings(), settings, platform, log, sources);
-    Wire wire = new Wire();
-    Outputs outputs =
-        new Outputs(
-            wire,
-            record -> CompletableFuture.completedFuture(0L),
-            (task, leadership, onEnd) -> new Task(onEnd),
-            (at, event, beforeListener) -> onEvent(event, launch.events()),
-            monitor,
-            () -> {});
-    Environment environment = Environment.start(platform);
-    driver = new GroupDriver(environment, machine, run.plan.settings(), view, outputs, log);
-    handler = new PeerHandler(driver, run.plan.settings(), monitor, log);
+    wired =
+        WiredDriver.wire(
+            Environment.start(platform),
+            machine,
+            run.plan.settings(),
+            (before, after, nowNanos) -> check(),
+            (view, monitor) ->
+                new Outputs(
+                    new Wire(),
+                    record -> CompletableFuture.completedFuture(0L),
+                    (task, leadership, onEnd) -> new Task(onEnd),
+                    (at, event, beforeListener) -> onEvent(event, launch.events()),
+                    monitor,
+                    () -> {}));
     replica =
-        new ReplicaDriver(
+        wired.steer(
             new ReplicaPolicy(
                 moving
                     ? run.plan.settingsOf(
                         host, self, launch.settings().stalenessNanos(), Optional.empty())
                     : launch.settings()),
-            environment,
-            new ReplicaDriver.Parts(driver, view, wire, log, () -> lookUp(launch)));
-    driver.setSteering(replica);
-    monitor.setReplica(replica);
+            () -> lookUp(launch));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
   void start() {
-    driver.start(true);
-    Registration unused = driver.addTask(leadership -> {}, false);
+    wired.driver().start(true);
+    Registration unused = wired.driver().addTask(leadership -> {}, false);
     replica.start();
   }
 
@@ -170,7 +145,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
               new Violation(
                   Invariant.NODE_FAILS_FOR_A_REASON, view().cluster().failure().orElseThrow()));
     }
-    if (event instanceof ElectionEvent.LeadershipGained && !driver.isEligible()) {
+    if (event instanceof ElectionEvent.LeadershipGained && !wired.driver().isEligible()) {
       run.timeline()
           .fail(new Violation(Invariant.INELIGIBLE_HANDS_OVER, "a caretaker has become active"));
     }
@@ -178,7 +153,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   }
 
   private void check() {
-    NodeView now = view.current();
+    NodeView now = wired.view().current();
     try {
       exclusivity.leaseEnds().shows(host, now.term(), now.lease(), settings);
       exclusivity.shows(host, new Exclusivity.Shown(now.term(), true, now.lease()));
@@ -188,7 +163,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   }
 
   void abandon() {
-    driver.abandon();
+    wired.driver().abandon();
   }
 
   boolean isListening() {
@@ -197,7 +172,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   @Override
   public NodeView view() {
-    return view.current();
+    return wired.view().current();
   }
 
   @Override
@@ -207,7 +182,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   @Override
   public boolean isUnconfirmed() {
-    return driver.ineligibility().contains(Eligibility.Reason.UNCONFIRMED);
+    return wired.isUnconfirmed();
   }
 
   @Override
@@ -217,13 +192,13 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   @Override
   public String describe() {
-    return view().role() + ", " + monitor.health().detail();
+    return wired.describe();
   }
 
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
   public void setEligible(boolean eligible) {
-    platform.run(() -> driver.setEligible(eligible));
+    platform.run(() -> wired.driver().setEligible(eligible));
   }
 
   @Override
@@ -236,7 +211,8 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   public void close(Runnable onClosed) {
     platform.run(
         () ->
-            CloseSequence.begin(driver, view, platform, log)
+            wired
+                .beginClose()
                 .finish(run.plan.settings().handOver().closeTimeout(), this::await, onClosed));
   }
 
@@ -256,36 +232,15 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   }
 
   /** A task that takes a moment to end. */
-  private final class Task implements TaskLauncher.Run {
-    private final Runnable onEnd;
-    private boolean interrupted;
+  private final class Task extends FakeTaskThread {
 
     Task(Runnable onEnd) {
-      this.onEnd = onEnd;
+      super(onEnd);
     }
 
     @Override
-    public void start() {}
-
-    @Override
-    public void interrupt() {
-      if (!interrupted) {
-        interrupted = true;
-        platform.runAfter(run.random.nextLong(run.plan.maxTaskEndNanos()), onEnd);
-      }
-    }
-
-    @Override
-    public void interruptAsync() {
-      interrupt();
-    }
-
-    @Override
-    public void awaitInterrupt() {}
-
-    @Override
-    public boolean isCurrentThread() {
-      return false;
+    protected void onInterrupt() {
+      platform.runAfter(run.random.nextLong(run.plan.maxTaskEndNanos()), () -> end(() -> {}));
     }
   }
 
@@ -350,7 +305,9 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   private void receive(PeerRequest request, RequestHandler.Answer answer) {
     platform.run(
         () ->
-            handler.receive(
-                request, new RequestHandler.Origin("", false, new Speaker.Untold()), answer));
+            wired
+                .handler()
+                .receive(
+                    request, new RequestHandler.Origin("", false, new Speaker.Untold()), answer));
   }
 }

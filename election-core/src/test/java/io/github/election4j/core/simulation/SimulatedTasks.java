@@ -6,6 +6,7 @@ package io.github.election4j.core.simulation;
 
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
+import io.github.election4j.core.driver.FakeTaskThread;
 import io.github.election4j.core.driver.TaskLauncher;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,19 +53,17 @@ final class SimulatedTasks implements TaskLauncher {
   }
 
   void endInterrupted() {
-    running.stream().filter(run -> run.interrupted).forEach(run -> run.endAfter(0));
+    running.stream().filter(SimulatedTask::isInterrupted).forEach(run -> run.endAfter(0));
   }
 
-  private final class SimulatedTask implements TaskLauncher.Run {
+  private final class SimulatedTask extends FakeTaskThread {
 
     private final long term;
-    private final Runnable onEnd;
     private Optional<SimulatedJobs> loop = Optional.empty();
-    private boolean interrupted;
 
     SimulatedTask(long term, Runnable onEnd) {
+      super(onEnd);
       this.term = term;
-      this.onEnd = onEnd;
     }
 
     @Override
@@ -78,21 +77,10 @@ final class SimulatedTasks implements TaskLauncher {
     }
 
     @Override
-    public void interrupt() {
-      if (!interrupted) {
-        interrupted = true;
-        process.output(() -> loop.ifPresent(SimulatedJobs::onInterrupt));
-        process.output(() -> endAfter(process.node().taskNanos()));
-      }
+    protected void onInterrupt() {
+      process.output(() -> loop.ifPresent(SimulatedJobs::onInterrupt));
+      process.output(() -> endAfter(process.node().taskNanos()));
     }
-
-    @Override
-    public void interruptAsync() {
-      interrupt();
-    }
-
-    @Override
-    public void awaitInterrupt() {}
 
     @Override
     public boolean isCurrentThread() {
@@ -100,14 +88,12 @@ final class SimulatedTasks implements TaskLauncher {
     }
 
     private void endAfter(long nanos) {
-      process.platform().runAfter(nanos, this::end);
+      process.platform().runAfter(nanos, () -> end(this::finish));
     }
 
-    private void end() {
+    private void finish() {
       loop.ifPresent(SimulatedJobs::endInterrupted);
-      if (running.remove(this)) {
-        onEnd.run();
-      }
+      running.remove(this);
     }
   }
 }

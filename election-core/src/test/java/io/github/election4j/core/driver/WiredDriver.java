@@ -1,0 +1,96 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.ElectionCounters;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.monitor.LeaseMargin;
+import io.github.election4j.core.monitor.Monitor;
+import io.github.election4j.core.replicas.Listing;
+import io.github.election4j.core.replicas.ReplicaPolicy;
+import io.github.election4j.core.runtime.ReplicaDriver;
+import io.github.election4j.spi.NonBlockingTransport;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/**
+ * The real driver of one member with its view, log and monitor, for all tests in virtual time. They
+ * cannot use the runtime's {@code Components}, which gives tasks and listeners real threads.
+ */
+public record WiredDriver(
+    Environment environment,
+    PublishedView view,
+    MemberLog log,
+    NonBlockingTransport transport,
+    Monitor monitor,
+    GroupDriver driver,
+    PeerHandler handler) {
+
+  /**
+   * Wires a driver that has not started.
+   *
+   * @param newOutputs makes the outputs. The monitor learns only what their listener passes to it
+   */
+  public static WiredDriver wire(
+      Environment environment,
+      ElectionMachine machine,
+      ElectionSettings settings,
+      PublishedView.LeaseListener leaseListener,
+      BiFunction<PublishedView, Monitor, Outputs> newOutputs) {
+    LeaseMargin margin = new LeaseMargin();
+    PublishedView view =
+        new PublishedView(
+            machine.view(),
+            environment.platform(),
+            (before, after, nowNanos) -> {
+              margin.onLease(before, after, nowNanos);
+              leaseListener.onLease(before, after, nowNanos);
+            });
+    MemberLog log =
+        new MemberLog(settings.group(), machine.self().id(), () -> view.current().term());
+    Monitor.Sources sources =
+        new Monitor.Sources(
+            view,
+            margin,
+            machine.sender().identity(),
+            Map::of,
+            () -> new ElectionCounters.Events(0, 0),
+            observation -> {});
+    Monitor monitor =
+        new Monitor(
+            machine.self(), settings, machine.settings(), environment.platform(), log, sources);
+    Outputs outputs = newOutputs.apply(view, monitor);
+    GroupDriver driver = new GroupDriver(environment, machine, settings, view, outputs, log);
+    monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort);
+    PeerHandler handler = new PeerHandler(driver, settings, outputs.listener(), log);
+    return new WiredDriver(environment, view, log, outputs.transport(), monitor, driver, handler);
+  }
+
+  /** Makes the member a replica. Call it before the driver starts. */
+  public ReplicaDriver steer(ReplicaPolicy policy, Supplier<CompletableFuture<Listing>> lookup) {
+    ReplicaDriver replica =
+        new ReplicaDriver(
+            policy, environment, new ReplicaDriver.Parts(driver, view, transport, log, lookup));
+    driver.setSteering(replica);
+    monitor.setReplica(replica);
+    return replica;
+  }
+
+  public CloseSequence beginClose() {
+    return CloseSequence.begin(driver, view, environment.platform(), log);
+  }
+
+  public boolean isUnconfirmed() {
+    return driver.ineligibility().contains(Eligibility.Reason.UNCONFIRMED);
+  }
+
+  public String describe() {
+    return view.current().role() + ", " + monitor.health().detail();
+  }
+}
