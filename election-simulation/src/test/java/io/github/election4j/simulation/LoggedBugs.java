@@ -18,7 +18,7 @@ import java.util.logging.Logger;
 
 /**
  * Finds the unchecked exceptions that the real code logs and survives, and keeps its other lines
- * off the console. The logs belong to the JVM, so only one run may use this at a time.
+ * off the console. The logs belong to the JVM, so it cannot tell concurrent runs apart.
  */
 final class LoggedBugs extends Handler implements AutoCloseable {
 

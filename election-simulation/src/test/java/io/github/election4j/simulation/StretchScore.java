@@ -13,6 +13,7 @@ import io.github.election4j.simulation.TraceReplay.Failure;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * What a choice of times costs on one {@link DelayTrace}.
@@ -45,14 +46,24 @@ record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis)
     return new TraceReplay(trace, fixed(trace, leaseMillis), seed).losses().size();
   }
 
-  /** Tries leases in steps of a tenth. */
-  static Floor floor(DelayTrace trace, long seed) {
+  /**
+   * Tries leases in steps of a tenth, from the step below {@code expectedMillis} on. So two replays
+   * confirm an expected floor, and {@link #SHORTEST_LEASE_MILLIS} searches all leases.
+   */
+  static Floor floor(DelayTrace trace, long expectedMillis, long seed) {
     long lease = SHORTEST_LEASE_MILLIS;
+    while (nextLease(lease) < Math.min(expectedMillis, LONGEST_LEASE_MILLIS)) {
+      lease = nextLease(lease);
+    }
     while (lease < LONGEST_LEASE_MILLIS
         && new TraceReplay(trace, fixed(trace, lease), seed).losesAny()) {
-      lease = Math.min(lease + lease / 10, LONGEST_LEASE_MILLIS);
+      lease = nextLease(lease);
     }
     return new Floor(lease, of(trace, fixed(trace, lease), seed));
+  }
+
+  private static long nextLease(long millis) {
+    return Math.min(millis + millis / 10, LONGEST_LEASE_MILLIS);
   }
 
   /** With the heartbeats and timeouts that stretching gives to a lease of that length. */
@@ -81,13 +92,14 @@ record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis)
     Dice dice = new Dice(seed);
     int moments = trace.elections() > 1 ? MOMENTS_OF_MANY_ELECTIONS : MOMENTS;
     long part = (trace.untilNanos() - trace.fromNanos()) / moments;
+    long[] offsets = LongStream.generate(() -> dice.between(0, part)).limit(moments).toArray();
     long total =
         IntStream.range(0, moments)
+            .parallel()
             .mapToLong(
                 i ->
                     new TraceReplay(trace, plan, seed + i)
-                        .timeWithoutLeader(
-                            failure, trace.fromNanos() + i * part + dice.between(0, part)))
+                        .timeWithoutLeader(failure, trace.fromNanos() + i * part + offsets[i]))
             .sum();
     return total / moments / MILLISECOND;
   }
