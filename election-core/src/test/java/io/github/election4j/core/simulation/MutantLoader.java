@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
@@ -46,6 +48,11 @@ public final class MutantLoader extends ClassLoader {
           Invariant.class);
 
   private static final List<Path> SOURCES = List.of(Path.of("src", "main", "java"));
+
+  /** By resource name. Each fault defines hundreds of classes, and nearly all are unchanged. */
+  private static final Map<String, Optional<byte[]>> REAL_CLASSES = new ConcurrentHashMap<>();
+
+  private static final Map<Path, List<Path>> FILES_BY_ROOT = new ConcurrentHashMap<>();
 
   private final Path mutated;
   private final Predicate<String> redefined;
@@ -117,17 +124,25 @@ public final class MutantLoader extends ClassLoader {
   }
 
   /** A name that two packages have needs its folder, as in {@code driver/Peer}. */
-  private static Path find(String name, List<Path> roots) throws IOException {
-    List<Path> found = new ArrayList<>();
-    for (Path root : roots) {
-      try (Stream<Path> files = Files.walk(root)) {
-        files.filter(file -> file.endsWith(name + ".java")).forEach(found::add);
-      }
-    }
+  private static Path find(String name, List<Path> roots) {
+    Path ending = Path.of(name + ".java");
+    List<Path> found =
+        roots.stream()
+            .flatMap(root -> FILES_BY_ROOT.computeIfAbsent(root, MutantLoader::filesBelow).stream())
+            .filter(file -> file.endsWith(ending))
+            .toList();
     if (found.size() != 1) {
       throw new IllegalStateException("'%s' names %s; expected one file".formatted(name, found));
     }
     return found.getFirst();
+  }
+
+  private static List<Path> filesBelow(Path root) {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.toList();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException("cannot list " + root, unreadable);
+    }
   }
 
   /** An instance of this loader's copy of a public class, as a type that is not redefined. */
@@ -156,14 +171,24 @@ public final class MutantLoader extends ClassLoader {
   private Class<?> define(String name) throws ClassNotFoundException {
     String resource = name.replace('.', '/') + ".class";
     Path changed = mutated.resolve(resource);
-    try (InputStream real = getParent().getResourceAsStream(resource)) {
-      if (!Files.exists(changed) && real == null) {
-        throw new ClassNotFoundException(name);
-      }
-      byte[] bytes = Files.exists(changed) ? Files.readAllBytes(changed) : real.readAllBytes();
+    try {
+      byte[] bytes =
+          Files.exists(changed)
+              ? Files.readAllBytes(changed)
+              : REAL_CLASSES
+                  .computeIfAbsent(resource, MutantLoader::readReal)
+                  .orElseThrow(() -> new ClassNotFoundException(name));
       return defineClass(name, bytes, 0, bytes.length);
     } catch (IOException unreadable) {
       throw new UncheckedIOException("cannot read class " + name, unreadable);
+    }
+  }
+
+  private static Optional<byte[]> readReal(String resource) {
+    try (InputStream real = MutantLoader.class.getClassLoader().getResourceAsStream(resource)) {
+      return real == null ? Optional.empty() : Optional.of(real.readAllBytes());
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException("cannot read " + resource, unreadable);
     }
   }
 }
