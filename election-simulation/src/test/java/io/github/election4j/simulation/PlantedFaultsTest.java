@@ -32,6 +32,7 @@ class PlantedFaultsTest {
 
   private static final Path TABLES = Path.of("src/test/resources/io/github/election4j/simulation");
   private static final Path FAULTS = TABLES.resolve("faults.txt");
+  private static final Path SEEDS = TABLES.resolve("mutants.md");
   private static final Path HARMLESS = TABLES.resolve("harmless.txt");
   private static final List<Path> SOURCES =
       List.of(
@@ -52,21 +53,28 @@ class PlantedFaultsTest {
   }
 
   @Test
+  @DisplayName("has no recorded seed beyond the limit of the search")
+  void hasSeedWithinLimit() throws IOException {
+    assertEquals(
+        List.of(),
+        new MutantTable(SEEDS).withSeedBeyond(MAX_SEEDS, Mutant.all(FAULTS)),
+        "a new search would miss these faults; make the runs reach them more often");
+  }
+
+  @Test
   @Tag("thorough")
   @Tag("planted")
   @DisplayName("is found by the simulation, each of them")
   void isFound(@TempDir Path directory) throws Exception {
-    MutantTable table = new MutantTable(TABLES.resolve("mutants.md"));
+    MutantTable table = new MutantTable(SEEDS);
     List<String> missed = new ArrayList<>();
     for (Mutant mutant : Mutant.all(FAULTS)) {
-      if (!mutant.isSelected()) {
-        table.keep(mutant);
-      } else if (!find(mutant, plant(mutant, directory), table)) {
+      if (mutant.isSelected() && !find(mutant, plant(mutant, directory), table)) {
         missed.add(mutant.fault());
       }
     }
     if (UPDATE) {
-      table.write();
+      table.write(Mutant.all(FAULTS));
     }
     assertEquals(List.of(), missed, "these faults were not found in %d seeds".formatted(MAX_SEEDS));
   }
@@ -93,7 +101,6 @@ class PlantedFaultsTest {
   private static boolean find(Mutant mutant, LongFunction<Outcome> changed, MutantTable table) {
     OptionalLong known = table.knownSeed(mutant);
     if (known.isPresent() && isCausedByFault(changed.apply(known.getAsLong()))) {
-      table.keep(mutant);
       return true;
     }
     System.out.println("searching again; -Dgolden.update records the seed: " + mutant.fault());
@@ -102,7 +109,7 @@ class PlantedFaultsTest {
       Outcome outcome = changed.apply(seed);
       events += outcome.events();
       if (isCausedByFault(outcome)) {
-        table.add(mutant, seed, events, outcome.violation().orElseThrow());
+        table.put(mutant, seed, events, outcome.violation().orElseThrow());
         return true;
       }
     }

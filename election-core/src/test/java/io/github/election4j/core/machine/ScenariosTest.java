@@ -27,7 +27,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class ScenariosTest {
 
-  private static final Path FOLDER = Path.of("src", "test", "resources", "scenarios");
+  static final Path FOLDER = Path.of("src", "test", "resources", "scenarios");
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
   private static final String COMMENT = "#";
   private static final String OUTPUT = "  ";
@@ -63,7 +63,7 @@ class ScenariosTest {
         file.getFileName() + " goes otherwise; -Dgolden.update writes it anew, for review");
   }
 
-  private static String play(String script) {
+  static String play(String script) {
     ScenarioCommands commands = new ScenarioCommands();
     List<String> lines = new ArrayList<>();
     for (String line : script.split("\n", -1)) {

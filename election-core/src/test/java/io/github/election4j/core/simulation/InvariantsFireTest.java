@@ -52,6 +52,7 @@ class InvariantsFireTest {
           Invariant.CONFIGURATION_NEVER_GOES_BACK,
           Invariant.CONFIGURATION_IN_ITS_TERM,
           Invariant.LEASE_IS_NOT_RESUMED,
+          Invariant.LEASE_END_IS_RESPECTED,
           Invariant.VOTERS_BACK_THE_LEASE,
           Invariant.PROMISE_IS_REMEMBERED,
           Invariant.BOUNDED_MESSAGES,

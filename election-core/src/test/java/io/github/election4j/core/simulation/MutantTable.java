@@ -9,15 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** The table of faults, with the seed that found each. */
+/** The table of faults, with the seed that found each. Thread-safe. */
 public final class MutantTable {
 
   private static final Path FILE =
@@ -25,8 +25,8 @@ public final class MutantTable {
   private static final String HEAD = "| Fault ";
 
   private final Path file;
-  private final Map<String, String> written = new HashMap<>();
-  private final List<String> lines = new ArrayList<>();
+  private final Map<String, String> rows = new ConcurrentHashMap<>();
+  private final List<String> heading = new ArrayList<>();
 
   public MutantTable() throws IOException {
     this(FILE);
@@ -36,15 +36,15 @@ public final class MutantTable {
     this.file = file;
     for (String line : Files.readAllLines(file)) {
       if (line.startsWith("| ") && !line.startsWith(HEAD)) {
-        written.put(line.substring(2, line.indexOf(" | ")), line);
+        rows.put(line.substring(2, line.indexOf(" | ")), line);
       } else {
-        lines.add(line);
+        heading.add(line);
       }
     }
   }
 
   public OptionalLong knownSeed(Mutant mutant) {
-    return Optional.ofNullable(written.get(mutant.fault())).stream()
+    return Optional.ofNullable(rows.get(mutant.fault())).stream()
         .mapToLong(row -> Long.parseLong(row.split(" \\| ")[1]))
         .findFirst();
   }
@@ -56,18 +56,29 @@ public final class MutantTable {
         .collect(Collectors.toSet());
   }
 
-  /** The seed that is known still finds the fault. */
-  public void keep(Mutant mutant) {
-    Optional.ofNullable(written.get(mutant.fault())).ifPresent(lines::add);
+  /** The faults whose recorded seed a search up to {@code maxSeed} would not reach. */
+  public List<String> withSeedBeyond(long maxSeed, List<Mutant> mutants) {
+    return mutants.stream()
+        .filter(mutant -> knownSeed(mutant).orElse(0) > maxSeed)
+        .map(Mutant::fault)
+        .toList();
   }
 
-  public void add(Mutant mutant, long seed, long events, Violation broken) {
-    lines.add(
+  public void put(Mutant mutant, long seed, long events, Violation broken) {
+    rows.put(
+        mutant.fault(),
         "| %s | %d | %d | %s |"
             .formatted(mutant.fault(), seed, events, broken.invariant().sentence()));
   }
 
-  public void write() throws IOException {
+  /** Writes the rows of these faults, in their order. */
+  public void write(List<Mutant> mutants) throws IOException {
+    List<String> lines = new ArrayList<>(heading);
+    mutants.stream()
+        .map(Mutant::fault)
+        .filter(rows::containsKey)
+        .map(rows::get)
+        .forEach(lines::add);
     Files.writeString(file, String.join("\n", lines) + "\n");
   }
 }

@@ -11,15 +11,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.simulation.Mutant.Edit;
 import io.github.election4j.core.simulation.Mutant.Ground;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A simulation that finds nothing may be blind: faults are put into the machine and the driver, and
@@ -31,55 +37,73 @@ class MutantsTest {
 
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
 
-  /** Writing the table anew may take long for faults that show in one run of thousands. */
-  private static final int MAX_SEEDS =
-      Integer.getInteger("simulation.search", UPDATE ? 20_000 : 1_500);
-
+  private static final int MAX_SEEDS = Integer.getInteger("simulation.search", 1_500);
   private static final int FEWEST_FAULTS = 140;
 
-  @Test
+  private static MutantTable table;
+
+  @BeforeAll
+  static void readTable() throws IOException {
+    table = new MutantTable();
+  }
+
+  @AfterAll
+  static void writeTable() throws IOException {
+    if (UPDATE) {
+      table.write(seeded());
+    }
+  }
+
+  private static List<Mutant> seeded() throws IOException {
+    return Mutant.all().stream()
+        .filter(
+            mutant -> mutant.ground() != Ground.EXPLORATION && mutant.ground() != Ground.SCENARIO)
+        .toList();
+  }
+
+  static Stream<Named<Mutant>> selected() throws IOException {
+    return seeded().stream().filter(Mutant::isSelected).map(each -> Named.of(each.fault(), each));
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource("selected")
   @Tag("thorough")
   @Tag("planted")
-  @DisplayName("is found by the simulation, each of them")
-  void isFound(@TempDir Path directory) throws Exception {
-    List<Mutant> mutants = new ArrayList<>(Mutant.all());
-    mutants.removeIf(mutant -> mutant.ground() == Ground.EXPLORATION);
-    List<String> survivors = new ArrayList<>();
-    MutantTable table = new MutantTable();
-    for (Mutant mutant : mutants) {
-      Path folder = directory.resolve("mutant" + mutants.indexOf(mutant));
-      if (!mutant.isSelected()) {
-        table.keep(mutant);
-      } else if (!find(mutant, new MutantLoader(folder, mutant), table)) {
-        survivors.add(mutant.fault());
-      }
-    }
-    if (UPDATE) {
-      table.write();
-    }
+  @DisplayName("is found by the simulation")
+  void isFound(Mutant mutant, @TempDir Path directory) throws Exception {
+    assertTrue(
+        find(mutant, new MutantLoader(directory, mutant)),
+        "'%s' was not found in %d seeds; if it is that rare, give it a script in ScenarioFaultsTest"
+            .formatted(mutant.fault(), MAX_SEEDS));
+  }
+
+  @Test
+  @DisplayName("has no recorded seed beyond the limit of the search")
+  void hasSeedWithinLimit() throws IOException {
+    List<Mutant> mutants = seeded();
     assertEquals(
-        List.of(), survivors, "these faults were not found in %d seeds".formatted(MAX_SEEDS));
+        List.of(),
+        table.withSeedBeyond(MAX_SEEDS, mutants),
+        "a new search would miss these faults; give each a script in ScenarioFaultsTest");
     assertTrue(mutants.size() >= FEWEST_FAULTS, "only %d faults".formatted(mutants.size()));
   }
 
   /** By the seed that found it before, if it still does, since a hunt may take a minute. */
-  private static boolean find(Mutant mutant, MutantLoader loader, MutantTable table)
+  private static boolean find(Mutant mutant, MutantLoader loader)
       throws ReflectiveOperationException {
     MutantSearch search = loader.newInstance(SeededRuns.class, MutantSearch.class);
     OptionalLong known = table.knownSeed(mutant);
-    if (known.isPresent() && isFoundBy(known.getAsLong(), mutant, search, table)) {
+    if (known.isPresent() && isFoundBy(known.getAsLong(), mutant, search)) {
       return true;
     }
     System.out.println(
         "hunted again, which takes long; -Dgolden.update renews the seed: " + mutant.fault());
-    return LongStream.rangeClosed(1, MAX_SEEDS)
-        .anyMatch(seed -> isFoundBy(seed, mutant, search, table));
+    return LongStream.rangeClosed(1, MAX_SEEDS).anyMatch(seed -> isFoundBy(seed, mutant, search));
   }
 
-  private static boolean isFoundBy(
-      long seed, Mutant mutant, MutantSearch search, MutantTable table) {
+  private static boolean isFoundBy(long seed, Mutant mutant, MutantSearch search) {
     MutantSearch.Result result = search.run(mutant.ground(), seed);
-    result.broken().ifPresent(broken -> table.add(mutant, seed, result.events(), broken));
+    result.broken().ifPresent(broken -> table.put(mutant, seed, result.events(), broken));
     return result.broken().isPresent();
   }
 

@@ -21,7 +21,9 @@ public final class SeededRuns implements MutantSearch {
           case POD_REPLICAS -> ReplicaRun.ofPods(seed);
           case MOVING_REPLICAS -> new ReplicaRun(ReplicaPlan.moving(), seed);
           case ATTACK -> Attack.of(seed);
-          case CLUSTER, EXPLORATION -> new SimulatedRun(RunId.of(seed));
+          case CLUSTER -> new SimulatedRun(RunId.of(seed));
+          case SCENARIO, EXPLORATION ->
+              throw new IllegalArgumentException(ground + " has no seeds");
         };
     Optional<Violation> broken = run.violation();
     return new Result(run.timeline().happened(), broken);
