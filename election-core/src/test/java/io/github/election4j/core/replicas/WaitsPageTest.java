@@ -1,0 +1,78 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.core.driver.GroupDriver;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.spi.StartOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The manual's table of waits")
+class WaitsPageTest {
+
+  private static final Path PAGE = Path.of("..", "module-info-docs", "replicas.md");
+  private static final Pattern SECONDS = Pattern.compile("([\\d.]+) s\\b");
+
+  private final ElectionBuilder defaults = Election.builder("a");
+  private final MachineSettings machine =
+      GroupDriver.machineSettings(
+          defaults.settings(), StartOptions.DEFAULTS.withStretchUpTo(defaults.stretchUpTo()));
+
+  @Test
+  @DisplayName("has the default waits before a bootstrap")
+  void bootstrap() throws IOException {
+    ReplicaSettings current = replica(Duration.ZERO);
+    ReplicaSettings stale = replica(ReplicaList.of(List::of).staleness());
+
+    assertEquals(current.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(0));
+    assertEquals(stale.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(1));
+    assertEquals(List.of(stale.leaseWaitNanos()), statedNanos("Lease wait"));
+    assertEquals(List.of(machine.bootstrapWaitNanos()), statedNanos("Contact wait"));
+  }
+
+  @Test
+  @DisplayName("has the default waits of a close")
+  void close() throws IOException {
+    long leaveNanos = machine.longestFailoverNanos();
+    long closeNanos = defaults.settings().handOver().closeTimeout().toNanos();
+
+    assertEquals(List.of(leaveNanos), statedNanos("Leave wait"));
+    assertEquals(closeNanos + leaveNanos, statedNanos("Stop time").getFirst());
+  }
+
+  private ReplicaSettings replica(Duration staleness) {
+    return new ReplicaSettings(
+        ReplicaList.memberAt("127.0.0.1:7400"),
+        ReplicaSettings.Source.SUPPLIER,
+        "the list",
+        staleness.toNanos(),
+        1,
+        Optional.empty(),
+        Optional.empty(),
+        machine);
+  }
+
+  /** The times in the last column of a row. */
+  private static List<Long> statedNanos(String name) throws IOException {
+    return Files.readAllLines(PAGE).stream()
+        .filter(line -> line.startsWith("| " + name + " |"))
+        .flatMap(row -> SECONDS.matcher(row.substring(row.lastIndexOf(" | "))).results())
+        .map(time -> Math.round(Double.parseDouble(time.group(1)) * 1e9))
+        .toList();
+  }
+}
