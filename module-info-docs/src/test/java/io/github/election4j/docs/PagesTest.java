@@ -34,6 +34,8 @@ class PagesTest {
   /** Built from the staged artifacts alone, as a release is tried. */
   private static final Path CONSUMER = Path.of("..", ".ci", "consumer", "pom.xml");
 
+  private static final Path SPRING_TEMPLATE = Path.of("examples", "spring-boot", "pom.xml");
+
   private static final Pattern REVISION = Pattern.compile("<revision>(.*)</revision>");
   private static final Pattern ELEMENT =
       Pattern.compile("<(dependency|argLine)>.*?</\\1>", Pattern.DOTALL);
@@ -90,12 +92,12 @@ class PagesTest {
   @Test
   @DisplayName("show what stands in the pom.xml of an application that is built and run")
   void poms() throws IOException {
-    String consumer = plain(Files.readString(CONSUMER));
+    String built = plain(Files.readString(CONSUMER) + Files.readString(SPRING_TEMPLATE));
     int told = 0;
     for (MarkdownBlock block : MarkdownBlock.all("xml")) {
       for (MatchResult element : results(ELEMENT, block.text())) {
         told++;
-        assertTrue(consumer.contains(plain(element.group())), element::group);
+        assertTrue(built.contains(plain(element.group())), element::group);
       }
     }
     assertTrue(told > 0, "no page has an element of a pom.xml");
