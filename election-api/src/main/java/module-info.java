@@ -45,7 +45,6 @@
  * library reads no environment variable, and no system property but those of the JDK's address
  * cache. Only {@code io.github.election4j.kubernetes} reads those that locate the API server.
  *
- * @uses io.github.election4j.spi.ElectionEngine runs the elections; exactly one
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number
  * @uses io.github.election4j.spi.PodSource lists the pods of replicas on Kubernetes; at most one
  * @uses io.github.election4j.spi.TransportProvider carries the messages; chosen as described above

@@ -6,8 +6,6 @@
 /**
  * The election algorithm and its runtime. Exports nothing: it is reached through a service of the
  * api.
- *
- * @provides io.github.election4j.spi.ElectionEngine which runs elections
  */
 module io.github.election4j.core {
   requires io.github.election4j;

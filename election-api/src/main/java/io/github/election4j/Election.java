@@ -18,22 +18,41 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A running member of a leader election. Configure a member with {@link #builder}, start it with
- * {@link ElectionBuilder#start()}, and stop it with {@link #close()}.
+ * A running member of a leader election.
  *
  * {@snippet :
- * Election election = Election.builder(id)
- *     .member("a", "127.0.0.1:7401").member("b", "127.0.0.1:7402").member("c", "127.0.0.1:7403")
- *     .stateDirectory(Path.of("state", id))
- *     .handOverOnShutdown(true)                          // on SIGTERM the next leader starts at once
- *     .start();
- * election.whileLeader(leadership -> {                   // does not block; interrupted when the leadership ends
- *   while (leadership.isValid()) {
- *     System.out.println(id + " leads term " + leadership.term());
- *     Thread.sleep(1000);
+ *   import io.github.election4j.Election;
+ *   import io.github.election4j.OnFailure;
+ *
+ *   public class App {
+ *     public static void main(String[] args) throws Exception {
+ *       Election election = Election.builder()
+ *           .replicas("127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403")    // or "kubernetes:app=report:7400", or a DNS name
+ *           .handOverOnShutdown(true)                          // on SIGTERM the next leader starts at once
+ *           .start();
+ *       election.whileLeader(leadership -> {                   // does not block; interrupted when the leadership ends
+ *         while (leadership.isValid()) {
+ *           System.out.println(election.status().memberId() + " works in term " + leadership.term());
+ *           Thread.sleep(1000);
+ *         }
+ *       }, OnFailure.retry());                                 // after an exception: log it, run again
+ *       election.awaitStop();                                  // throws if the member fails, so the process exits
+ *     }
  *   }
- * }, OnFailure.retry());
  * }
+ *
+ * <p>Run three copies of this program: one works, and another takes over when it stops. Most
+ * applications need only five methods:
+ *
+ * <ul>
+ *   <li>{@link #whileLeader(LeadershipTask, OnFailure) whileLeader(task, onFailure)} runs a task
+ *       whenever this member leads.
+ *   <li>{@link #runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member leads. A
+ *       hand-over waits for the job, within the task grace.
+ *   <li>{@link #isLeader isLeader()} tells whether this member leads at this moment.
+ *   <li>{@link #health health()} answers liveness and readiness probes.
+ *   <li>{@link #close close()} hands over and stops this member.
+ * </ul>
  *
  * <p><b>Elected and active.</b> The member that wins an election is the leader: {@link #leader()},
  * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} report it. It does the leader's work
@@ -325,9 +344,7 @@ public interface Election extends AutoCloseable {
 
   /**
    * Runs a task on the calling thread if this member is the active leader, and otherwise returns at
-   * once. Calls may be concurrent and nested. Blocks only for the task. <b>Prefer {@link
-   * #runJobIfLeader}:</b> here a hand-over interrupts the task at once, and the result does not
-   * tell whether it has finished.
+   * once. Calls may be concurrent and nested. Blocks only for the task.
    *
    * <p>The run counts as a task: a hand-over and {@link #close()} wait for it within the task
    * grace, and {@link #resign} and {@code close()} behave in it as in a task. When the leadership
@@ -340,7 +357,10 @@ public interface Election extends AutoCloseable {
    * @throws Exception what the task throws, which is also logged, and counted in {@link #tasks()}
    *     or {@link #runsCutShort()}
    * @throws UnsupportedOperationException from an engine that does not support this method
+   * @deprecated Use {@link #runJobIfLeader}. Here a hand-over interrupts the task at once, and the
+   *     result does not tell whether it has finished.
    */
+  @Deprecated
   default boolean runIfLeader(LeadershipTask task) throws Exception {
     throw new UnsupportedOperationException(
         "this engine does not support runIfLeader; use the current version of election-core");
@@ -374,8 +394,10 @@ public interface Election extends AutoCloseable {
    * enclosing task interrupts the job at once, so close the election first.
    *
    * <p>Calls may be concurrent. A call inside a job is a part of that job, so it runs during a
-   * hand-over too. Interrupts are cleared as by {@link #runIfLeader}, except that an enclosing task
-   * or job keeps its interrupt. Blocks only for the job.
+   * hand-over too. The library never interrupts the thread for this job after the call has
+   * returned, and the call clears that interrupt, except that an enclosing task or job keeps its
+   * own. An interrupt from elsewhere is kept, unless it comes after the library's. Blocks only for
+   * the job.
    *
    * @param name names the job in the log, and is the same in each of its runs. After a failure,
    *     {@link TaskStatus#failing()} is true until a job of that name succeeds
@@ -586,10 +608,11 @@ public interface Election extends AutoCloseable {
   Registration syncMembers(Supplier<List<Member>> members, Duration every);
 
   /**
-   * Deprecated alias of {@link #whileLeaderOnce}.
+   * Runs a task in one term only.
    *
    * @param task the work of the leader
    * @return the registration
+   * @deprecated Use {@link #whileLeaderOnce}.
    */
   @Deprecated
   default Registration once(LeadershipTask task) {
@@ -597,11 +620,12 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Deprecated alias of {@link #syncMembers}.
+   * Keeps the members in sync with those that a supplier returns.
    *
    * @param members called on a virtual thread
    * @param every the time between two calls of the supplier
    * @return the registration
+   * @deprecated Use {@link #syncMembers}.
    */
   @Deprecated
   default Registration follow(Supplier<? extends Collection<Member>> members, Duration every) {
@@ -609,13 +633,14 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Deprecated overload of {@link #updateMembers(List, Duration)}.
+   * Changes the members, one voter at a time.
    *
    * @param members all wanted members
    * @param timeout how long to wait at most
    * @return the members in effect
    * @throws InterruptedException if interrupted before or while it waits
    * @throws TimeoutException if the change was not finished in time
+   * @deprecated Use {@link #updateMembers(List, Duration)}.
    */
   @Deprecated
   default Collection<Member> updateMembers(Collection<Member> members, Duration timeout)

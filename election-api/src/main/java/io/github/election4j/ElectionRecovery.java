@@ -115,12 +115,13 @@ public final class ElectionRecovery {
   }
 
   /**
-   * Deprecated overload of {@link #replaceMembers(Path, List, Duration)}.
+   * Replaces the members in a state directory.
    *
    * @param stateDirectory the state directory of a member that is not running
    * @param members the new members
    * @param longestLease as in {@link #replaceMembers(Path, List, Duration)}
    * @return the recovered state
+   * @deprecated Use {@link #replaceMembers(Path, List, Duration)}.
    */
   @Deprecated
   public static Recovered replaceMembers(
@@ -130,13 +131,14 @@ public final class ElectionRecovery {
   }
 
   /**
-   * Deprecated equivalent of {@link io.github.election4j.Recovered}.
+   * The state of a member after a recovery.
    *
    * @param memberId the owner of the state directory
    * @param group the name of the cluster
    * @param term the new term
    * @param configurationId the id of the new configuration
    * @since 0.1
+   * @deprecated Use the top-level record {@link io.github.election4j.Recovered}.
    */
   @Deprecated
   public record Recovered(String memberId, String group, long term, String configurationId) {}

@@ -80,6 +80,7 @@ public record ElectionStatus(
    * @param leader the leader that it knows
    * @param tenure its lease
    * @param cluster its members
+   * @deprecated Use the canonical constructor, which also takes the {@link #counters()}.
    */
   @Deprecated
   public ElectionStatus(
@@ -106,6 +107,8 @@ public record ElectionStatus(
    * Returns {@code active}, {@code leaseRemaining} and {@code failure} as one value.
    *
    * @return the three components
+   * @deprecated Use {@link ElectionStatus#active()}, {@link ElectionStatus#leaseRemaining()} and
+   *     {@link ElectionStatus#failure()}.
    */
   @Deprecated
   public Tenure tenure() {
@@ -116,6 +119,8 @@ public record ElectionStatus(
    * Returns the member's id, group, configuration id and members as one value.
    *
    * @return the four components
+   * @deprecated Use {@link ElectionStatus#memberId()}, {@link ElectionStatus#group()}, {@link
+   *     ElectionStatus#configurationId()} and {@link ElectionStatus#members()}.
    */
   @Deprecated
   public Cluster cluster() {
@@ -129,6 +134,8 @@ public record ElectionStatus(
    * @param leaseRemaining as in {@link ElectionStatus}
    * @param failure as in {@link ElectionStatus}
    * @since 0.1
+   * @deprecated Use {@link ElectionStatus#active()}, {@link ElectionStatus#leaseRemaining()} and
+   *     {@link ElectionStatus#failure()}.
    */
   @Deprecated
   public record Tenure(boolean active, Duration leaseRemaining, Optional<String> failure) {}
@@ -141,6 +148,8 @@ public record ElectionStatus(
    * @param configurationId as in {@link ElectionStatus}
    * @param members as in {@link ElectionStatus}
    * @since 0.1
+   * @deprecated Use {@link ElectionStatus#memberId()}, {@link ElectionStatus#group()}, {@link
+   *     ElectionStatus#configurationId()} and {@link ElectionStatus#members()}.
    */
   @Deprecated
   public record Cluster(

@@ -16,9 +16,15 @@ import java.time.Duration;
 public interface Leadership {
 
   /**
-   * Returns the term of this leadership. It is a fencing token: if votes are kept on disk, it is
-   * higher than the term of every earlier leader of this group. Send it to the systems that the
-   * leader writes to, and let them reject a term lower than the highest one seen.
+   * Returns the term of this leadership. It is a fencing token: it is higher than the term of every
+   * earlier leader of this group. Send it to the systems that the leader writes to, and let them
+   * reject a term lower than the highest one seen.
+   *
+   * <p>Members that keep their votes on disk continue their terms after a restart. {@linkplain
+   * ElectionBuilder#replicas(String) Replicas} that form a new cluster take its first term
+   * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep rising
+   * unless that clock is behind the earlier terms. Other members that forget their votes can repeat
+   * a term.
    *
    * @return the term, at least 1
    */

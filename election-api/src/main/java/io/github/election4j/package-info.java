@@ -5,24 +5,50 @@
 /**
  * The API for applications: elects one leader among a group of processes, and runs work on it.
  *
- * <p>Each process runs one <em>member</em> of the group. Configure and start it with {@link
- * io.github.election4j.Election#builder}; {@link io.github.election4j.Election} has a complete
- * example. Most applications need only these types:
+ * {@snippet :
+ *   import io.github.election4j.Election;
+ *   import io.github.election4j.OnFailure;
+ *
+ *   public class App {
+ *     public static void main(String[] args) throws Exception {
+ *       Election election = Election.builder()
+ *           .replicas("127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403")    // or "kubernetes:app=report:7400", or a DNS name
+ *           .handOverOnShutdown(true)                          // on SIGTERM the next leader starts at once
+ *           .start();
+ *       election.whileLeader(leadership -> {                   // does not block; interrupted when the leadership ends
+ *         while (leadership.isValid()) {
+ *           System.out.println(election.status().memberId() + " works in term " + leadership.term());
+ *           Thread.sleep(1000);
+ *         }
+ *       }, OnFailure.retry());                                 // after an exception: log it, run again
+ *       election.awaitStop();                                  // throws if the member fails, so the process exits
+ *     }
+ *   }
+ * }
+ *
+ * <p>Run three copies of this program: one works, and another takes over when it stops. Most
+ * applications need only five methods:
  *
  * <ul>
- *   <li>{@link io.github.election4j.ElectionBuilder} sets the members, the state directory and the
- *       timeouts.
- *   <li>{@link io.github.election4j.Election} is the running member. It tells who leads, and runs
- *       tasks while this member is the leader.
- *   <li>{@link io.github.election4j.Leadership} tells a task whether it may continue, and provides
- *       its fencing token.
- *   <li>{@link io.github.election4j.ElectionListener}, {@link io.github.election4j.ElectionHealth}
- *       and {@link io.github.election4j.ElectionStatus} serve logs, health probes and metrics.
+ *   <li>{@link Election#whileLeader(LeadershipTask, OnFailure) whileLeader(task, onFailure)} runs a
+ *       task whenever this member leads.
+ *   <li>{@link Election#runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member
+ *       leads. A hand-over waits for the job, within the task grace.
+ *   <li>{@link Election#isLeader isLeader()} tells whether this member leads at this moment.
+ *   <li>{@link Election#health health()} answers liveness and readiness probes.
+ *   <li>{@link Election#close close()} hands over and stops this member.
  * </ul>
+ *
+ * <p>{@link ElectionBuilder} has the settings. {@link Leadership} tells a task whether it may
+ * continue, and provides its fencing token.
  *
  * <h2>Terminology</h2>
  *
  * <dl>
+ *   <dt>Member, replica
+ *   <dd>Each process runs one member of the group. A replica, as in the program above, is a member
+ *       that needs no configured id and no disk. {@link Election#builder(String)} configures a
+ *       member that has both.
  *   <dt>Voter, witness, observer
  *   <dd>A voter takes part in elections. A witness is a voter that never leads. An observer is a
  *       member without a vote.

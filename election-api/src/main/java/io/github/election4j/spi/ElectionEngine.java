@@ -17,6 +17,7 @@ import java.util.Set;
  * {@link io.github.election4j.ElectionBuilder#start()} finds the engine with {@code ServiceLoader}.
  *
  * @since 0.1
+ * @hidden
  */
 public interface ElectionEngine {
 

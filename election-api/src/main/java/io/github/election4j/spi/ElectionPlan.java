@@ -22,6 +22,7 @@ import java.util.function.Supplier;
  * @param seams the transport and the vote store
  * @param users the application's code and how to run it
  * @since 0.1
+ * @hidden
  */
 public record ElectionPlan(
     Member self, List<Member> founders, ElectionSettings settings, Seams seams, UserCode users) {
@@ -39,6 +40,7 @@ public record ElectionPlan(
    * @param settings timing and rules
    * @param seams the transport and the vote store
    * @param listeners receive every event
+   * @deprecated Use the canonical constructor, which takes the listeners in a {@link UserCode}.
    */
   @Deprecated
   public ElectionPlan(
@@ -59,6 +61,7 @@ public record ElectionPlan(
    * Returns the listeners of {@link #users}.
    *
    * @return the listeners of {@link #users}
+   * @deprecated Use {@link UserCode#listeners()}.
    */
   @Deprecated
   public List<ElectionListener> listeners() {
@@ -76,6 +79,7 @@ public record ElectionPlan(
    *     io.github.election4j.ElectionBuilder#rehearse}; an engine may ignore it
    * @param observers create the monitoring plug-ins of the member, each on its own thread
    * @since 0.1
+   * @hidden
    */
   public record UserCode(
       List<ElectionListener> listeners,
@@ -97,6 +101,7 @@ public record ElectionPlan(
    * @param count the number of initial members
    * @param supplier returns the present members; may block
    * @since 0.1
+   * @hidden
    */
   public record ExpectedMembers(int count, Supplier<List<Member>> supplier) {}
 
@@ -104,6 +109,7 @@ public record ElectionPlan(
    * The kind of thread for tasks and listeners.
    *
    * @since 0.1
+   * @hidden
    */
   public enum UserThreads {
     /** Virtual threads. */
@@ -118,6 +124,7 @@ public record ElectionPlan(
    * @param transport carries the messages
    * @param storage where the vote record is stored
    * @since 0.1
+   * @hidden
    */
   public record Seams(TransportProvider transport, Storage storage) {}
 
@@ -125,6 +132,7 @@ public record ElectionPlan(
    * Specifies where the vote record is stored.
    *
    * @since 0.1
+   * @hidden
    */
   public sealed interface Storage {
 
@@ -133,6 +141,7 @@ public record ElectionPlan(
      *
      * @param directory created if it does not exist
      * @since 0.1
+     * @hidden
      */
     record Directory(Path directory) implements Storage {}
 
@@ -141,6 +150,7 @@ public record ElectionPlan(
      * term.
      *
      * @since 0.1
+     * @hidden
      */
     record Volatile() implements Storage {}
 
@@ -149,6 +159,7 @@ public record ElectionPlan(
      *
      * @param provider opens the store
      * @since 0.1
+     * @hidden
      */
     record Custom(VoteStoreProvider provider) implements Storage {}
   }

@@ -19,6 +19,7 @@ import java.util.OptionalInt;
  * @param era the new era of terms if the record is wrong: then only the owner's identity is read
  *     from it; empty to start the era after the record's
  * @since 0.1
+ * @hidden
  */
 public record RecoveryPlan(
     Path directory, List<Member> members, Duration longestLease, OptionalInt era) {
@@ -34,6 +35,7 @@ public record RecoveryPlan(
    * @param directory the state directory of a member that is not running
    * @param members the new members
    * @param longestLease the longest promise that any member may have asked for
+   * @deprecated Use {@link #RecoveryPlan(Path, List, Duration, OptionalInt)}.
    */
   @Deprecated
   public RecoveryPlan(Path directory, List<Member> members, Duration longestLease) {

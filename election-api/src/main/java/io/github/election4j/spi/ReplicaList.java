@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * io.github.election4j.ElectionBuilder#replicas}.
  *
  * @since 0.1
+ * @hidden
  */
 public final class ReplicaList {
 

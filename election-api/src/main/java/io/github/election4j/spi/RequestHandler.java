@@ -215,6 +215,7 @@ public interface RequestHandler {
      * @param address the address, as human-readable text
      * @param loopback whether the request came from the same machine
      * @param authenticated ignored: only an authenticated operator may send admin commands
+     * @deprecated Use the canonical constructor, which takes a {@link Speaker}.
      */
     @Deprecated
     public Origin(String address, boolean loopback, boolean authenticated) {
@@ -225,6 +226,7 @@ public interface RequestHandler {
      * Returns whether the peer is authenticated.
      *
      * @return whether it has proved its identity
+     * @deprecated Use {@link #speaker()}.
      */
     @Deprecated
     public boolean authenticated() {

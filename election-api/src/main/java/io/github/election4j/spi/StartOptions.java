@@ -14,6 +14,7 @@ import java.util.Optional;
  * may add options, each with a default that leaves a member's behaviour unchanged.
  *
  * @since 0.1
+ * @hidden
  */
 public final class StartOptions {
 

@@ -37,11 +37,8 @@
  *
  * <h2>For the library itself</h2>
  *
- * <p>These connect the builder with {@code election-core} and with the command. They are public
- * because they cross modules, and no provider needs them: {@link
- * io.github.election4j.spi.ElectionEngine}, {@link io.github.election4j.spi.ElectionPlan}, {@link
- * io.github.election4j.spi.StartOptions}, {@link io.github.election4j.spi.RecoveryPlan}, {@link
- * io.github.election4j.spi.ReplicaList} and {@link io.github.election4j.spi.ElectionProperties}.
+ * <p>The types that connect the builder with {@code election-core} and with the command are public
+ * only because they cross modules. No provider needs them, so this documentation omits them.
  *
  * <h2>Tests</h2>
  *

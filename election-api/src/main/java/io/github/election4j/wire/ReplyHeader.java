@@ -62,6 +62,7 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
      *
      * @param leader the leader that the answering node knows
      * @param configuration its configuration, if the asking node needs it
+     * @deprecated Use the canonical constructor, which also takes the {@link #incarnation()}.
      */
     @Deprecated
     public Hints(Optional<LeaderHint> leader, Optional<Configuration> configuration) {

@@ -127,6 +127,12 @@ final class DefaultElection implements Election {
         .addTask(requireNonNull(task, "task"), requireNonNull(onFailure, "onFailure"));
   }
 
+  /**
+   * {@inheritDoc}
+   *
+   * @deprecated Use {@link #runJobIfLeader}.
+   */
+  @Deprecated
   @Override
   public boolean runIfLeader(LeadershipTask task) throws Exception {
     requireNonNull(task, "task");

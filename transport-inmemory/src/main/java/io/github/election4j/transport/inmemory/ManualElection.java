@@ -410,6 +410,12 @@ public final class ManualElection implements Election {
         });
   }
 
+  /**
+   * {@inheritDoc}
+   *
+   * @deprecated Use {@link #runJobIfLeader}.
+   */
+  @Deprecated
   @Override
   public boolean runIfLeader(LeadershipTask task) throws Exception {
     return tasks.call(Optional.empty(), requireNonNull(task, "task"));
