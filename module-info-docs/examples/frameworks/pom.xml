@@ -15,6 +15,13 @@
   <description>No module: frameworks make proxies of what they manage, which needs open packages, or none.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.github.election4j</groupId>
+      <artifactId>election-api</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+
     <!-- Nothing else of this project: what the pages show is copied as it is. -->
     <dependency>
       <groupId>io.github.election4j</groupId>

@@ -76,7 +76,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
-        <!-- The recipes share their meters and their test. -->
+        <!-- The recipes share their job, readiness check, meters and test. -->
         <executions>
           <execution>
             <id>default-compile</id>
@@ -89,6 +89,8 @@
                 <include>**/Quarkus*.java</include>
                 <include>**/Console.java</include>
                 <include>**/ElectionMetrics.java</include>
+                <include>**/ElectionReadiness.java</include>
+                <include>**/PeriodicJob.java</include>
               </includes>
             </configuration>
           </execution>

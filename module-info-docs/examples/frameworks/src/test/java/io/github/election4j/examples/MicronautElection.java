@@ -19,6 +19,7 @@ import io.micronaut.health.HealthStatus;
 import io.micronaut.management.health.indicator.HealthIndicator;
 import io.micronaut.management.health.indicator.HealthResult;
 import io.micronaut.management.health.indicator.annotation.Liveness;
+import io.micronaut.management.health.indicator.annotation.Readiness;
 import io.micronaut.runtime.EmbeddedApplication;
 import io.micronaut.runtime.event.ApplicationStartupEvent;
 import io.micronaut.runtime.graceful.GracefulShutdownCapable;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /** The member of this process, as a bean of Micronaut. */
 @Factory
@@ -87,10 +89,20 @@ class MicronautElection {
 
   @Singleton
   @Liveness
-  HealthIndicator health(Election election) {
+  HealthIndicator liveness(Election election) {
+    return indicator("election", () -> election.health().live());
+  }
+
+  @Singleton
+  @Readiness
+  HealthIndicator readiness(Election election) {
+    return indicator("electionVote", new ElectionReadiness(election)::isUp);
+  }
+
+  private static HealthIndicator indicator(String name, BooleanSupplier isUp) {
     return () -> {
-      HealthStatus status = election.health().live() ? HealthStatus.UP : HealthStatus.DOWN;
-      return Publishers.just(HealthResult.builder("election", status).build());
+      HealthStatus status = isUp.getAsBoolean() ? HealthStatus.UP : HealthStatus.DOWN;
+      return Publishers.just(HealthResult.builder(name, status).build());
     };
   }
 

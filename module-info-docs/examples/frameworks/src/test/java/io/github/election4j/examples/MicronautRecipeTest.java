@@ -43,6 +43,11 @@ class MicronautRecipeTest extends RecipeContract {
   }
 
   @Override
+  String readinessPath() {
+    return "/health/readiness";
+  }
+
+  @Override
   void assertStartedInOrder(String output) {
     assertTrue(output.contains("before the server: eligible=false"), output);
   }

@@ -13,15 +13,16 @@ import io.micronaut.runtime.server.EmbeddedServer;
 import io.micronaut.scheduling.annotation.Scheduled;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 
 /** The application around the recipe. */
 @Context
 class MicronautService {
 
-  private final Election election;
+  private final PeriodicJob report;
 
   MicronautService(Election election) {
-    this.election = election;
+    report = new PeriodicJob(election, "report", Duration.ofHours(1), job -> Console.runJob());
   }
 
   public static void main(String[] arguments) {
@@ -29,9 +30,10 @@ class MicronautService {
     Console.started(Micronaut.run(MicronautService.class, arguments).getBean(Election.class));
   }
 
-  @Scheduled(fixedDelay = "200ms")
-  void report() throws Exception {
-    election.runJobIfLeader("report", leadership -> Console.runJob());
+  @Scheduled(fixedDelay = "1s")
+  void tick() throws Exception {
+    report.runIfDue();
+    System.out.println(Console.TICK_ENDS);
   }
 
   @PreDestroy

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Election;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -49,6 +50,8 @@ abstract class RecipeContract {
   private final Map<String, String> variables = new HashMap<>();
   @TempDir private Path folder;
   private Process process;
+  private String address;
+  private String peerAddress;
   private String member;
   private int httpPort;
 
@@ -57,14 +60,19 @@ abstract class RecipeContract {
 
   abstract String livenessPath();
 
+  abstract String readinessPath();
+
   /** A part of the first log line if the list wins, or else of the refusal. */
   abstract String outcomeOfTextBelowAList();
 
   @BeforeEach
   void findPorts() throws IOException {
     try (ServerSocket election = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         ServerSocket http = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      member = "a=127.0.0.1:" + election.getLocalPort();
+      address = "127.0.0.1:" + election.getLocalPort();
+      peerAddress = "127.0.0.1:" + peer.getLocalPort();
+      member = "a=" + address;
       httpPort = http.getLocalPort();
     }
     variables.put("ELECTION_ID", "a");
@@ -94,17 +102,42 @@ abstract class RecipeContract {
     // With these values the member would not lead, and its job would be interrupted.
     start("election.members=%s,b=127.0.0.1:%d\nelection.task-grace=1s".formatted(member, httpPort));
     await("started: eligible=true");
-    URI uri = URI.create("http://127.0.0.1:" + httpPort + livenessPath());
-    try (HttpClient http = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
-      HttpResponse<String> live =
-          http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
-      assertEquals(200, live.statusCode(), live.body());
-      assertTrue(live.body().contains("\"election\""), live.body());
-    }
+    assertProbe(200, livenessPath(), "election");
+    await(Console.JOB_BEGINS);
+    assertProbe(200, readinessPath(), "electionVote");
     assertFinishesAfterSigterm();
     await(Console.BEAN_DESTROYED);
     assertTrue(log.indexOf(Console.JOB_ENDS) < log.indexOf(Console.BEAN_DESTROYED), log::toString);
     assertStartedInOrder(log.toString());
+  }
+
+  @Test
+  @DisplayName("a replica that leads only after its first tick becomes ready and runs the due job")
+  void leadsAfterTheFirstTick() throws Exception {
+    String replicas = address + "," + peerAddress;
+    variables.clear();
+    start("election.replicas=%s\nelection.minimum-founders=2".formatted(replicas));
+    await("started: eligible=true");
+    await(Console.TICK_ENDS);
+    assertFalse(log.toString().contains(Console.JOB_BEGINS), log::toString);
+    assertProbe(200, livenessPath(), "election");
+
+    Map<String, String> settings = Map.of("replicas", replicas, "minimum-founders", "2");
+    try (Election peer = Election.builderFrom(settings, "").eligible(false).start()) {
+      await(Console.JOB_BEGINS);
+      assertFalse(peer.isLeader());
+      assertProbe(200, readinessPath(), "electionVote");
+    }
+  }
+
+  private void assertProbe(int status, String path, String check) throws Exception {
+    URI uri = URI.create("http://127.0.0.1:" + httpPort + path);
+    try (HttpClient http = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
+      HttpResponse<String> response =
+          http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+      assertEquals(status, response.statusCode(), response.body());
+      assertTrue(response.body().contains('"' + check + '"'), response.body());
+    }
   }
 
   /** Checks what only one framework prints about its start. */
@@ -118,6 +151,7 @@ abstract class RecipeContract {
             .formatted(member, httpPort));
     await("started: eligible=false");
     await(member);
+    assertProbe(503, readinessPath(), "electionVote");
     assertFalse(log.toString().contains("b=127.0.0.1"), log::toString);
   }
 
@@ -198,8 +232,9 @@ abstract class RecipeContract {
 
   /** Returns when the process has printed the text, now or earlier. */
   final void await(String text) throws InterruptedException {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
     while (log.indexOf(text) < 0) {
-      Optional<String> line = lines.poll(90, TimeUnit.SECONDS);
+      Optional<String> line = lines.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       assertTrue(line != null && line.isPresent(), () -> "no '%s' in:\n%s".formatted(text, log));
       log.append(line.get()).append('\n');
     }

@@ -22,6 +22,7 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
+import org.eclipse.microprofile.health.Readiness;
 
 /** The member of this process, as a bean of Quarkus. */
 @Dependent
@@ -71,8 +72,16 @@ class QuarkusElection {
   @Produces
   @Liveness
   @ApplicationScoped
-  HealthCheck health(Election election) {
+  HealthCheck liveness(Election election) {
     return () -> HealthCheckResponse.named("election").status(election.health().live()).build();
+  }
+
+  @Produces
+  @Readiness
+  @ApplicationScoped
+  HealthCheck readiness(Election election) {
+    ElectionReadiness readiness = new ElectionReadiness(election);
+    return () -> HealthCheckResponse.named("electionVote").status(readiness.isUp()).build();
   }
 
   @Produces

@@ -11,6 +11,7 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
 
 /** The application around the recipe. */
 @QuarkusMain
@@ -18,9 +19,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 public class QuarkusService implements QuarkusApplication {
 
   private final Election election;
+  private final PeriodicJob report;
 
   QuarkusService(Election election) {
     this.election = election;
+    report = new PeriodicJob(election, "report", Duration.ofHours(1), job -> Console.runJob());
   }
 
   @Override
@@ -32,8 +35,9 @@ public class QuarkusService implements QuarkusApplication {
   }
 
   @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-  void report() throws Exception {
-    election.runJobIfLeader("report", leadership -> Console.runJob());
+  void tick() throws Exception {
+    report.runIfDue();
+    System.out.println(Console.TICK_ENDS);
   }
 
   @PreDestroy

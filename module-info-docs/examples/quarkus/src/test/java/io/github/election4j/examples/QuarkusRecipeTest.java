@@ -30,6 +30,11 @@ class QuarkusRecipeTest extends RecipeContract {
   }
 
   @Override
+  String readinessPath() {
+    return "/q/health/ready";
+  }
+
+  @Override
   String outcomeOfTextBelowAList() {
     return "given with the list";
   }

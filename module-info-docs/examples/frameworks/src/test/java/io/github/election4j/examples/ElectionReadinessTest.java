@@ -1,0 +1,42 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.examples;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.testkit.Await;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.Map;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The readiness check of a replica")
+class ElectionReadinessTest {
+
+  @Test
+  @DisplayName("is down until there is a leader, and then stays up without one")
+  void staysUp() throws IOException {
+    Map<String, String> settings;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      settings = Map.of("replicas", "127.0.0.1:" + free.getLocalPort());
+    }
+    try (Election election = Election.builderFrom(settings, "").eligible(false).start()) {
+      ElectionReadiness readiness = new ElectionReadiness(election);
+      assertFalse(readiness.isUp());
+
+      election.eligible(true);
+      Await.until("the replica leads", election::isLeader);
+      assertTrue(readiness.isUp());
+
+      election.eligible(false);
+      Await.until("there is no leader", () -> !election.health().ready());
+      assertTrue(readiness.isUp());
+    }
+  }
+}
