@@ -8,7 +8,8 @@ UPDATE schedule SET period = '200 milliseconds', done_until = now() - INTERVAL '
 CREATE TABLE origin AS SELECT done_until AS first_period FROM schedule;
 
 -- Each committed write, in the order of the commits.
-CREATE TABLE writes (position BIGINT GENERATED ALWAYS AS IDENTITY, term BIGINT NOT NULL, message BIGINT, backend INT DEFAULT pg_backend_pid());
+CREATE TABLE writes (position BIGINT GENERATED ALWAYS AS IDENTITY, term BIGINT NOT NULL, message BIGINT, backend INT DEFAULT pg_backend_pid(),
+  isolation_level TEXT DEFAULT current_setting('transaction_isolation'));
 
 CREATE FUNCTION note_write() RETURNS trigger LANGUAGE plpgsql AS $$
 BEGIN

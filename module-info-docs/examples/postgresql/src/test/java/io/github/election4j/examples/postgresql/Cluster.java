@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,23 +22,23 @@ final class Cluster implements AutoCloseable {
     REPLICAS
   }
 
-  private static final int SIZE = 3;
+  static final int SIZE = 3;
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final Pattern FOLLOWER = Pattern.compile("\"role\":\"follower\"");
 
   private final Kind kind;
   private final Path folder;
-  private final String url;
+  private final IntFunction<String> urlOfWorker;
   private final String classPath;
   private final List<String> addresses = new ArrayList<>();
   private final Process[] workers = new Process[SIZE];
   private final List<Process> started = new ArrayList<>();
 
   /** Classes in {@code folder/classes} replace those of the example. */
-  Cluster(Kind kind, Path folder, String url) throws IOException {
+  Cluster(Kind kind, Path folder, IntFunction<String> urlOfWorker) throws IOException {
     this.kind = kind;
     this.folder = folder;
-    this.url = url;
+    this.urlOfWorker = urlOfWorker;
     // The command's jar would replace the example's logger.
     classPath =
         Stream.concat(
@@ -69,7 +70,7 @@ final class Cluster implements AutoCloseable {
     }
     words.add(Worker.class.getName());
     ProcessBuilder program = new ProcessBuilder(words);
-    program.environment().put("JDBC_URL", url + "&ApplicationName=" + worker);
+    program.environment().put("JDBC_URL", urlOfWorker.apply(worker) + "&ApplicationName=" + worker);
     workers[worker] = Programs.start(program, log(worker));
     started.add(workers[worker]);
   }

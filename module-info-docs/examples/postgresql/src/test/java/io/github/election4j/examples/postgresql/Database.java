@@ -113,6 +113,9 @@ final class Database implements AutoCloseable {
     if (hasRows("SELECT 1 FROM writes WHERE message > 0 GROUP BY message HAVING count(*) > 1")) {
       found.add("a message is marked more than once");
     }
+    if (hasRows("SELECT 1 FROM writes WHERE isolation_level <> 'read committed'")) {
+      found.add("a transaction has inherited its isolation level");
+    }
     return found;
   }
 

@@ -17,6 +17,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A PostgreSQL server on loopback, with its files in a temporary folder. */
 final class Server implements AutoCloseable {
@@ -32,7 +33,7 @@ final class Server implements AutoCloseable {
   private final Path folder;
   private final boolean root;
   private final Process process;
-  private int databases;
+  private final AtomicInteger databases = new AtomicInteger();
 
   Server(Path folder) throws IOException {
     this.folder = folder;
@@ -65,21 +66,40 @@ final class Server implements AutoCloseable {
     return Programs.start(program, folder.resolve("log"));
   }
 
-  /** Returns the JDBC URL of a new, empty database. */
+  /** Each worker of each database has its own role, so that a test can lock out just one. */
+  static String role(String database, int worker) {
+    return database + "_" + worker;
+  }
+
+  /** Returns the name of a new, empty database. */
   String createDatabase() throws SQLException {
-    String name = "example" + ++databases;
+    String name = "example" + databases.incrementAndGet();
+    execute("CREATE DATABASE " + name);
+    for (int worker = 0; worker < Cluster.SIZE; worker++) {
+      String role = role(name, worker);
+      execute("CREATE ROLE %s SUPERUSER LOGIN PASSWORD '%s'".formatted(role, password));
+      // The example must not inherit this level.
+      execute("ALTER ROLE " + role + " SET default_transaction_isolation = serializable");
+    }
+    return name;
+  }
+
+  private void execute(String sql) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url("postgres"));
         Statement statement = connection.createStatement()) {
-      statement.execute("CREATE DATABASE " + name);
+      statement.execute(sql);
     } catch (SQLException e) {
       throw new SQLException(log(), e);
     }
-    return url(name);
   }
 
-  private String url(String database) {
-    return "jdbc:postgresql://127.0.0.1:%d/%s?user=test&password=%s"
-        .formatted(port, database, password);
+  String url(String database) {
+    return url(database, "test");
+  }
+
+  String url(String database, String role) {
+    return "jdbc:postgresql://127.0.0.1:%d/%s?user=%s&password=%s"
+        .formatted(port, database, role, password);
   }
 
   boolean hasEndedIdleTransaction(int backend) {

@@ -31,12 +31,15 @@ final class Trial implements AutoCloseable {
   final Database database;
   final Cluster cluster;
   private final Server server;
+  private final String databaseName;
 
   Trial(Server server, Cluster.Kind kind, Path folder) throws IOException, SQLException {
     this.server = server;
-    String url = server.createDatabase();
-    database = new Database(url);
-    cluster = new Cluster(kind, folder, url);
+    databaseName = server.createDatabase();
+    database = new Database(server.url(databaseName));
+    cluster =
+        new Cluster(
+            kind, folder, worker -> server.url(databaseName, Server.role(databaseName, worker)));
   }
 
   void start() {
@@ -52,6 +55,16 @@ final class Trial implements AutoCloseable {
     Programs.exitStatus(cluster.process(held.worker()));
     open(gate);
     cluster.start(held.worker());
+    awaitCaughtUp();
+  }
+
+  /** Ends the leader's sessions and refuses its logins, until a successor has caught up. */
+  void lockOut() {
+    String role = Server.role(databaseName, hold(Gate.IN_REPORT).worker());
+    database.execute("ALTER ROLE " + role + " NOLOGIN");
+    database.execute(
+        "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '" + role + "'");
+    open(Gate.IN_REPORT);
     awaitCaughtUp();
   }
 

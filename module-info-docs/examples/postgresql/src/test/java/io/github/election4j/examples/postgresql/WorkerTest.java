@@ -83,6 +83,20 @@ class WorkerTest {
   }
 
   @Test
+  @DisplayName("go on with another leader if the database locks the leader out")
+  void lockedOut() throws Exception {
+    try (Trial trial = new Trial(server, Kind.REPLICAS, folder)) {
+      trial.start();
+      long term = trial.database.highestTerm();
+
+      trial.lockOut();
+
+      assertTrue(trial.database.highestTerm() > term, trial::describe);
+      assertEquals(List.of(), trial.database.violations(), trial::describe);
+    }
+  }
+
+  @Test
   @DisplayName("record a period twice, and write out of order, if the fence is taken out")
   void withoutFence() throws Exception {
     compileWithoutFence();
