@@ -507,8 +507,8 @@ public final class ElectionBuilder {
    * and the next leader waits until it has expired. A {@linkplain Election#runJobIfLeader job} is
    * interrupted after nine tenths of this time, and any other task at once.
    *
-   * @param grace at least 0, at most two thirds of the close timeout. A close timeout that is not
-   *     set grows if necessary. Default 1 s
+   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. A close timeout that
+   *     is not set grows if necessary. Default 1 s
    * @return this builder
    */
   public ElectionBuilder taskGrace(Duration grace) {
@@ -520,8 +520,8 @@ public final class ElectionBuilder {
    * Sets how long {@link Election#close()} may take in total. A replica whose vote the others still
    * need stays for up to one failover longer, which is 10 s with the default times.
    *
-   * @param timeout at least one and a half times the task grace. A task grace that is not set
-   *     shrinks if necessary. Default 2 s
+   * @param timeout at least one and a half times the task grace, and at most 90 minutes. A task
+   *     grace that is not set shrinks if necessary. Default 2 s
    * @return this builder
    */
   public ElectionBuilder closeTimeout(Duration timeout) {

@@ -36,9 +36,13 @@ final class Faults {
 
   /** Adds a fault if the duration is out of bounds; returns whether it is within them. */
   boolean requireBounds(String setting, Duration value, Duration least) {
-    boolean fine = isWithin(value, least);
+    return requireBounds(setting, value, least, LONGEST);
+  }
+
+  boolean requireBounds(String setting, Duration value, Duration least, Duration most) {
+    boolean fine = value.compareTo(least) >= 0 && value.compareTo(most) <= 0;
     if (!fine) {
-      add(setting, value, "expected %s to %s".formatted(show(least), show(LONGEST)));
+      add(setting, value, "expected %s to %s".formatted(show(least), show(most)));
     }
     return fine;
   }

@@ -5,6 +5,7 @@
 package io.github.election4j;
 
 import io.github.election4j.ConfigurationException.Fault;
+import io.github.election4j.settings.SettingValues;
 import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
 import java.util.List;
@@ -106,7 +107,12 @@ final class SettingsRules {
   private void checkHandOver() {
     ElectionSettings.HandOver handOver = settings.handOver();
     boolean grace = faults.requireBounds("taskGrace", handOver.taskGrace(), Duration.ZERO);
-    boolean close = faults.requireBounds("closeTimeout", handOver.closeTimeout(), Faults.SHORTEST);
+    boolean close =
+        faults.requireBounds(
+            "closeTimeout",
+            handOver.closeTimeout(),
+            Faults.SHORTEST,
+            SettingValues.MAX_CLOSE_TIMEOUT);
     if (grace
         && close
         && 3 * handOver.taskGrace().toNanos() > 2 * handOver.closeTimeout().toNanos()) {

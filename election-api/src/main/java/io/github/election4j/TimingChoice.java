@@ -105,7 +105,7 @@ final class TimingChoice {
             taskGrace
                 .filter(TimingChoice::isPlausible)
                 .map(grace -> grace.multipliedBy(3).plusNanos(1).dividedBy(2))
-                .filter(least -> isPlausible(least) && least.compareTo(usual) > 0)
+                .filter(least -> least.compareTo(usual) > 0)
                 .orElse(usual));
   }
 

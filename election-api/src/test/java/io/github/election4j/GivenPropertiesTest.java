@@ -510,4 +510,31 @@ class GivenPropertiesTest {
         List.of("address of member 'a' in members is 'http://h:1'; expected HOST:PORT"),
         faults(builder));
   }
+
+  @Test
+  @DisplayName("takes a task grace of up to an hour, and states the true limits")
+  void longGrace() {
+    for (int minutes : List.of(40, 45, 60)) {
+      assertEquals(
+          Duration.ofSeconds(90L * minutes),
+          plan(builder("replicas=127.0.0.1:1", "task-grace=" + minutes + "m"))
+              .settings()
+              .handOver()
+              .closeTimeout());
+    }
+    assertEquals(
+        Duration.ofMinutes(90),
+        plan(builder("replicas=127.0.0.1:1", "task-grace=1h", "close-timeout=90m"))
+            .settings()
+            .handOver()
+            .closeTimeout());
+    assertEquals(
+        List.of(
+            "task-grace is '61m'; expected a duration from 0ms to 60m, such as 30s",
+            "close-timeout is '91m'; expected a duration from 1ms to 90m, such as 15s"),
+        faults(builder("replicas=127.0.0.1:1", "task-grace=61m", "close-timeout=91m")));
+    assertEquals(
+        List.of("close-timeout is 5401s; expected 1ms to 5400s"),
+        faults(builder("replicas=127.0.0.1:1").closeTimeout(Duration.ofSeconds(5401))));
+  }
 }

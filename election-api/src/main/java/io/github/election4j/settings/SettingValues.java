@@ -18,6 +18,9 @@ import java.util.Map;
  */
 public final class SettingValues {
 
+  /** One and a half times the longest task grace, so that each valid grace has a valid timeout. */
+  public static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
+
   private static final Map<String, Timing> PRESETS =
       Map.of("local", Timing.LOCAL, "shared", Timing.SHARED, "wide", Timing.WIDE);
 
@@ -51,6 +54,12 @@ public final class SettingValues {
 
   public static Duration durationOrZero(String text) {
     return PropertyValues.duration(Duration.ZERO, Duration.ofHours(1), "0ms to 60m, such as 30s")
+        .apply(text);
+  }
+
+  static Duration closeTimeout(String text) {
+    return PropertyValues.duration(
+            Duration.ofMillis(1), MAX_CLOSE_TIMEOUT, "1ms to 90m, such as 15s")
         .apply(text);
   }
 

@@ -214,7 +214,7 @@ public final class Settings {
               .shows(builder -> SettingValues.text(builder.settings().handOver().taskGrace()))
               .alsoNamed("grace"),
           new Setting(LIBRARY, "close-timeout TIME", "how long close() may take")
-              .reads(PropertyValues::duration, ElectionBuilder::closeTimeout)
+              .reads(SettingValues::closeTimeout, ElectionBuilder::closeTimeout)
               .shows(builder -> SettingValues.text(builder.settings().handOver().closeTimeout())),
           new Setting(LIBRARY, "hand-over-on-shutdown", "close the member in a shutdown hook")
               .reads(SettingValues::flag, ElectionBuilder::handOverOnShutdown)
