@@ -5,6 +5,7 @@
 package io.github.election4j;
 
 import io.github.election4j.ConfigurationException.Fault;
+import io.github.election4j.settings.SettingPart;
 import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.wire.WireLimits;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ final class FounderRules {
         Member other = known.putIfAbsent(place, member);
         if (other != null && !other.equals(member)) {
           faults.add(
-              "address of member '" + member.id() + "'",
+              SettingPart.MEMBER_ADDRESS.subject(member.id()),
               member.address(),
               "expected an address that member '%s' does not use: this address and %s both resolve to %s"
                   .formatted(other.id(), other.address(), place));

@@ -9,6 +9,7 @@ import io.github.election4j.PropertyLookup.Elements;
 import io.github.election4j.PropertyLookup.Found;
 import io.github.election4j.PropertyLookup.Text;
 import io.github.election4j.settings.Setting;
+import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.Spellings;
 import io.github.election4j.settings.WrittenText;
@@ -132,7 +133,8 @@ final class GivenProperties implements PropertySource {
     for (Fault fault : ofBuilder) {
       // Without a storage, the fault of the key state says the same.
       if (hasStorage || !fault.setting().equals("storage")) {
-        String value = withSpelling(ElectionProperties.keyOf(fault.setting()), fault.value());
+        String value =
+            fault.key().map(key -> withSpelling(key, fault.value())).orElse(fault.value());
         all.add(
             new Fault(nameOfSetting(fault.setting()), value, fault.ruleText(this::nameOfSetting)));
       }
@@ -160,11 +162,11 @@ final class GivenProperties implements PropertySource {
   }
 
   private String nameOfSetting(String setting) {
-    String key = ElectionProperties.keyOf(setting);
-    // Without the key, the member that a description refers to comes from a call of the builder.
-    return setting.contains(" ") && byKey.getOrDefault(key, Optional.empty()).isEmpty()
-        ? setting
-        : ElectionProperties.nameOf(setting, name(key));
+    return SettingPart.keyOf(setting)
+        // Without the key, the member comes from a call of the builder.
+        .filter(key -> has(key) || !SettingPart.isPartOfMember(setting))
+        .map(key -> ElectionProperties.nameOf(setting, name(key)))
+        .orElse(setting);
   }
 
   @Override

@@ -7,6 +7,7 @@ package io.github.election4j;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.ConfigurationException.Fault;
+import io.github.election4j.settings.SettingPart;
 import io.github.election4j.wire.PlainText;
 import io.github.election4j.wire.WireLimits;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +78,7 @@ public final class MembershipRules {
 
   private void checkMember(Member member) {
     if (!WireLimits.isName(member.id())) {
-      faults.add("member id", member.id(), WireLimits.NAME_RULE);
+      faults.add(SettingPart.MEMBER_ID.subject(), member.id(), WireLimits.NAME_RULE);
     }
     String address = member.address();
     // getBytes replaces text that UTF-8 cannot encode by '?', so canEncode checks for it.
@@ -98,7 +99,7 @@ public final class MembershipRules {
     }
     if (member.priority() < 0 || member.priority() > WireLimits.MAX_PRIORITY) {
       faults.add(
-          "priority of member '" + member.id() + "'",
+          SettingPart.MEMBER_PRIORITY.subject(member.id()),
           member.priority(),
           "expected 0 (a witness, which votes and never leads) to " + WireLimits.MAX_PRIORITY);
     }
@@ -109,7 +110,7 @@ public final class MembershipRules {
     Map<String, String> idsByAddress = new HashMap<>();
     for (Member member : members) {
       if (!ids.add(member.id())) {
-        faults.add("member id", member.id(), "expected each id only once");
+        faults.add(SettingPart.MEMBER_ID.subject(), member.id(), "expected each id only once");
         continue;
       }
       Optional<String> other =
@@ -125,7 +126,10 @@ public final class MembershipRules {
 
   private void checkNumbers(Collection<Member> members, int minimumQuorum) {
     if (members.size() > WireLimits.MAX_MEMBERS) {
-      faults.add("number of members", members.size(), "expected at most " + WireLimits.MAX_MEMBERS);
+      faults.add(
+          SettingPart.MEMBER_COUNT.subject(),
+          members.size(),
+          "expected at most " + WireLimits.MAX_MEMBERS);
     }
     long voters = members.stream().filter(Member::voter).count();
     if (members.stream().noneMatch(member -> member.voter() && member.priority() > 0)) {
@@ -142,6 +146,6 @@ public final class MembershipRules {
   }
 
   private static String addressOf(Member member) {
-    return "address of member '" + member.id() + "'";
+    return SettingPart.MEMBER_ADDRESS.subject(member.id());
   }
 }

@@ -537,4 +537,32 @@ class GivenPropertiesTest {
         List.of("close-timeout is 5401s; expected 1ms to 5400s"),
         faults(builder("replicas=127.0.0.1:1").closeTimeout(Duration.ofSeconds(5401))));
   }
+
+  @Test
+  @DisplayName("gives a fault the same key as a builder without properties does")
+  void keysOfFaults() {
+    for (ElectionBuilder builder :
+        List.of(builder("id=a", "members=a=h:1"), Election.builder("a").member("a", "h:1"))) {
+      builder
+          .transport(new PlainTransport())
+          .volatileVotes()
+          .member(Member.of("no id", "place-2").withPriority(-1))
+          .electionTimeout(Duration.ZERO, Duration.ZERO)
+          .maxClockDrift(1);
+
+      assertEquals(
+          List.of(
+              "member",
+              "member",
+              "member",
+              "election-timeout",
+              "election-timeout",
+              "drift",
+              "lease"),
+          assertThrows(ConfigurationException.class, () -> plan(builder)).faults().stream()
+              .map(fault -> fault.key().orElseThrow())
+              .toList());
+    }
+    assertEquals(Optional.empty(), new Fault("engine of a member", "none", "expected one").key());
+  }
 }

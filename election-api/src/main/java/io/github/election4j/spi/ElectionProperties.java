@@ -11,6 +11,7 @@ import io.github.election4j.Member;
 import io.github.election4j.MemberSuppliers;
 import io.github.election4j.MembershipRules;
 import io.github.election4j.settings.Setting;
+import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.SettingValues;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.WrittenText;
@@ -209,24 +210,20 @@ public final class ElectionProperties {
   }
 
   /**
-   * Returns the key of a setting, for example {@code rpc-timeout} for {@code rpcTimeout}.
+   * Returns the key of a setting, for example {@code rpc-timeout} for {@code rpcTimeout}. For the
+   * setting of a fault, {@link Fault#key()} is simpler.
    *
    * @param setting as in {@link Fault#setting()}
    * @return {@code member} for a part of a member, such as its address; the same text for any other
    *     description
    */
   public static String keyOf(String setting) {
-    if (isPartOfMember(setting)) {
-      return MEMBER;
-    }
-    if (setting.endsWith("ElectionTimeout")) {
-      return "election-timeout";
-    }
-    return setting.contains(" ")
-        ? setting
-        : Settings.named(setting)
-            .map(Setting::key)
-            .orElseGet(() -> setting.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT));
+    return SettingPart.keyOf(setting)
+        .orElseGet(
+            () ->
+                WireLimits.isName(setting)
+                    ? setting.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT)
+                    : setting);
   }
 
   /**
@@ -237,15 +234,7 @@ public final class ElectionProperties {
    * @return for example {@code the lower election-timeout}
    */
   public static String nameOf(String setting, String name) {
-    return switch (setting) {
-      case "minElectionTimeout" -> "the lower " + name;
-      case "maxElectionTimeout" -> "the upper " + name;
-      default -> isPartOfMember(setting) ? setting + " in " + name : name;
-    };
-  }
-
-  private static boolean isPartOfMember(String setting) {
-    return setting.contains(" ") && setting.contains(MEMBER);
+    return SettingPart.named(setting).map(part -> part.describe(setting, name)).orElse(name);
   }
 
   /** A founder knows all members. A joining member knows only itself. */

@@ -20,6 +20,7 @@ import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.supervision.LeaderProgram;
 import io.github.election4j.settings.AddressCache;
 import io.github.election4j.settings.Setting;
+import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.SettingValues;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
@@ -314,25 +315,36 @@ public final class RunOptions {
   static UsageException toUsageException(ConfigurationException refused, Arguments arguments) {
     List<String> faults = new ArrayList<>();
     for (Fault fault : refused.faults()) {
-      String place = arguments.source(option(fault.setting())).place();
+      String place =
+          fault
+              .key()
+              .flatMap(key -> source(key, arguments))
+              .map(Arguments.Source::place)
+              .orElse("");
       faults.add(place + fault.toText(setting -> name(setting, arguments)));
     }
     return new UsageException(faults);
   }
 
-  /** The option for a setting, for example rpc-timeout for rpcTimeout. */
-  private static String option(String setting) {
-    return setting.equals("taskGrace") ? "grace" : ElectionProperties.keyOf(setting);
+  /** Where the value of a key comes from; empty if the command has no option for it. */
+  private static Optional<Arguments.Source> source(String key, Arguments arguments) {
+    String option =
+        switch (key) {
+          case "task-grace" -> "grace";
+          case "member" -> arguments.has("discover") ? "discover" : key;
+          default -> key;
+        };
+    return all().all().stream()
+        .map(Option::name)
+        .filter(option::equals)
+        .findFirst()
+        .map(arguments::source);
   }
 
   private static String name(String setting, Arguments arguments) {
-    String option = option(setting);
-    if (setting.contains(" ") && arguments.has("discover")) {
-      return ElectionProperties.nameOf(setting, arguments.source("discover").name());
-    }
-    if (all().all().stream().noneMatch(known -> known.name().equals(option))) {
-      return setting;
-    }
-    return ElectionProperties.nameOf(setting, arguments.source(option).name());
+    return SettingPart.keyOf(setting)
+        .flatMap(key -> source(key, arguments))
+        .map(source -> ElectionProperties.nameOf(setting, source.name()))
+        .orElse(setting);
   }
 }
