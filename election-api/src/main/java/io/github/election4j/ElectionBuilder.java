@@ -188,8 +188,9 @@ public final class ElectionBuilder {
    * namespace.
    *
    * @param addresses one {@code NAME:PORT}, which stands for all addresses of that DNS name; a
-   *     fixed list such as {@code 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}; or the pods that
-   *     match a label selector, and their port, as in {@code kubernetes:app=report:7400}
+   *     fixed list such as {@code 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}, with commas or
+   *     blanks, and with the same spelling of each address on all replicas; or the pods that match
+   *     a label selector, and their port, as in {@code kubernetes:app=report:7400}
    * @return this builder
    */
   public ElectionBuilder replicas(String addresses) {
@@ -240,7 +241,8 @@ public final class ElectionBuilder {
    * <p>A replica never leaves the address that is set here. If that is an IPv6 address, it uses the
    * IPv6 addresses of a DNS name that has both families. Then set one on every replica.
    *
-   * @param address as the list spells it. With a DNS name, a host without a port will do
+   * @param address {@code HOST:PORT}. The port is optional, unless a fixed list has that host
+   *     several times. With a supplier, give the address exactly as that spells it
    * @return this builder
    */
   public ElectionBuilder replicaAddress(String address) {
@@ -252,10 +254,10 @@ public final class ElectionBuilder {
    * Sets how far the list of replicas may lag behind the running processes, through all caches. The
    * bootstrap of a cluster waits this long. A value that is too short can make two leaders active.
    *
-   * @param longest by default 0 for a fixed list and for pods, and 70 s for a supplier. For a DNS
-   *     name it is 40 s more than the JVM's address cache ({@code networkaddress.cache.ttl},
-   *     counted as 30 s at least), so usually 70 s too. A value below the cache time that the JVM's
-   *     properties state is raised to it, with a warning
+   * @param longest by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for
+   *     a supplier. For a DNS name it is 40 s more than the JVM's address cache ({@code
+   *     networkaddress.cache.ttl}, counted as 30 s at least), so usually 70 s too. A value below
+   *     the cache time that the JVM's properties state is raised to it, with a warning
    * @return this builder
    */
   public ElectionBuilder replicaStaleness(Duration longest) {

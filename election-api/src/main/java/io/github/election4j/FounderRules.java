@@ -43,7 +43,8 @@ final class FounderRules {
           "members",
           founders,
           "expected a member(id, address) for every member, including this one, or joining(address)"
-              + " to join a running cluster");
+              + " to join a running cluster"
+              + (ownId.isEmpty() ? ", or else only replicas(addresses)" : ""));
       return;
     }
     if (founders.stream().noneMatch(member -> member.id().equals(ownId))) {

@@ -12,6 +12,7 @@ import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.Spellings;
+import io.github.election4j.settings.WrittenList;
 import io.github.election4j.settings.WrittenText;
 import io.github.election4j.spi.ElectionProperties;
 import io.github.election4j.spi.PropertySource;
@@ -225,9 +226,8 @@ final class GivenProperties implements PropertySource {
         .toList();
   }
 
-  /** The option replicas is not repeatable, but its value may be a list. */
   private static boolean isList(Optional<Setting> setting) {
-    return setting.map(row -> row.isList() || row.key().equals("replicas")).orElse(true);
+    return setting.map(row -> WrittenList.appliesTo(row.key())).orElse(true);
   }
 
   private static String joined(Found found) {
@@ -256,7 +256,7 @@ final class GivenProperties implements PropertySource {
                         "expected indexes from 0 without a gap"));
       }
       // Frameworks return one value for several spellings, and a list also as a text.
-      if (!PropertyValues.list(joined(other)).equals(PropertyValues.list(value))) {
+      if (!WrittenList.valuesOf(key, joined(other)).equals(WrittenList.valuesOf(key, value))) {
         String kind = other instanceof Elements ? "the list " + other.key() + "[...]" : other.key();
         refuseForm(key, "given with " + kind, "expected one of the two keys");
       }

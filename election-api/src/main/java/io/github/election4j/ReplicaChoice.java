@@ -197,10 +197,12 @@ final class ReplicaChoice {
       if (found.isEmpty() && address.isPresent()) {
         faults.add("replicaAddress", address.get(), "expected one of " + list);
       } else if (found.isEmpty()) {
+        List<String> unresolved = ReplicaListRules.of(list).unresolvedNames();
         faults.add(
             "replicas",
             list.toString(),
-            "expected an address of this machine among them, or {replicaAddress}");
+            (unresolved.isEmpty() ? "" : String.join(", ", unresolved) + " cannot be resolved; ")
+                + "expected an address of this machine among them, or {replicaAddress}");
       }
       return found;
     } catch (UncheckedIOException unresolved) {

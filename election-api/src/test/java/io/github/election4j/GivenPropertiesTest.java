@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A builder from properties")
 class GivenPropertiesTest {
@@ -564,5 +565,78 @@ class GivenPropertiesTest {
               .toList());
     }
     assertEquals(Optional.empty(), new Fault("engine of a member", "none", "expected one").key());
+  }
+
+  @Test
+  @DisplayName("names replicas as the alternative if no key says who the member is")
+  void nobody() {
+    for (ElectionBuilder builder :
+        List.of(
+            builder("replicas= "),
+            builder("replica=h:1"),
+            fromMap(Map.of("election.replica", "h:1")),
+            Election.builder())) {
+      String faults = faults(builder).toString();
+      assertTrue(faults.contains("or else only replicas"), faults);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "%s,%s,",
+        "%s \t%s",
+        "\n%s\r\n%s\n",
+        "%s,\n%s,\n",
+        "\ufeff%s\u00a0%s\u200b",
+        "\"%s,%s\"",
+        "'%s' '%s'",
+        "\u201c%s %s\u201d",
+        "[%s, %s]",
+        "'[ \"%s\", \"%s\", ]'"
+      })
+  @DisplayName("reads a list as people write it, and as the builder does")
+  void writtenLists(String form) {
+    String replicas = form.formatted("[::1]:1", "127.0.0.1:2");
+    for (ElectionBuilder builder :
+        List.of(builder("replicas=" + replicas), builder().replicas(replicas))) {
+      assertEquals("[::1]:1,127.0.0.1:2", options(builder).replicas().orElseThrow().toString());
+      assertEquals("127.0.0.1:2", plan(builder.replicaAddress("127.0.0.1")).self().id());
+    }
+    assertEquals(
+        BOTH,
+        plan(builder("id=a", "state=s", "members=" + form.formatted("a=h:1", "b=h:2"))).founders());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "%s;%s | commas between",
+        "%s; %s | commas between",
+        "%s,%s; | semicolon",
+        "\"%s | quotes",
+        "%s,%s\" | quotes",
+        "\"%s,\" | only entry",
+        "[%s, ] | only entry"
+      })
+  @DisplayName("names the punctuation for which it refuses a list, in one fault")
+  void punctuation(String form, String cause) {
+    String replicas = form.formatted("127.0.0.1:1", "127.0.0.1:2");
+    for (ElectionBuilder builder :
+        List.of(
+            builder("replicas=" + replicas),
+            builder().replicas(replicas),
+            builder("id=a", "state=s", "members=" + form.formatted("a=h:1", "b=h:2")))) {
+      List<String> faults = faults(builder);
+      assertEquals(1, faults.size(), faults::toString);
+      assertTrue(faults.getFirst().contains(cause), faults::toString);
+    }
+  }
+
+  @Test
+  @DisplayName("refuses a long list of brackets without a stack overflow")
+  void manyBrackets() {
+    assertEquals(1, faults(builder("replicas=[" + "[::1]:1,".repeat(20_000) + "]")).size());
   }
 }

@@ -68,7 +68,7 @@ class PodListTest {
         "' Kubernetes: app=report : 7400 ' | kubernetes:app=report:7400",
         "kubernetes:app.kubernetes.io/name=report,tier!=web:1 |"
             + " kubernetes:app.kubernetes.io/name=report,tier!=web:1",
-        "kubernetes:app in (a, b),!canary:1 | kubernetes:app in (a, b),!canary:1"
+        "kubernetes:app in (a, b),!canary:1 | kubernetes:app in (a,b),!canary:1"
       })
   @DisplayName("is read as people type it, and has no staleness")
   void isRead(String text, String read) {

@@ -37,6 +37,10 @@ public final class ReplicaListRules {
   private static final Pattern LOCALHOST =
       Pattern.compile("(?:.+\\.)?localhost|localhost\\.localdomain");
 
+  /** Without the names below localhost, which a container network may give to any containers. */
+  private static final Pattern LOCALHOST_AND_PORT =
+      Pattern.compile("(?i)localhost(?:\\.localdomain)?\\.?:\\d+");
+
   /** An address of the list. Other transports may have addresses without this form. */
   private record Entry(String text, String host, int port) {
 
@@ -49,6 +53,11 @@ public final class ReplicaListRules {
 
     boolean isLocalhost() {
       return LOCALHOST.matcher(normalize(host)).matches();
+    }
+
+    boolean hasHostOf(Entry other) {
+      return normalize(host).equals(normalize(other.host))
+          || (literal().isPresent() && literal().equals(other.literal()));
     }
 
     /** The IP address, if it takes no lookup. */
@@ -109,6 +118,37 @@ public final class ReplicaListRules {
         .flatMap(Entry::literal)
         .filter(InetAddress::isLoopbackAddress)
         .isPresent();
+  }
+
+  /** Whether a list is {@code localhost:PORT}, the one DNS name whose answer cannot lag. */
+  public static boolean isLocalhost(String list) {
+    return LOCALHOST_AND_PORT.matcher(list).matches();
+  }
+
+  /**
+   * The entry with this host in any spelling, and with the port if one is given; empty if there are
+   * several. Looks nothing up.
+   */
+  public Optional<String> onlyEntryAt(String host, Optional<String> port) {
+    String bracketed = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
+    List<Entry> found =
+        entries.stream()
+            .filter(
+                entry ->
+                    Entry.parse(bracketed + ":" + port.orElse(Integer.toString(entry.port())))
+                        .filter(wanted -> wanted.port() == entry.port() && wanted.hasHostOf(entry))
+                        .isPresent())
+            .toList();
+    return found.size() == 1 ? Optional.of(found.getFirst().text()) : Optional.empty();
+  }
+
+  /** The listed names that have no address. Blocks like {@link #fault}. */
+  public List<String> unresolvedNames() {
+    return resolve(PATIENCE).stream()
+        .filter(each -> each.addresses().isEmpty())
+        .map(each -> each.entry().host())
+        .distinct()
+        .toList();
   }
 
   /**

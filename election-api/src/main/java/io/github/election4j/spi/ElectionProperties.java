@@ -14,7 +14,7 @@ import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.SettingValues;
 import io.github.election4j.settings.Settings;
-import io.github.election4j.settings.WrittenText;
+import io.github.election4j.settings.WrittenList;
 import io.github.election4j.wire.PlainText;
 import io.github.election4j.wire.WireLimits;
 import java.net.InetSocketAddress;
@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the settings of a member from a {@link PropertySource}, to which it reports all errors. For
@@ -57,7 +58,13 @@ public final class ElectionProperties {
     if (properties.has(REPLICAS)) {
       return replica(properties);
     }
-    if (!properties.has("id")) {
+    if (Stream.of("id", MEMBER, "expect", "discover", "state").noneMatch(properties::has)) {
+      properties.refuse(
+          "id",
+          "missing",
+          "expected the id of a member with a disk, or else only %s, such as 127.0.0.1:7400"
+              .formatted(properties.name(REPLICAS)));
+    } else if (!properties.has("id")) {
       properties.missing("id", "expected the id of this member");
     }
     Optional<ElectionBuilder> known =
@@ -90,8 +97,7 @@ public final class ElectionProperties {
       refuseWithReplicas(properties, "joining", "a replica joins by itself");
     }
     refuseWithReplicas(properties, "state", "a replica keeps its record in memory");
-    refuseIfCut(properties, REPLICAS);
-    String list = String.join(",", properties.values(REPLICAS));
+    String list = properties.value(REPLICAS).orElse("");
     if (properties.has("bind") && !properties.has("replica-address") && hasSeveralLocal(list)) {
       // A replica takes the first address that it can bind, and with bind that is always the first.
       properties.refuse(
@@ -140,13 +146,12 @@ public final class ElectionProperties {
     Settings.of(kind).forEach(setting -> setting.read(properties, builder));
   }
 
-  /** The other entries of such a list are mostly on further lines, or in an unset variable. */
-  private static boolean refuseIfCut(PropertySource properties, String key) {
-    String text = properties.value(key).orElse("");
-    boolean cut = WrittenText.strip(text).endsWith(",") && PropertyValues.list(text).size() == 1;
+  private static boolean refuseCutMembers(PropertySource properties) {
+    String text = properties.value(MEMBER).orElse("");
+    boolean cut = WrittenList.isCut(text);
     if (cut) {
       properties.refuse(
-          key,
+          MEMBER,
           "'" + text + "', which ends with a comma after its only entry",
           "expected further entries, with a \\ at the end of each line that continues; remove the"
               + " comma for a cluster of one");
@@ -245,7 +250,7 @@ public final class ElectionProperties {
     Optional<Member> self =
         given.flatMap(
             all -> properties.read("id", PropertyValues.oneOf(all, properties.name(MEMBER))));
-    if ((!joining && refuseIfCut(properties, MEMBER)) || self.isEmpty()) {
+    if ((!joining && refuseCutMembers(properties)) || self.isEmpty()) {
       return Optional.empty();
     }
     List<Member> members = given.orElseThrow();

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.spi;
 
+import io.github.election4j.settings.WrittenList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -52,7 +53,7 @@ public interface PropertySource {
    * @return empty if it is not given
    */
   default List<String> values(String key) {
-    return value(key).map(PropertyValues::list).orElse(List.of());
+    return value(key).map(text -> WrittenList.valuesOf(key, text)).orElse(List.of());
   }
 
   /**

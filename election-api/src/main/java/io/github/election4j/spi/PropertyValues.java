@@ -5,6 +5,7 @@
 package io.github.election4j.spi;
 
 import io.github.election4j.Member;
+import io.github.election4j.settings.WrittenList;
 import io.github.election4j.settings.WrittenText;
 import io.github.election4j.wire.WireLimits;
 import java.math.BigDecimal;
@@ -266,6 +267,10 @@ public final class PropertyValues {
       if (text.indexOf('=', equals + 1) >= 0) {
         throw new IllegalArgumentException(
             "commas between members, as in a=10.0.0.1:7400,b=10.0.0.2:7400");
+      }
+      Optional<String> punctuation = WrittenList.punctuationRule(text);
+      if (punctuation.isPresent()) {
+        throw new IllegalArgumentException(punctuation.get());
       }
       if (!WireLimits.isName(id)) {
         throw new IllegalArgumentException(

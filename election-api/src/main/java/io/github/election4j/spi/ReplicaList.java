@@ -10,6 +10,8 @@ import io.github.election4j.Member;
 import io.github.election4j.settings.AddressCache;
 import io.github.election4j.settings.OwnAddresses;
 import io.github.election4j.settings.ReplicaListRules;
+import io.github.election4j.settings.WrittenList;
+import io.github.election4j.settings.WrittenText;
 import io.github.election4j.wire.WireLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +31,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The source of the addresses of all replicas: a DNS name, a fixed list, the pods of a label
@@ -71,15 +72,25 @@ public final class ReplicaList {
 
   /**
    * Reads one {@code NAME:PORT}, which stands for all addresses of that DNS name, a fixed list of
-   * addresses that are separated by commas, or {@code kubernetes:SELECTOR:PORT}. Looks nothing up.
+   * addresses that are separated by commas or blanks, or {@code kubernetes:SELECTOR:PORT}. Quotes
+   * or brackets may enclose the list, and a comma may follow the last of several addresses. Looks
+   * nothing up.
    *
    * @param text the name or the list; not null
    * @return the source of addresses
-   * @throws IllegalArgumentException if an entry is empty, has a blank, or occurs twice; or if pods
-   *     are named, and no {@link PodSource} is installed
+   * @throws IllegalArgumentException if an entry is empty, is malformed, or occurs twice; or if
+   *     pods are named, and no {@link PodSource} is installed
    */
   public static ReplicaList parse(String text) {
-    return PodQuery.parse(text.strip()).map(ReplicaList::of).orElseGet(() -> parseAddresses(text));
+    if (WrittenList.isCut(text)) {
+      throw new IllegalArgumentException(
+          "expected further entries, since the list has a comma after its only entry. In a file,"
+              + " end each line that continues with \\; for one name or address, remove the comma");
+    }
+    List<String> entries = WrittenList.entries(text);
+    return PodQuery.parse(String.join(",", entries))
+        .map(ReplicaList::of)
+        .orElseGet(() -> ofAddresses(entries));
   }
 
   private static ReplicaList of(PodQuery pods) {
@@ -92,12 +103,15 @@ public final class ReplicaList {
         Optional.of(Duration.ZERO));
   }
 
-  private static ReplicaList parseAddresses(String text) {
-    List<String> entries = Stream.of(text.split(",", -1)).map(String::strip).toList();
+  private static ReplicaList ofAddresses(List<String> entries) {
     Set<String> ids = new HashSet<>();
     for (String entry : entries) {
+      Optional<String> punctuation = WrittenList.punctuationRule(entry);
+      if (punctuation.isPresent()) {
+        throw new IllegalArgumentException("expected " + punctuation.get());
+      }
       if (entry.isEmpty()
-          || entry.chars().anyMatch(Character::isWhitespace)
+          || entry.chars().anyMatch(sign -> WrittenText.isBlank((char) sign))
           || entry.contains("=")) {
         throw new IllegalArgumentException(
             "expected one NAME:PORT, or addresses without ids and with a comma between each two, or"
@@ -152,8 +166,10 @@ public final class ReplicaList {
 
   private static List<String> resolve(
       String host, String port, Class<? extends InetAddress> preferred) {
+    // A hosts file may lack the other spellings of localhost.
+    String name = ReplicaListRules.isLocalhost(host + ":" + port) ? "localhost" : host;
     try {
-      return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(host)), preferred)
+      return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(name)), preferred)
           .stream()
           .map(each -> text(each, port))
           .toList();
@@ -225,22 +241,23 @@ public final class ReplicaList {
 
   /**
    * Returns an address as this list would spell it. For a DNS name and for pods that is an IP
-   * address with a port, so the host is looked up, and the port may be left out.
+   * address with a port, so the host is looked up, and the port may be left out. For a fixed list
+   * it is the one entry that differs at most in case, a trailing dot, the form of an IP address, or
+   * a port that is left out.
    *
-   * @param address an address, or for a DNS name and for pods a host; not null
-   * @return the address; unchanged for a fixed list and for a supplier
+   * @param address an address or a host; not null
+   * @return the address; unchanged for a supplier, and if a fixed list has no such entry or several
    * @throws UncheckedIOException if the host cannot be resolved
    */
   public String spell(String address) {
-    if (sharedPort.isEmpty()) {
-      return address;
-    }
-    int colon = address.lastIndexOf(':');
-    boolean hasPort =
-        colon > 0 && (address.indexOf(':') == colon || address.charAt(colon - 1) == ']');
-    return hasPort
-        ? resolve(address.substring(0, colon), address.substring(colon + 1)).getFirst()
-        : resolve(address, sharedPort.get()).getFirst();
+    String text = WrittenList.unquote(address);
+    int colon = text.lastIndexOf(':');
+    boolean hasPort = colon > 0 && (text.indexOf(':') == colon || text.charAt(colon - 1) == ']');
+    String host = hasPort ? text.substring(0, colon) : text;
+    Optional<String> port = hasPort ? Optional.of(text.substring(colon + 1)) : sharedPort;
+    return sharedPort.isPresent()
+        ? resolve(host, port.orElseThrow()).getFirst()
+        : ReplicaListRules.of(this).onlyEntryAt(host, port).orElse(address);
   }
 
   /**
@@ -298,8 +315,9 @@ public final class ReplicaList {
   /**
    * Returns how far an answer may lag behind the running processes.
    *
-   * @return by default 0 for a fixed list and for pods, and 70 s for a supplier. For a DNS name it
-   *     is 40 s more than the JVM's address cache, which counts as 30 s at least
+   * @return by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for a
+   *     supplier. For a DNS name it is 40 s more than the JVM's address cache, which counts as 30 s
+   *     at least
    * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses without an
    *     end
    */
@@ -307,6 +325,9 @@ public final class ReplicaList {
     if (!isDnsName()) {
       return staleness.orElse(
           AddressCache.NAME_SERVICE_LAG.plusSeconds(AddressCache.DEFAULT_SECONDS));
+    }
+    if (ReplicaListRules.isLocalhost(description)) {
+      return staleness.orElse(Duration.ZERO);
     }
     AddressCache cache = AddressCache.ofThisJvm();
     return cache

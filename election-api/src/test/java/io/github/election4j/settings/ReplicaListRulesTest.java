@@ -208,4 +208,13 @@ class ReplicaListRulesTest {
     assertEquals(list.members(), list.checkedBy(listed -> Optional.empty()).members());
     assertEquals("wrong", assertThrows(UncheckedIOException.class, wrong::members).getMessage());
   }
+
+  @Test
+  @DisplayName("name the hosts that cannot be resolved")
+  void unresolved() {
+    publish("app1", "192.0.2.1");
+
+    assertEquals(List.of("ap2"), rules("app1:1,ap2:1,ap2:2,192.0.2.3:1").unresolvedNames());
+    assertEquals(List.of("nosuch"), rules("nosuch:1").unresolvedNames());
+  }
 }

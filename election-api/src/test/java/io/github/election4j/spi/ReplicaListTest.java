@@ -17,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A list of replicas")
@@ -46,7 +47,7 @@ class ReplicaListTest {
     ReplicaList list = ReplicaList.parse("localhost:7400");
 
     assertTrue(addresses(list).contains("127.0.0.1:7400"), addresses(list)::toString);
-    assertEquals(Duration.ofSeconds(70), list.staleness());
+    assertEquals(Duration.ofSeconds(70), ReplicaList.parse("peers:7400").staleness());
     assertEquals("127.0.0.2:7400", list.spell("127.0.0.2"));
   }
 
@@ -58,7 +59,7 @@ class ReplicaListTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "a:1,,b:1", "a:1 b:1", "a=host:1", "a:1,A:1"})
+  @ValueSource(strings = {"", "a:1,,b:1", "a:1,", "a:1 # b:1", "a=host:1", "a:1,A:1"})
   @DisplayName("refuses empty and repeated entries, and ids")
   void refuses(String text) {
     assertThrows(IllegalArgumentException.class, () -> ReplicaList.parse(text));
@@ -76,5 +77,48 @@ class ReplicaListTest {
 
     assertTrue(WireLimits.isName(id), id);
     assertNotEquals(id, ReplicaList.memberAt(address.replace("7400", "7401")).id());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"localhost", "LocalHost", "localhost.", "localhost.localdomain"})
+  @DisplayName("is never stale for localhost, unlike for a name that only contains it")
+  void localhost(String name) {
+    ReplicaList list = ReplicaList.parse(name + ":1");
+
+    assertEquals(Duration.ZERO, list.staleness());
+    assertEquals(List.of("127.0.0.1:1"), addresses(list));
+    assertEquals(Duration.ofSeconds(70), ReplicaList.parse("app." + name + ":1").staleness());
+  }
+
+  @Test
+  @DisplayName("keeps the spelling of a fixed list in its ids, which older replicas expect")
+  void releasedIds() {
+    assertEquals(
+        List.of("1-:17501-5cf2d03d", "app3.:1"),
+        ReplicaList.parse("App3.:1 [::1]:17501").members().stream().map(Member::id).toList());
+    assertEquals(
+        List.of("[0:0:0:0:0:0:0:1]:1"), addresses(ReplicaList.parse("[0:0:0:0:0:0:0:1]:1")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "127.0.0.2, 127.0.0.2:1",
+    "[::ffff:127.0.0.2]:1, 127.0.0.2:1",
+    "[0:0:0:0:0:0:0:1]:2, [::1]:2",
+    "::1, [::1]:2",
+    "[::1], [::1]:2",
+    "APP3, app3.:3",
+    "\"app3:3\", app3.:3",
+    "127.0.0.1, localhost:6",
+    "twice.:5, twice:5",
+    "twice, twice",
+    "app3:4, app3:4",
+    "app3.example, app3.example"
+  })
+  @DisplayName("finds the one entry of a fixed list that another spelling or a bare host means")
+  void spellings(String given, String listed) {
+    assertEquals(
+        listed,
+        ReplicaList.parse("127.0.0.2:1,[::1]:2,app3.:3,twice:4,twice:5,localhost:6").spell(given));
   }
 }

@@ -10,6 +10,7 @@ import io.github.election4j.cli.console.Options.Option;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.Settings;
+import io.github.election4j.settings.WrittenList;
 import io.github.election4j.spi.ElectionProperties;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
@@ -18,7 +19,6 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -140,17 +140,16 @@ public final class ClusterOptions {
 
   private static ReplicaList replicaList(String text) {
     try {
-      ReplicaList list = ReplicaList.parse(String.join(",", PropertyValues.list(text)));
+      // A client founds no cluster, so a comma after the only entry does no harm.
+      ReplicaList list = ReplicaList.parse(String.join(",", WrittenList.entries(text)));
       SocketTransport transport = new SocketTransport();
       if (ReplicaListRules.entriesOf(list).stream()
           .allMatch(entry -> transport.addressFault(entry).isEmpty())) {
         return list;
       }
     } catch (IllegalArgumentException invalid) {
-      if (text.strip().toLowerCase(Locale.ROOT).matches("kubernetes:\\D.*")) {
-        throw new IllegalArgumentException(
-            String.valueOf(invalid.getMessage()).replaceFirst("^expected ", ""), invalid);
-      }
+      throw new IllegalArgumentException(
+          String.valueOf(invalid.getMessage()).replaceFirst("^expected ", ""), invalid);
     }
     throw new IllegalArgumentException(
         "one NAME:PORT, or different addresses without ids, as in 10.0.0.1:7400,10.0.0.2:7400");

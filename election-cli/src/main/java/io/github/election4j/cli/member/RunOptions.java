@@ -19,6 +19,7 @@ import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.supervision.LeaderProgram;
 import io.github.election4j.settings.AddressCache;
+import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.SettingValues;
@@ -132,7 +133,7 @@ public final class RunOptions {
    * JVM after its start, so the stated cache is the one in force.
    */
   private static Optional<Duration> defaultStaleness(Arguments arguments) {
-    if (arguments.has("replica-staleness") || !hasDnsName(arguments)) {
+    if (arguments.has("replica-staleness") || !hasNameThatLags(arguments)) {
       return Optional.empty();
     }
     return AddressCache.ofThisJvm()
@@ -142,10 +143,10 @@ public final class RunOptions {
         .filter(staleness -> staleness.toNanos() <= WireLimits.MAX_PROMISE_NANOS);
   }
 
-  private static boolean hasDnsName(Arguments arguments) {
+  private static boolean hasNameThatLags(Arguments arguments) {
     try {
-      return ReplicaList.parse(String.join(",", arguments.properties().values("replicas")))
-          .isDnsName();
+      ReplicaList list = ReplicaList.parse(arguments.properties().value("replicas").orElse(""));
+      return list.isDnsName() && !ReplicaListRules.isLocalhost(list.toString());
     } catch (IllegalArgumentException reportedByBuilder) {
       return false;
     }

@@ -89,6 +89,7 @@ class ReplicaNamesProcessTest {
         "run --replicas proxy:1",
         "run --replicas proxy:1 --replica-address 192.0.2.1 --check",
         "run --replicas east:1,west:1",
+        "run --replicas nosuch:1",
         "run --replicas localhost:1,127.0.0.1:1",
         "status --all --replicas east:1,west:1"
       })
@@ -126,6 +127,7 @@ class ReplicaNamesProcessTest {
   @ParameterizedTest
   @CsvSource({
     "'', east:1, 41s",
+    "'', LOCALHOST.:1, 0ms",
     "'', proxy:1 --replica-address 127.0.0.2, 41s",
     "-Dsun.net.inetaddr.ttl=60, east:1, 41s",
     "-Dsun.net.inetaddr.stale.ttl=10, east:1, 51s"

@@ -20,6 +20,7 @@ import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.replicas.ReplicaSettings;
 import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.core.store.NonBlockingVoteStore;
+import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.ElectionPlan.Storage;
@@ -180,7 +181,9 @@ public final class CoreElectionEngine implements ElectionEngine {
       return ReplicaSettings.Source.PODS;
     }
     if (list.isDnsName()) {
-      return ReplicaSettings.Source.DNS_NAME;
+      return ReplicaListRules.isLocalhost(list.toString())
+          ? ReplicaSettings.Source.FIXED_LIST
+          : ReplicaSettings.Source.DNS_NAME;
     }
     return list.isFixed() ? ReplicaSettings.Source.FIXED_LIST : ReplicaSettings.Source.SUPPLIER;
   }

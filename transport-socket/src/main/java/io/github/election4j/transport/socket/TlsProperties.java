@@ -71,7 +71,13 @@ record TlsProperties(PropertySource properties) {
     try {
       properties.values(PIN).forEach(builder::pin);
     } catch (IllegalArgumentException noPin) {
-      report(PIN, noPin);
+      String pins = properties.value(PIN).orElse("");
+      if (pins.contains(";")) {
+        properties.refuse(
+            PIN, "'" + pins + "'", "expected commas between the pins, and no semicolon (;)");
+      } else {
+        report(PIN, noPin);
+      }
       return Optional.empty();
     }
     try {
