@@ -111,7 +111,7 @@ final class HandOver {
       reportOutcome(HandOverOutcome.NO_SUCCESSOR, refusalReason(wanted.get(), active));
     } else if (active) {
       // An orderly end gives the tasks their grace, whether or not a member can take over.
-      endTasks(leading, "it resigned: " + NO_SUCCESSOR, nowNanos);
+      endTasks(leading, "it resigned, and no other voter can take over yet", nowNanos);
     } else {
       resignWithoutRelease(
           HandOverOutcome.NO_SUCCESSOR,
