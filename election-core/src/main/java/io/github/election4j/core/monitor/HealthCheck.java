@@ -89,6 +89,16 @@ final class HealthCheck {
     ineligible = reasons;
   }
 
+  /**
+   * Whether the application keeps this member from leading, and no leader is known although no
+   * needed voter is missing.
+   */
+  boolean waitsForApplication(NodeView view) {
+    return ineligible.contains(Eligibility.Reason.APPLICATION)
+        && view.leader().isEmpty()
+        && missingVoters(view, peers(view)) == 0;
+  }
+
   private Optional<String> notEligible() {
     return Optional.of(ineligible)
         .filter(reasons -> !reasons.isEmpty())

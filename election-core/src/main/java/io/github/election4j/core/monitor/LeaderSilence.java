@@ -75,6 +75,11 @@ final class LeaderSilence {
     return !leads && silenceNanos(nowNanos) >= longSilenceNanos.getAsLong();
   }
 
+  /** Whether this member has neither heard a leader nor led since its start. */
+  boolean awaitsFirstLeader() {
+    return !leads && heardTerm == NO_TERM && ledUntilNanos == heardNanos;
+  }
+
   long silenceNanos(long nowNanos) {
     return Math.min(nowNanos - ledUntilNanos, nowNanos - heardNanos);
   }

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
  */
 final class SilenceWarnings {
 
+  /** An application that has not made its member eligible by then is probably stuck. */
+  private static final long APPLICATION_START_NANOS = 120_000_000_000L;
+
   private final Supplier<Member> self;
   private final LongSupplier longSilenceNanos;
   private final PeerTable peers;
@@ -76,7 +79,10 @@ final class SilenceWarnings {
         configuration.member(peer.id()).ifPresent(member -> checkPeer(member, peer, nowNanos));
       }
     }
-    silentChecks = leaderSilence.isLongSilent(nowNanos) ? silentChecks + 1 : 0;
+    silentChecks =
+        leaderSilence.isLongSilent(nowNanos) && !isApplicationStarting(view, nowNanos)
+            ? silentChecks + 1
+            : 0;
     // Not at the first check, because a process that was paused could not hear anybody.
     if (silentChecks == 2) {
       unheard = view.leader();
@@ -92,6 +98,12 @@ final class SilenceWarnings {
       }
       unheard = Optional.empty();
     }
+  }
+
+  private boolean isApplicationStarting(NodeView view, long nowNanos) {
+    return leaderSilence.awaitsFirstLeader()
+        && leaderSilence.silenceNanos(nowNanos) < APPLICATION_START_NANOS
+        && health.waitsForApplication(view);
   }
 
   /** A member that listens at another address than the others call is heard, and hears nobody. */

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -45,13 +47,14 @@ class SilenceWarningsTest {
   private final LeaderSilence leader = new LeaderSilence(50, () -> LONG_NANOS, clock.nanoTime());
   private final List<String> warnings = new ArrayList<>();
   private final List<String> recoveries = new ArrayList<>();
+  private final HealthCheck health = new HealthCheck(() -> SELF, 77, 1, clock, peers, leader);
   private final SilenceWarnings silence =
       new SilenceWarnings(
           () -> SELF,
           () -> LONG_NANOS,
           peers,
           leader,
-          new HealthCheck(() -> SELF, 77, 1, clock, peers, leader),
+          health,
           (topic, message) -> warnings.add(message),
           (topic, message) -> recoveries.add(message));
 
@@ -121,5 +124,38 @@ class SilenceWarningsTest {
     tick(known);
     assertEquals(1, warnings.size());
     assertEquals(List.of("Heartbeats of leader 'b' arrive now."), recoveries);
+  }
+
+  private void replyFor(int seconds) {
+    for (int second = 0; second < seconds; second++) {
+      reply();
+    }
+  }
+
+  @Test
+  @DisplayName("is expected for two minutes while the application has not made its member eligible")
+  void applicationStarts() {
+    health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
+    replyFor(119);
+    assertEquals(List.of(), warnings);
+    replyFor(2);
+    assertEquals(1, warnings.size());
+  }
+
+  @Test
+  @DisplayName("is reported by a starting member that lacks a quorum")
+  void startsWithoutQuorum() {
+    health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
+    refuseForFiveSeconds();
+    assertEquals(2, warnings.size());
+  }
+
+  @Test
+  @DisplayName("is reported by an ineligible member that has had a leader")
+  void ineligibleLater() {
+    leader.onHeard(1, clock.nanoTime());
+    health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
+    replyFor(5);
+    assertEquals(1, warnings.size());
   }
 }
