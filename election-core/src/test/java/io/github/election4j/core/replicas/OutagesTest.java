@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.Sender;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -217,5 +218,23 @@ class OutagesTest extends PlayedReplicas {
     pass(30, time -> following('b', "abc"));
     assertEquals(confirmed, actions.contains(new Decision.SetUnconfirmed(false)));
     assertEquals(restarts, count(Decision.Restart.class) > 0);
+  }
+
+  @Test
+  @DisplayName("tells another spelling of an address from an unknown host and from a refusal")
+  void namesEachReason() {
+    policy = policy(ReplicaSettings.Source.FIXED_LIST, 1);
+    listed = "abcd";
+    search(3);
+    reports('b', Report.State.EMPTY, Optional.empty());
+    policy.onReply(
+        member('b'), reports.get('b').get().encode(new Sender("b.", 1, 2), 0), wallMillis(), now);
+    policy.onInquiryFailed(member('c'), "unknown host c");
+    review(without(Configuration.NONE));
+
+    assertTrue(
+        progress.contains(
+            "b (member 'b.' is at this address), c (unknown host c), d (connection refused)"),
+        progress);
   }
 }
