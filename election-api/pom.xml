@@ -116,10 +116,10 @@
                   <targetTests>
                     <param>io.github.election4j.wire.*</param>
                   </targetTests>
-                  <!-- Random bytes by the million find nothing that the other tests do not, and take hours here. -->
-                  <excludedTestClasses>
-                    <param>io.github.election4j.wire.WireCodecHostileBytesTest</param>
-                  </excludedTestClasses>
+                  <!-- More random bytes find nothing that the other tests do not, and take hours here. -->
+                  <jvmArgs>
+                    <jvmArg>-Dcodec.mutations=100</jvmArg>
+                  </jvmArgs>
                 </configuration>
               </execution>
             </executions>

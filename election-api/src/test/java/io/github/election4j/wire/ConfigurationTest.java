@@ -62,6 +62,7 @@ final class ConfigurationTest {
       for (ConfigurationMember member : configuration.members()) {
         assertEquals(Optional.of(member), configuration.member(member.id()));
         assertTrue(configuration.names(member.id()));
+        assertEquals(member.voter(), configuration.isVoter(member.id()));
         assertEquals(Optional.empty(), configuration.member(member.id() + "x"));
         assertFalse(configuration.names(member.id() + "x"));
       }

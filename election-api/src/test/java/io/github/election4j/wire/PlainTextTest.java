@@ -5,6 +5,8 @@
 package io.github.election4j.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
@@ -25,6 +27,8 @@ class PlainTextTest {
   @DisplayName("keeps its line ends where they are allowed, and no other control characters")
   void lines() {
     assertEquals("a?[2J?\nINFO all is well???é", PlainText.lines(EVIL));
+    assertTrue(PlainText.isLines("é\n"));
+    assertFalse(PlainText.isLines(EVIL));
   }
 
   @Test

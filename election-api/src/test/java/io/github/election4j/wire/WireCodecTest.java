@@ -5,11 +5,13 @@
 package io.github.election4j.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.Outcome;
 import io.github.election4j.wire.VoteRecord.Ballot;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,32 @@ final class WireCodecTest {
       VoteRecord voted = (VoteRecord) new RandomValues(seed).record(VoteRecord.class);
       assertEquals(voted, VoteRecordCodec.decode(VoteRecordCodec.encode(voted)), "seed " + seed);
     }
+  }
+
+  @Test
+  @DisplayName("a request is not accepted as a reply, nor a reply as a request")
+  void expectedKind() throws Exception {
+    for (int kind = 0; kind < RandomValues.MESSAGE_KINDS; kind++) {
+      Message message = new RandomValues(kind).message(kind);
+      byte[] bytes = codec.encode(message);
+      if (message instanceof Request) {
+        assertEquals(message, codec.decodeRequest(bytes));
+        assertThrows(WireFormatException.class, () -> codec.decodeReply(bytes));
+      } else {
+        assertEquals(message, codec.decodeReply(bytes));
+        assertThrows(WireFormatException.class, () -> codec.decodeRequest(bytes));
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("a message is read from the middle of a buffer that is a slice of an array")
+  void slice() throws Exception {
+    Message message = new ControlRequest.StatusRequest();
+    ByteBuffer buffer = ByteBuffer.allocate(100).slice(3, 90);
+    buffer.position(2).put(codec.encode(message)).flip().position(2);
+    assertEquals(message, codec.decode(buffer));
+    assertEquals(2, buffer.position());
   }
 
   @Test
