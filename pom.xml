@@ -70,6 +70,8 @@
     <quiet.log>-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties</quiet.log>
     <tests.jvm>"${quick.jvm}" "${quiet.log}"</tests.jvm>
     <argLine>${tests.jvm}</argLine>
+    <!-- For simulations. Those of the default build end before an optimising compiler has paid off. -->
+    <proof.jvm>"${quick.jvm}"</proof.jvm>
 
     <junit.version>6.1.3</junit.version>
 
@@ -480,6 +482,11 @@
       </modules>
       <properties>
         <left.out>none</left.out>
+        <!--
+          Simulation and exploration run the same code for long. Its profile is flat: with less inlining it runs as fast,
+          and is compiled in a third of the time.
+        -->
+        <proof.jvm>-XX:+UseSerialGC -Xms1g -XX:FreqInlineSize=60 -XX:InlineSmallCode=500</proof.jvm>
         <cache.skip>false</cache.skip>
         <format.skip>false</format.skip>
         <errorprone.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.election4j -Xep:InlineFormatString:OFF -Xep:VoidUsed:OFF -Xep:InlineMeSuggester:OFF</errorprone.main>

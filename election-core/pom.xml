@@ -23,8 +23,6 @@
       --add-reads=io.github.election4j.core=io.github.election4j.transport.inmemory
       ${tests.jvm}
     </argLine>
-    <!-- The default build's searches end before an optimising compiler has paid off. -->
-    <proof.jvm>"${quick.jvm}"</proof.jvm>
     <fuzzing.skip>false</fuzzing.skip>
     <fuzzing.target>io.github.election4j.core.store.VoteSlotFuzzTarget</fuzzing.target>
   </properties>
@@ -99,17 +97,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>thorough</id>
-      <properties>
-        <!--
-          Simulation and exploration run the same code for long. Its profile is flat: with less inlining it runs as fast,
-          and is compiled in a third of the time.
-        -->
-        <proof.jvm>-XX:+UseSerialGC -XX:FreqInlineSize=60 -XX:InlineSmallCode=500</proof.jvm>
-      </properties>
-    </profile>
-
     <!-- mvn -Pmutation -pl election-core -am verify, with Maven itself on JDK 21 or newer: which faults do the tests find? -->
     <profile>
       <id>mutation</id>
