@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * Election#builderFrom(Function)}. No argument may be null.
  *
  * @since 0.1
+ * @hidden
  */
 public final class ElectionProperties {
 
