@@ -5,7 +5,9 @@
 package io.github.election4j.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Activation;
 import io.github.election4j.Member;
@@ -45,6 +47,15 @@ class LeaseRenewalTest {
     Confirmations leaseEnds =
         (peer, never) -> sentNanos.containsKey(peer) ? sentNanos.get(peer) + LENGTH : never;
     return new LeaseRenewal(() -> "a", settings(minimumQuorum)).renew(view, leaseEnds, NOW);
+  }
+
+  @Test
+  @DisplayName("A lease that is not renewed is expired from its end on, unless it was given up")
+  void expires() {
+    assertFalse(ENDS_SOON.isExpired(NOW));
+    assertTrue(ENDS_SOON.isExpired(NOW + 1));
+    assertTrue(ENDS_SOON.isExpired(NOW + LENGTH));
+    assertFalse(new Lease(false, NOW - 1_000, NOW).isExpired(NOW + 1));
   }
 
   @Test

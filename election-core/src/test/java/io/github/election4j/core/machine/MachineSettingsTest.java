@@ -1,0 +1,45 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.machine;
+
+import static io.github.election4j.core.machine.MachineDriver.MILLISECOND;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Activation;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The times that follow from the default settings: design, section 7. */
+class MachineSettingsTest {
+
+  private final MachineSettings settings =
+      MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).stretchingUpTo(2_000 * MILLISECOND);
+
+  @Test
+  @DisplayName("A peer is distant if three round trips exceed the lease less a heartbeat interval")
+  void distance() {
+    long tolerated = settings.leastToleratedNanos();
+    assertEquals(MachineDriver.LEASE - MachineDriver.HEARTBEAT, tolerated / MILLISECOND);
+    assertFalse(settings.isDistant(tolerated / 3, settings.promiseNanos()));
+    assertTrue(settings.isDistant(tolerated / 3 + 1, settings.promiseNanos()));
+  }
+
+  @Test
+  @DisplayName("A leader of an earlier version may send only five heartbeats in a long promise")
+  void earlierVersion() {
+    assertEquals(50 * MILLISECOND, settings.longestHeartbeatNanosFor(600 * MILLISECOND));
+    assertEquals(130 * MILLISECOND, settings.longestHeartbeatNanosFor(650 * MILLISECOND));
+  }
+
+  @Test
+  @DisplayName("Failover and hand-over stretch with the election timeout, but the grace does not")
+  void atTheCeiling() {
+    assertEquals(4_000 * MILLISECOND, settings.ceiling().maxElectionNanos());
+    assertEquals(5_000 * MILLISECOND, settings.ceiling().handOverNanos());
+    assertEquals(10_000 * MILLISECOND, settings.longestFailoverNanos());
+  }
+}
