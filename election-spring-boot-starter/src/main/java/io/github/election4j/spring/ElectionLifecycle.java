@@ -5,6 +5,7 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Election;
+import java.util.concurrent.locks.ReentrantLock;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
@@ -21,12 +22,13 @@ final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, 
 
   private final Election election;
   private final ApplicationContext context;
-  private final boolean isEligibleWhenReady;
+  private final ReentrantLock lock = new ReentrantLock();
+  private boolean mayLead;
 
-  ElectionLifecycle(Election election, ApplicationContext context, boolean isEligibleWhenReady) {
+  ElectionLifecycle(Election election, ApplicationContext context, boolean mayLead) {
     this.election = election;
     this.context = context;
-    this.isEligibleWhenReady = isEligibleWhenReady;
+    this.mayLead = mayLead;
   }
 
   /** The events of child contexts arrive here too, and say nothing about this application. */
@@ -34,11 +36,24 @@ final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, 
   public void onApplicationEvent(ApplicationEvent event) {
     if (event instanceof ApplicationReadyEvent ready
         && ready.getApplicationContext().equals(context)) {
-      election.eligible(isEligibleWhenReady);
+      updateEligibility(true);
     } else if (event instanceof ContextClosedEvent closed
         && closed.getApplicationContext().equals(context)) {
       // The hand-over begins now, so that the job does not wait until requests are drained.
-      election.eligible(false);
+      updateEligibility(false);
+    }
+  }
+
+  /**
+   * A shutdown is final, because after a SIGTERM during the start the ready event can still follow.
+   */
+  private void updateEligibility(boolean isReady) {
+    lock.lock();
+    try {
+      mayLead &= isReady;
+      election.eligible(mayLead);
+    } finally {
+      lock.unlock();
     }
   }
 

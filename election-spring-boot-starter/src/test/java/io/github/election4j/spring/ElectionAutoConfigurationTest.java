@@ -35,8 +35,10 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.StandardEnvironment;
 
@@ -193,6 +195,46 @@ class ElectionAutoConfigurationTest {
     }
     assertRefused("election.standalone=maybe", "standalone is 'maybe'");
     assertRefused(alone() + "election.enabled=false", "election.enabled");
+  }
+
+  @Test
+  @DisplayName("standalone in the base file is refused if a profile or a variable names peers")
+  void forgottenStandalone() {
+    assertThrows(RuntimeException.class, () -> run("election.standalone=true", list(3)).close());
+    variables.put("ELECTION_REPLICAS", "127.0.0.1:1,127.0.0.1:2");
+    assertRefused("election.standalone=true", "sets election.replicas");
+  }
+
+  @Test
+  @DisplayName("keys with a similar prefix, and overridden keys, are neither read nor resolved")
+  void foreignKeys() throws IOException {
+    variables.put("ELECTION2_MEMBERS", "other");
+    variables.put("ELECTION2_STANDALONE", "true");
+    String file = list(3) + "elections.mail=${unset}\nelection.state-directory=${unset}";
+    try (ConfigurableApplicationContext application = run(file, "")) {
+      assertEquals(3, size(application));
+    }
+  }
+
+  @Test
+  @DisplayName("the first key of a file with a byte-order mark is read")
+  void byteOrderMark() throws IOException {
+    try (ConfigurableApplicationContext application = run("\uFEFF" + alone(), "")) {
+      assertEquals(1, size(application));
+    }
+  }
+
+  @Test
+  @DisplayName("a member stays ineligible if the application becomes ready during its shutdown")
+  void readyDuringShutdown() throws IOException {
+    try (ConfigurableApplicationContext application = run("election.standalone=true", "")) {
+      ElectionLifecycle lifecycle = application.getBean(ElectionLifecycle.class);
+      lifecycle.onApplicationEvent(new ContextClosedEvent(application));
+      lifecycle.onApplicationEvent(
+          new ApplicationReadyEvent(
+              new SpringApplication(), new String[0], application, Duration.ZERO));
+      assertFalse(application.getBean(Election.class).isEligible());
+    }
   }
 
   @Test
