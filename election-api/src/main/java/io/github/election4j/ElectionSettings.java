@@ -188,7 +188,7 @@ public record ElectionSettings(
    * @param taskGrace how long a hand-over waits for tasks and jobs; if one takes longer, the lease
    *     is not released; 0 to 1 hour, at most two thirds of {@code closeTimeout}, so that closing
    *     leaves tasks the whole grace
-   * @param closeTimeout how long {@link Election#close()} may take in total; 1 ms to 1 hour. A
+   * @param closeTimeout how long {@link Election#close()} may take in total; 1 ms to 90 minutes. A
    *     replica whose vote the others still need stays for up to one failover longer, 10 s by
    *     default
    * @param onShutdown whether a shutdown hook closes the member when the JVM shuts down

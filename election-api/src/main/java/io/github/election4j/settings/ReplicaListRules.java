@@ -62,7 +62,7 @@ public final class ReplicaListRules {
 
     /** The IP address, if it takes no lookup. */
     Optional<InetAddress> literal() {
-      String literal = isLocalhost() ? "127.0.0.1" : host;
+      String literal = ReplicaListRules.isLocalhost(host + ":" + port) ? "127.0.0.1" : host;
       try {
         return LITERAL.matcher(literal).matches()
             ? Optional.of(InetAddress.getByName(literal))
@@ -115,8 +115,10 @@ public final class ReplicaListRules {
   /** Whether an address is {@code localhost} or a literal loopback address, with a port. */
   public static boolean isLoopback(String address) {
     return Entry.parse(address)
-        .flatMap(Entry::literal)
-        .filter(InetAddress::isLoopbackAddress)
+        .filter(
+            entry ->
+                entry.isLocalhost()
+                    || entry.literal().filter(InetAddress::isLoopbackAddress).isPresent())
         .isPresent();
   }
 

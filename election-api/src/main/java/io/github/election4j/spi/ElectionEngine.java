@@ -19,6 +19,7 @@ import java.util.Set;
  * @since 0.1
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
 public interface ElectionEngine {
 
   /**

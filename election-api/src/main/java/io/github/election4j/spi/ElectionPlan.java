@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  * @since 0.1
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
 public record ElectionPlan(
     Member self, List<Member> founders, ElectionSettings settings, Seams seams, UserCode users) {
 

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @since 0.1
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
 public final class ElectionProperties {
 
   private static final String MEMBER = "member";

@@ -21,6 +21,7 @@ import java.util.OptionalInt;
  * @since 0.1
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
 public record RecoveryPlan(
     Path directory, List<Member> members, Duration longestLease, OptionalInt era) {
 

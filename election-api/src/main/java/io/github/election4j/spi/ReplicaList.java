@@ -40,6 +40,7 @@ import java.util.regex.Pattern;
  * @since 0.1
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
 public final class ReplicaList {
 
   /** A host name, which is no IPv4 literal, and a port. */
@@ -353,7 +354,8 @@ public final class ReplicaList {
     if (isPods()) {
       return of(podQuery.orElseThrow().preferringIpv6()).withStaleness(staleness());
     }
-    if (!isDnsName()) {
+    // With localhost, a replica at ::1 and one at 127.0.0.1 would each see only itself, and lead.
+    if (!isDnsName() || ReplicaListRules.isLocalhost(description)) {
       return this;
     }
     String host = description.substring(0, description.lastIndexOf(':'));

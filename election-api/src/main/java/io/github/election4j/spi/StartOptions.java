@@ -16,6 +16,7 @@ import java.util.Optional;
  * @since 0.1
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
 public final class StartOptions {
 
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */

@@ -7,6 +7,7 @@ package io.github.election4j.spi;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -87,7 +88,17 @@ class ReplicaListTest {
 
     assertEquals(Duration.ZERO, list.staleness());
     assertEquals(List.of("127.0.0.1:1"), addresses(list));
+    assertSame(list, list.preferringIpv6(), "all processes must see the same address");
     assertEquals(Duration.ofSeconds(70), ReplicaList.parse("app." + name + ":1").staleness());
+  }
+
+  @Test
+  @DisplayName("keeps names below localhost apart, because they may be different containers")
+  void belowLocalhost() {
+    ReplicaList list = ReplicaList.parse("a.localhost:1,b.localhost:2");
+
+    assertEquals("b.localhost:2", list.spell("b.localhost"));
+    assertEquals("b.localhost:1", list.spell("b.localhost:1"));
   }
 
   @Test
