@@ -6,10 +6,8 @@ package io.github.election4j;
 
 import static java.util.Objects.requireNonNull;
 
-import io.github.election4j.settings.SettingPart;
 import io.github.election4j.wire.PlainText;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -75,16 +73,6 @@ public final class ConfigurationException extends ElectionException {
       requireNonNull(setting, "setting");
       requireNonNull(value, "value");
       requireNonNull(rule, "rule");
-    }
-
-    /**
-     * Returns the key of the property that holds the invalid value, without a prefix.
-     *
-     * @return for example {@code rpc-timeout}, or {@code member} for the address of a member; empty
-     *     if the library has no such key
-     */
-    public Optional<String> key() {
-      return SettingPart.keyOf(setting);
     }
 
     /**

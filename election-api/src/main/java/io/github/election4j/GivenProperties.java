@@ -135,7 +135,9 @@ final class GivenProperties implements PropertySource {
       // Without a storage, the fault of the key state says the same.
       if (hasStorage || !fault.setting().equals("storage")) {
         String value =
-            fault.key().map(key -> withSpelling(key, fault.value())).orElse(fault.value());
+            Settings.keyOf(fault.setting())
+                .map(key -> withSpelling(key, fault.value()))
+                .orElse(fault.value());
         all.add(
             new Fault(nameOfSetting(fault.setting()), value, fault.ruleText(this::nameOfSetting)));
       }
@@ -163,7 +165,7 @@ final class GivenProperties implements PropertySource {
   }
 
   private String nameOfSetting(String setting) {
-    return SettingPart.keyOf(setting)
+    return Settings.keyOf(setting)
         // Without the key, the member comes from a call of the builder.
         .filter(key -> has(key) || !SettingPart.isPartOfMember(setting))
         .map(key -> ElectionProperties.nameOf(setting, name(key)))

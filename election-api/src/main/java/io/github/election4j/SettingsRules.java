@@ -5,13 +5,15 @@
 package io.github.election4j;
 
 import io.github.election4j.ConfigurationException.Fault;
-import io.github.election4j.settings.SettingValues;
 import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
 import java.util.List;
 
 /** The rules for settings that do not depend on the members. {@code settings.md} documents them. */
 final class SettingsRules {
+
+  /** One and a half times the longest task grace, so that each valid grace has a valid timeout. */
+  private static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
 
   private final ElectionSettings settings;
   private final ElectionSettings.Timing timing;
@@ -109,10 +111,7 @@ final class SettingsRules {
     boolean grace = faults.requireBounds("taskGrace", handOver.taskGrace(), Duration.ZERO);
     boolean close =
         faults.requireBounds(
-            "closeTimeout",
-            handOver.closeTimeout(),
-            Faults.SHORTEST,
-            SettingValues.MAX_CLOSE_TIMEOUT);
+            "closeTimeout", handOver.closeTimeout(), Faults.SHORTEST, MAX_CLOSE_TIMEOUT);
     if (grace
         && close
         && 3 * handOver.taskGrace().toNanos() > 2 * handOver.closeTimeout().toNanos()) {

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.PropertySource;
@@ -561,10 +562,10 @@ class GivenPropertiesTest {
               "drift",
               "lease"),
           assertThrows(ConfigurationException.class, () -> plan(builder)).faults().stream()
-              .map(fault -> fault.key().orElseThrow())
+              .map(fault -> Settings.keyOf(fault.setting()).orElseThrow())
               .toList());
     }
-    assertEquals(Optional.empty(), new Fault("engine of a member", "none", "expected one").key());
+    assertEquals(Optional.empty(), Settings.keyOf("engine of a member"));
   }
 
   @Test

@@ -42,13 +42,12 @@ public enum SettingPart {
         .findFirst();
   }
 
-  /** The key of a part or of a whole setting; empty if only the builder has that setting. */
-  public static Optional<String> keyOf(String subject) {
-    return named(subject).map(part -> part.key).or(() -> Settings.named(subject).map(Setting::key));
-  }
-
   public static boolean isPartOfMember(String subject) {
     return named(subject).filter(part -> part.key.equals(MEMBER_ID.key)).isPresent();
+  }
+
+  String key() {
+    return key;
   }
 
   public String subject() {

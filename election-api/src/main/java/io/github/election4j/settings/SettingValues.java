@@ -18,9 +18,6 @@ import java.util.Map;
  */
 public final class SettingValues {
 
-  /** One and a half times the longest task grace, so that each valid grace has a valid timeout. */
-  public static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
-
   private static final Map<String, Timing> PRESETS =
       Map.of("local", Timing.LOCAL, "shared", Timing.SHARED, "wide", Timing.WIDE);
 
@@ -59,7 +56,7 @@ public final class SettingValues {
 
   static Duration closeTimeout(String text) {
     return PropertyValues.duration(
-            Duration.ofMillis(1), MAX_CLOSE_TIMEOUT, "1ms to 90m, such as 15s")
+            Duration.ofMillis(1), Duration.ofMinutes(90), "1ms to 90m, such as 15s")
         .apply(text);
   }
 

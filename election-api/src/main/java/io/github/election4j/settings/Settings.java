@@ -236,6 +236,13 @@ public final class Settings {
     return ALL.stream().filter(setting -> setting.kind() == kind).toList();
   }
 
+  /** The key for the subject of a fault; empty if only the builder has that setting. */
+  public static Optional<String> keyOf(String subject) {
+    return SettingPart.named(subject)
+        .map(SettingPart::key)
+        .or(() -> named(subject).map(Setting::key));
+  }
+
   /** The setting that has this key or other name, in any of its {@link Spellings}. */
   public static Optional<Setting> named(String name) {
     String wanted = Spellings.normalize(name);

@@ -217,15 +217,14 @@ public final class ElectionProperties {
   }
 
   /**
-   * Returns the key of a setting, for example {@code rpc-timeout} for {@code rpcTimeout}. For the
-   * setting of a fault, {@link Fault#key()} is simpler.
+   * Returns the key of a setting, for example {@code rpc-timeout} for {@code rpcTimeout}.
    *
    * @param setting as in {@link Fault#setting()}
    * @return {@code member} for a part of a member, such as its address; the same text for any other
    *     description
    */
   public static String keyOf(String setting) {
-    return SettingPart.keyOf(setting)
+    return Settings.keyOf(setting)
         .orElseGet(
             () ->
                 WireLimits.isName(setting)

@@ -44,7 +44,7 @@ class ArchitectureTest {
       Pattern.compile(
           "io\\.github\\.election4j\\.(core\\.machine|core\\.replicas|wire)\\..*"
               + "|io\\.github\\.election4j\\.(Activation|ConfigurationException|Leader|Member"
-              + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence"
+              + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence|settings\\.SettingPart"
               + "|Election(Counters|Event|Exception|Settings))(\\$.*)?"
               + "|java\\.lang\\.(invoke\\.|runtime\\.)?(?!Thread|Inheritable|Scoped|System|Runtime\\b"
               + "|Process|Stack|Class\\w|Module)\\w+(\\$.*)?"

@@ -72,7 +72,8 @@ class SnippetsTest {
         COMMENT
             .matcher(Files.readString(source))
             .results()
-            .forEach(found -> snippets.add(found.group(1).replaceAll("(?m)^ +\\* ?", "")));
+            .forEach(
+                found -> snippets.add(found.group(1).replaceAll("(?m)^ +\\* ?", "").stripIndent()));
       }
     }
     assertTrue(snippets.size() > 5, "the pages show no Java");

@@ -21,7 +21,6 @@ import io.github.election4j.cli.supervision.LeaderProgram;
 import io.github.election4j.settings.AddressCache;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Setting;
-import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.SettingValues;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
@@ -317,8 +316,7 @@ public final class RunOptions {
     List<String> faults = new ArrayList<>();
     for (Fault fault : refused.faults()) {
       String place =
-          fault
-              .key()
+          Settings.keyOf(fault.setting())
               .flatMap(key -> source(key, arguments))
               .map(Arguments.Source::place)
               .orElse("");
@@ -343,7 +341,7 @@ public final class RunOptions {
   }
 
   private static String name(String setting, Arguments arguments) {
-    return SettingPart.keyOf(setting)
+    return Settings.keyOf(setting)
         .flatMap(key -> source(key, arguments))
         .map(source -> ElectionProperties.nameOf(setting, source.name()))
         .orElse(setting);
