@@ -389,7 +389,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns a copy with another {@link #staleness}.
+   * Returns a copy with another {@link #staleness()}.
    *
    * @param longest not null
    * @return the changed source

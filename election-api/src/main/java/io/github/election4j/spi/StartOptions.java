@@ -81,7 +81,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #eligible}.
+   * Returns a copy of these options with another {@link #eligible()}.
    *
    * @param atStart whether the member may lead from its start
    * @return changed options
@@ -99,7 +99,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #yieldAfter}.
+   * Returns a copy of these options with another {@link #yieldAfter()}.
    *
    * @param steady not null
    * @return changed options
@@ -117,7 +117,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #stretchUpTo}.
+   * Returns a copy of these options with another {@link #stretchUpTo()}.
    *
    * @param ceiling not null
    * @return changed options
@@ -173,7 +173,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #firstTermFromClock}.
+   * Returns a copy of these options with another {@link #firstTermFromClock()}.
    *
    * @param enabled whether a new cluster begins at a term from the wall clock
    * @return changed options
@@ -200,7 +200,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #minimumFounders}.
+   * Returns a copy of these options with another {@link #minimumFounders()}.
    *
    * @param count checked by the caller
    * @return changed options
@@ -227,7 +227,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #replicaZone}.
+   * Returns a copy of these options with another {@link #replicaZone()}.
    *
    * @param zone checked by the caller; not null
    * @return changed options
@@ -256,7 +256,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #choosesAddress}.
+   * Returns a copy of these options with another {@link #choosesAddress()}.
    *
    * @param enabled whether the address of the plan is only a first choice
    * @return changed options
