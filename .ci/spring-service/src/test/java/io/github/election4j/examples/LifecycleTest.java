@@ -189,13 +189,7 @@ class LifecycleTest {
   void shutdownDuringARun() throws Exception {
     Call run = nextRunOn("a");
     assertFalse(run.virtualThread());
-    try {
-      assertFinishesAfterSigterm(run);
-    } finally {
-      // The next test stops a second member, so the majority needs this one.
-      services.get("a").process().destroyForcibly().waitFor();
-      start("a");
-    }
+    assertFinishesAfterSigterm(run);
   }
 
   @Test
@@ -203,13 +197,19 @@ class LifecycleTest {
   @DisplayName("SIGTERM lets a run of 5 s finish on a virtual thread too")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARunOnAVirtualThread() throws Exception {
+    restartStopped();
     Call run = nextRunOn(WITH_VIRTUAL_THREADS);
     assertTrue(run.virtualThread());
-    try {
-      assertFinishesAfterSigterm(run);
-    } finally {
-      // This is the startup of "a", which must be eligible in the next test.
-      next(STARTUP).succeed();
+    assertFinishesAfterSigterm(run);
+  }
+
+  /** Returns when all members run, so that the next stop leaves a majority and costs no lease. */
+  private void restartStopped() throws Exception {
+    for (String id : IDS) {
+      if (!services.get(id).process().isAlive()) {
+        start(id);
+        next(STARTUP).succeed();
+      }
     }
   }
 
@@ -252,12 +252,6 @@ class LifecycleTest {
     Duration limit = PERIOD.plusSeconds(1);
     List<Duration> gaps = new ArrayList<>(List.of(longestGapOfAShutdown()));
     while (gaps.getLast().compareTo(limit) >= 0 && gaps.size() < MEASUREMENTS) {
-      for (String id : IDS) {
-        if (!services.get(id).process().isAlive()) {
-          start(id);
-          next(STARTUP).succeed();
-        }
-      }
       gaps.add(longestGapOfAShutdown());
     }
     System.out.println("Longest gap between two runs, with a period of " + PERIOD + ": " + gaps);
@@ -266,6 +260,7 @@ class LifecycleTest {
 
   /** Terminates the leader during a request, and watches the job until that request ends. */
   private Duration longestGapOfAShutdown() throws Exception {
+    restartStopped();
     Call run = next(JOB);
     String terminated = run.member();
     ServiceProcess leader = services.get(terminated);
