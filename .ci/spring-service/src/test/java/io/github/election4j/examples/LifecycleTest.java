@@ -209,7 +209,15 @@ class LifecycleTest {
       if (!services.get(id).process().isAlive()) {
         start(id);
         next(STARTUP).succeed();
+        awaitReadiness(services.get(id));
       }
+    }
+  }
+
+  /** A member is ready when the leader has reached it, which can take an election timeout. */
+  private void awaitReadiness(ServiceProcess service) throws Exception {
+    while (service.send("GET", "/actuator/health/readiness").get().statusCode() != 200) {
+      next(JOB).succeed();
     }
   }
 
