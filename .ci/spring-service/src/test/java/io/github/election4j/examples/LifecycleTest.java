@@ -203,21 +203,22 @@ class LifecycleTest {
     assertFinishesAfterSigterm(run);
   }
 
-  /** Returns when all members run, so that the next stop leaves a majority and costs no lease. */
+  /**
+   * Returns when every member could take over at once. A restarted member assumes that it has just
+   * promised a lease, so a hand-over to it waits until that lease is over.
+   */
   private void restartStopped() throws Exception {
     for (String id : IDS) {
       if (!services.get(id).process().isAlive()) {
         start(id);
-        next(STARTUP).succeed();
-        awaitReadiness(services.get(id));
+        Call startup = next(STARTUP);
+        startup.succeed();
+        Call run;
+        do {
+          run = next(JOB);
+          run.succeed();
+        } while (run.nanos() - startup.nanos() < ELECTION_TIME.toNanos());
       }
-    }
-  }
-
-  /** A member is ready when the leader has reached it, which can take an election timeout. */
-  private void awaitReadiness(ServiceProcess service) throws Exception {
-    while (service.send("GET", "/actuator/health/readiness").get().statusCode() != 200) {
-      next(JOB).succeed();
     }
   }
 
