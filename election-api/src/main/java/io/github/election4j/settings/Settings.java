@@ -77,8 +77,8 @@ public final class Settings {
                       + " time can make two leaders active")
               .reads(SettingValues::durationOrZero, ElectionBuilder::replicaStaleness)
               .byDefault(
-                  "0ms for a list; for a DNS name 40s more than the JVM caches addresses, so"
-                      + " usually 41s"),
+                  "0ms for a list, pods or localhost; for a DNS name 40s more than the JVM caches"
+                      + " addresses, so usually 70s in a Java program and 41s with election run"),
           new Setting(
                   BEHAVIOUR, "minimum-founders N", "fewest replicas that can bootstrap a cluster")
               .reads(PropertyValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)
