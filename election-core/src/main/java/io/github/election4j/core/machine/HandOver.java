@@ -115,7 +115,9 @@ final class HandOver {
     } else {
       resignWithoutRelease(
           HandOverOutcome.NO_SUCCESSOR,
-          "this leader was not active yet, so it had no lease to hand over",
+          leading.tenure().stage() == Tenure.Stage.ELECTED
+              ? "this leader was not active yet, so it had no lease to hand over"
+              : "this leader was no longer active, and no other member took over",
           nowNanos);
     }
   }

@@ -154,6 +154,20 @@ class CaretakerTest {
   }
 
   @Test
+  @DisplayName("A caretaker that was active and finds no successor says so when it resigns")
+  void resignsWithoutSuccessor() {
+    MachineDriver a = leftWithoutSuccessor();
+    a.step(RESIGN);
+
+    assertEquals(
+        new Effect.HandOverEnded(
+            HandOverOutcome.NO_SUCCESSOR,
+            "this leader was no longer active, and no other member took over"),
+        a.only(Effect.HandOverEnded.class));
+    assertEquals(Role.FOLLOWER, a.role());
+  }
+
+  @Test
   @DisplayName("A caretaker changes no members before the promises to other leaders have run out")
   void waitsForPromises() {
     MachineDriver a = wanted(eligible(replica("a", "b"), false), true).propose();
