@@ -79,7 +79,7 @@ final class BootstrapRules {
     if (BootstrapState.hasElectedLeader(state.configuration())) {
       waitEndNanos = OptionalLong.empty();
     } else if (waitEndNanos.isEmpty()) {
-      waitEndNanos = OptionalLong.of(nowNanos + state.settings.bootstrapWaitNanos());
+      waitEndNanos = OptionalLong.of(nowNanos + state.settings.contactWaitNanos());
     }
   }
 

@@ -77,7 +77,7 @@ final class DiscoveredBootstrap {
     updateList(nowNanos);
     for (Member other : asked) {
       PeerRequest poll = new PreVoteRequest(state.header(state.nextRound()), state.term(), found);
-      state.emit(new Effect.CallNonMember(other, poll, state.settings.bootstrapWaitNanos()));
+      state.emit(new Effect.CallNonMember(other, poll, state.settings.contactWaitNanos()));
       warnIfOverdue(other, nowNanos);
     }
   }
@@ -122,7 +122,7 @@ final class DiscoveredBootstrap {
   private void warnIfOverdue(Member other, long nowNanos) {
     boolean overdue =
         !consenting.containsKey(other.id())
-            && nowNanos - waitingSinceNanos.orElse(nowNanos) > state.settings.bootstrapWaitNanos();
+            && nowNanos - waitingSinceNanos.orElse(nowNanos) > state.settings.contactWaitNanos();
     warnings.warnOrClear(
         overdue, other.id(), "no answer", () -> BootstrapMessages.waitsForAnswer(other));
   }

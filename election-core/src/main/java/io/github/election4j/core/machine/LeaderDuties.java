@@ -417,7 +417,7 @@ final class LeaderDuties {
   /**
    * When this leader must next send plain heartbeats. It sends none while the transport repeats
    * them to all peers, and one per shortest election timeout if all peers without a repetition have
-   * been silent for that long. Safety: {@link MachineSettings#bootstrapWaitNanos} relies on that
+   * been silent for that long. Safety: {@link MachineSettings#contactWaitNanos} relies on that
    * pace.
    */
   private long heartbeatDueNanos(Leader leading, long nowNanos) {

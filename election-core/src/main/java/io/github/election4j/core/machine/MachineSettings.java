@@ -176,7 +176,7 @@ public record MachineSettings(
    * transport needs {@link #RECONNECT_NANOS}, it calls a silent member once per shortest election
    * timeout, which may be stretched to the ceiling, and the configuration may need a second call.
    */
-  public long bootstrapWaitNanos() {
+  public long contactWaitNanos() {
     return RECONNECT_NANOS + ceiling().minElectionNanos + timing.minElectionNanos;
   }
 

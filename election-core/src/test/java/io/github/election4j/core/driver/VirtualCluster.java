@@ -176,7 +176,7 @@ public final class VirtualCluster {
    * the timeouts choose the first leader.
    */
   public void bootstrap(List<Member> founders) {
-    originNanos = -setup.machine().bootstrapWaitNanos();
+    originNanos = -setup.machine().contactWaitNanos();
     meet(founders);
     members().forEach(member -> member.submit(new Input.EligibilityChanged(false)));
     passWithoutMessages(Duration.ofNanos(-originNanos));

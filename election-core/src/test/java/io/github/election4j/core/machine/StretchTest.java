@@ -219,7 +219,7 @@ class StretchTest {
     assertEquals((CEILING - 2 * MachineDriver.MAX_ELECTION) / 5, untilNextRound(a));
     assertEquals(
         (500 + CEILING + MachineDriver.MIN_ELECTION) * MachineDriver.MILLISECOND,
-        a.machine().settings().bootstrapWaitNanos());
+        a.machine().settings().contactWaitNanos());
   }
 
   private static long untilNextRound(MachineDriver a) {

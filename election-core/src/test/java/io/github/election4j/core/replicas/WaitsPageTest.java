@@ -42,7 +42,7 @@ class WaitsPageTest {
     assertEquals(current.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(0));
     assertEquals(stale.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(1));
     assertEquals(List.of(stale.leaseWaitNanos()), statedNanos("Lease wait"));
-    assertEquals(List.of(machine.bootstrapWaitNanos()), statedNanos("Contact wait"));
+    assertEquals(List.of(machine.contactWaitNanos()), statedNanos("Contact wait"));
   }
 
   @Test

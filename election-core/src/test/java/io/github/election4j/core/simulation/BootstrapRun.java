@@ -29,7 +29,7 @@ final class BootstrapRun extends FoundersRun {
   private static final long SLOW_LINK = 40 * Nanos.MILLISECOND;
 
   /** For so long all run before it is looked at what has become of them. */
-  private static final long SETTLING = SETTINGS.bootstrapWaitNanos() + 24 * HEARTBEAT;
+  private static final long SETTLING = SETTINGS.contactWaitNanos() + 24 * HEARTBEAT;
 
   /** Once all have the same list there is a leader within so long. */
   private static final long LEADER_WITHIN = 60 * HEARTBEAT;

@@ -144,7 +144,7 @@ final class EmptyStartRun extends GrowingCluster {
       pass(MAX_RECONNECT_NANOS);
       lost.forEach(this::requireInformed);
     }
-    pass(STRETCHING.bootstrapWaitNanos() + 4 * UNIT);
+    pass(STRETCHING.contactWaitNanos() + 4 * UNIT);
     network().heal();
     changeMembersTo(intact);
     changeMembersTo(members);
