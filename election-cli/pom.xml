@@ -17,6 +17,8 @@
   <properties>
     <!-- The tests wait more than they compute. -->
     <forkCount>3</forkCount>
+    <!-- The safety judge takes longest. In this order it starts early, so no fork idles until it ends. -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <!-- The safety judge holds threads of its members by JDI. The fork's number selects its ports. -->
     <argLine>--add-modules=jdk.jdi --add-reads=io.github.election4j.cli=jdk.jdi -Dfork=${surefire.forkNumber} ${tests.jvm}</argLine>
     <fuzzing.skip>false</fuzzing.skip>
