@@ -32,7 +32,8 @@ public final class DelayTracker {
   /**
    * When delays count.
    *
-   * @param warmUp how long after its start a process is slow only because it loads classes
+   * @param warmUp how long a process is slow only because it loads classes: after its start, and
+   *     after {@link DelayTracker#onPeerHeard}
    * @param period how long a delay counts that has recurred: see {@link DelayMemory}
    */
   public record Periods(Duration warmUp, Duration period) {
@@ -40,7 +41,9 @@ public final class DelayTracker {
         new Periods(Duration.ofSeconds(3), Duration.ofMinutes(5));
   }
 
-  private final long warmNanos;
+  private final long warmUpNanos;
+  private volatile boolean hasHeardPeer;
+  private volatile long warmFromNanos;
   private final AtomicReference<DelayMemory> memory;
   private final AtomicInteger running = new AtomicInteger();
 
@@ -52,7 +55,8 @@ public final class DelayTracker {
   private final Map<List<Long>, Long> reported = new ConcurrentHashMap<>();
 
   DelayTracker(Clock clock, Periods periods) {
-    warmNanos = clock.nanoTime() + periods.warmUp().toNanos();
+    warmUpNanos = periods.warmUp().toNanos();
+    warmFromNanos = clock.nanoTime() + warmUpNanos;
     memory = new AtomicReference<>(DelayMemory.empty(periods.period().toNanos()));
   }
 
@@ -60,6 +64,22 @@ public final class DelayTracker {
     if (delay.kind().countsInWarmUp || !isWarmingUp(nowNanos)) {
       memory.updateAndGet(before -> before.with(delay, nowNanos));
     }
+  }
+
+  /**
+   * The code of an election is cold until the first message from a peer, which a replica may get
+   * only after its bootstrap wait. That message starts the warm-up again, unless half of it
+   * remains, which is enough for an election.
+   */
+  void onPeerHeard(long nowNanos) {
+    if (hasHeardPeer) {
+      return;
+    }
+    if (warmFromNanos - nowNanos < warmUpNanos / 2) {
+      warmFromNanos = nowNanos + warmUpNanos;
+    }
+    // Last, so that another election that returns above finds the new warmFromNanos.
+    hasHeardPeer = true;
   }
 
   void onElectionStarted() {
@@ -80,7 +100,7 @@ public final class DelayTracker {
   }
 
   boolean isWarmingUp(long nowNanos) {
-    return nowNanos - warmNanos < 0;
+    return nowNanos - warmFromNanos < 0;
   }
 
   /** For how long a single near miss counts. */

@@ -445,7 +445,7 @@ public final class GroupDriver {
         stepAfterBeats(new Input.ClockJumped(jump.getAsLong()));
       }
       if (!(input instanceof Input.Started)) {
-        stretcher.nextInput(platform.nanoTime()).ifPresent(this::stepAfterBeats);
+        stretcher.inputBefore(input, platform.nanoTime()).ifPresent(this::stepAfterBeats);
       }
       if (machine.needsWallClock() && !(input instanceof Input.Started)) {
         stepAfterBeats(

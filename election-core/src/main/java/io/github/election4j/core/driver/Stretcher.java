@@ -177,6 +177,14 @@ final class Stretcher {
     return measured != measuredNanos || wantedNanos(measured, nowNanos) != wantedNanos;
   }
 
+  /** As {@link #nextInput}, for the moment before the machine gets {@code input}. */
+  Optional<Input> inputBefore(Input input, long nowNanos) {
+    if (input instanceof Input.RequestReceived || input instanceof Input.ReplyReceived) {
+      delays.onPeerHeard(nowNanos);
+    }
+    return nextInput(nowNanos);
+  }
+
   /** The input for the machine, if the delays call for another promise than it knows. */
   Optional<Input> nextInput(long nowNanos) {
     Delay longest = delays.longest(nowNanos);

@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.core.platform.ManualPlatform;
 import java.time.Duration;
@@ -33,6 +34,32 @@ class DelayTrackerTest {
 
     delays.onDelay(delay, warm);
     assertEquals(delay, delays.longest(warm));
+  }
+
+  @Test
+  @DisplayName("A peer that is heard in the first half of the warm-up does not prolong it")
+  void hearsAPeerEarly() {
+    delays.onPeerHeard(warm - WARM_UP / 2);
+    delays.onPeerHeard(warm - 1);
+
+    assertFalse(delays.isWarmingUp(warm));
+  }
+
+  @Test
+  @DisplayName("Only the first message from a peer starts the warm-up again, which forgets nothing")
+  void warmsUpAgainOnce() {
+    Delay earlier = new Delay(Delay.Kind.TIMER, PAUSE);
+    Delay longer = new Delay(Delay.Kind.TIMER, 2 * PAUSE);
+    long warmAgain = warm + WARM_UP;
+    delays.onDelay(earlier, warm);
+
+    delays.onPeerHeard(warm);
+    delays.onDelay(longer, warmAgain - 1);
+    assertEquals(earlier, delays.longest(warmAgain));
+
+    delays.onPeerHeard(warmAgain);
+    delays.onDelay(longer, warmAgain);
+    assertEquals(longer, delays.longest(warmAgain));
   }
 
   @Test

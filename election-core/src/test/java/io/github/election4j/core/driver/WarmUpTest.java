@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("Processes that have just started")
 class WarmUpTest {
@@ -24,11 +26,12 @@ class WarmUpTest {
 
   private VirtualCluster cluster;
 
-  private void start(Duration ceiling, Duration latency) {
+  private void start(Duration ceiling, Duration latency, Duration withoutPeers) {
     List<Member> all = List.of(Member.of("a", "a"), Member.of("b", "b"), Member.of("c", "c"));
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(ceiling);
     cluster = VirtualCluster.of(all, options);
     setLatency(latency);
+    pass(withoutPeers);
     cluster.startAll();
   }
 
@@ -44,10 +47,11 @@ class WarmUpTest {
     return cluster.active().getFirst();
   }
 
-  @Test
+  @ParameterizedTest(name = "after {0} s without a peer")
+  @ValueSource(longs = {0, 4, 77})
   @DisplayName("keep their first leader although they are slow, and then have the configured times")
-  void slowStart() {
-    start(Timing.WIDE.minElectionTimeout(), COLD);
+  void slowStart(long seconds) {
+    start(Timing.WIDE.minElectionTimeout(), COLD, Duration.ofSeconds(seconds));
     pass(Duration.ofSeconds(2));
     setLatency(CALM);
     pass(Duration.ofSeconds(3));
@@ -59,7 +63,7 @@ class WarmUpTest {
   @Test
   @DisplayName("ask for no more than their ceiling")
   void fixedTimes() {
-    start(Timing.LOCAL.minElectionTimeout(), CALM);
+    start(Timing.LOCAL.minElectionTimeout(), CALM, Duration.ZERO);
     pass(Duration.ofSeconds(1));
 
     assertEquals(Timing.LOCAL, leader().driver.times().timing());
