@@ -39,7 +39,8 @@ public final class FullHeap {
   /** Longer than a lease, and than the thread of the log waits for a line. */
   private static final long FULL_NANOS = Duration.ofSeconds(12).toNanos();
 
-  private static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
+  /** Shorter than the timeout of the test, so that a failure shows what this process has logged. */
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(40).toNanos();
 
   /** What fills the heap: each holds the one before. */
   private record Block(byte[] bytes, Object before) {}

@@ -209,15 +209,26 @@ final class LogQueue {
     levelCheckedNanos = System.nanoTime();
     Level least = logger.isLoggable(Level.INFO) ? Level.INFO : Level.WARNING;
     minSeverity = (logger.isLoggable(Level.DEBUG) ? Level.DEBUG : least).getSeverity();
+    writeDroppedCount(logger);
+    writeIfEnabled(line);
+  }
+
+  /** Never throws: that would drop the caller's line, and its count would then drop the next. */
+  private void writeDroppedCount(Logger logger) {
     long lostDebug = droppedDebug.getAndSet(0);
     long lost = dropped.getAndSet(0) + (minSeverity < Level.INFO.getSeverity() ? lostDebug : 0);
-    if (lost > 0) {
+    if (lost == 0) {
+      return;
+    }
+    try {
+      // Not %d, which needs the JDK's locale classes: a full heap may have left them unusable.
       logger.log(
           Level.WARNING,
-          "group=- member=- term=- %d log lines were dropped, because the log output was too slow or blocked."
+          "group=- member=- term=- %s log lines were dropped, because the log output was too slow or blocked."
               .formatted(lost));
+    } catch (Throwable notWritten) {
+      dropped.addAndGet(lost);
     }
-    writeIfEnabled(line);
   }
 
   private void writeIfEnabled(LogLine line) {

@@ -319,7 +319,10 @@ public final class OperatorMessages {
   /** The line for a change of the promise. {@code longest} is the longest recent delay. */
   static String timesChanged(TimesInForce before, TimesInForce after, Delay longest) {
     boolean stretched = after.promiseNanos() > before.promiseNanos();
-    return "%s the lease promise from %d ms to %d ms (election timeout %d to %d ms): %s."
+    // No %d here or in describe. The collections of a filling heap cause this line, and if the
+    // first
+    // %d of a process finds no memory, the JDK's locale classes stay unusable for the application.
+    return "%s the lease promise from %s ms to %s ms (election timeout %s to %s ms): %s."
         .formatted(
             stretched ? "Stretched" : "Shortened",
             TimeUnit.NANOSECONDS.toMillis(before.promiseNanos()),
@@ -332,11 +335,10 @@ public final class OperatorMessages {
   private static String describe(Delay delay) {
     long millis = TimeUnit.NANOSECONDS.toMillis(delay.nanos());
     return switch (delay.kind()) {
-      case TIMER -> "a timer woke up %d ms late".formatted(millis);
-      case QUORUM -> "a quorum replied %d ms late".formatted(millis);
-      case EXPIRY -> "a lease expired after a delay of more than %d ms".formatted(millis);
-      case LEADER -> "the previous leader was silent for %d ms, and was alive".formatted(millis);
-
+      case TIMER -> "a timer woke up %s ms late".formatted(millis);
+      case QUORUM -> "a quorum replied %s ms late".formatted(millis);
+      case EXPIRY -> "a lease expired after a delay of more than %s ms".formatted(millis);
+      case LEADER -> "the previous leader was silent for %s ms, and was alive".formatted(millis);
       case ELECTIONS -> "this process runs many elections";
       case NONE -> "no delay was measured";
     };

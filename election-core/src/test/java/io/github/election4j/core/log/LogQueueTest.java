@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class LogQueueTest {
     private final CountDownLatch blocking = new CountDownLatch(1);
     private volatile CountDownLatch read = new CountDownLatch(0);
     private final AtomicInteger askedForDebug = new AtomicInteger();
-    private volatile boolean broken;
+    private volatile Predicate<String> failsAt = line -> false;
     private volatile Level least = Level.DEBUG;
 
     private void write(Level level, String line) {
@@ -49,7 +50,7 @@ class LogQueueTest {
       } catch (InterruptedException interrupted) {
         Thread.currentThread().interrupt();
       }
-      if (broken) {
+      if (failsAt.test(line)) {
         throw new AssertionError("on purpose");
       }
       lines.add(level + " " + line.replace(SOURCE.prefix(), ""));
@@ -181,13 +182,28 @@ class LogQueueTest {
   @Test
   @DisplayName("is written although the one before it could not be")
   void broken() {
-    pipe.broken = true;
+    pipe.failsAt = line -> true;
     add(Level.INFO, "lost");
     assertTrue(queue.flush(PATIENCE));
-    pipe.broken = false;
+    pipe.failsAt = line -> false;
     add(Level.INFO, "written");
     assertTrue(queue.flush(PATIENCE));
     assertEquals("INFO written", pipe.lines.getLast());
+  }
+
+  @Test
+  @DisplayName("is written although the count of dropped lines cannot be, which is kept for later")
+  void brokenCount() {
+    pipe.failsAt = line -> line.contains("dropped");
+    add(Level.INFO, "dropped");
+    add(Level.INFO, "dropped");
+    add(Level.INFO, "written");
+    assertTrue(queue.flush(PATIENCE));
+    assertEquals(List.of("INFO written"), pipe.lines);
+    pipe.failsAt = line -> false;
+    add(Level.INFO, "last");
+    assertTrue(queue.flush(PATIENCE));
+    assertTrue(pipe.lines.get(1).contains(" 2 log lines were dropped"), pipe.lines::toString);
   }
 
   @Test
