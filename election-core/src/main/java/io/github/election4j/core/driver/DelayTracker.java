@@ -43,7 +43,7 @@ public final class DelayTracker {
 
   private final long warmUpNanos;
   private volatile boolean hasHeardPeer;
-  private volatile long warmFromNanos;
+  private volatile long warmUpEndNanos;
   private final AtomicReference<DelayMemory> memory;
   private final AtomicInteger running = new AtomicInteger();
 
@@ -56,7 +56,7 @@ public final class DelayTracker {
 
   DelayTracker(Clock clock, Periods periods) {
     warmUpNanos = periods.warmUp().toNanos();
-    warmFromNanos = clock.nanoTime() + warmUpNanos;
+    warmUpEndNanos = clock.nanoTime() + warmUpNanos;
     memory = new AtomicReference<>(DelayMemory.empty(periods.period().toNanos()));
   }
 
@@ -75,10 +75,10 @@ public final class DelayTracker {
     if (hasHeardPeer) {
       return;
     }
-    if (warmFromNanos - nowNanos < warmUpNanos / 2) {
-      warmFromNanos = nowNanos + warmUpNanos;
+    if (warmUpEndNanos - nowNanos < warmUpNanos / 2) {
+      warmUpEndNanos = nowNanos + warmUpNanos;
     }
-    // Last, so that another election that returns above finds the new warmFromNanos.
+    // Last, so that another election that returns above finds the new warmUpEndNanos.
     hasHeardPeer = true;
   }
 
@@ -100,7 +100,7 @@ public final class DelayTracker {
   }
 
   boolean isWarmingUp(long nowNanos) {
-    return nowNanos - warmFromNanos < 0;
+    return nowNanos - warmUpEndNanos < 0;
   }
 
   /** For how long a single near miss counts. */

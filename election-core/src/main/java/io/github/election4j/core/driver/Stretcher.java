@@ -177,7 +177,10 @@ final class Stretcher {
     return measured != measuredNanos || wantedNanos(measured, nowNanos) != wantedNanos;
   }
 
-  /** As {@link #nextInput}, for the moment before the machine gets {@code input}. */
+  /**
+   * As {@link #nextInput}, for the moment before the machine gets {@code input}. A message from a
+   * peer may first restart the warm-up: see {@link DelayTracker#onPeerHeard}.
+   */
   Optional<Input> inputBefore(Input input, long nowNanos) {
     if (input instanceof Input.RequestReceived || input instanceof Input.ReplyReceived) {
       delays.onPeerHeard(nowNanos);
