@@ -108,7 +108,9 @@ final class HandOver {
     boolean active = leading.tenure().isActive(nowNanos);
     if (wanted.isPresent()) {
       state.updateRoleState(leading.with(HandOverProgress.NONE));
-      reportOutcome(HandOverOutcome.NO_SUCCESSOR, refusalReason(wanted.get(), active));
+      reportOutcome(
+          HandOverOutcome.NO_SUCCESSOR,
+          refusalReason(wanted.get(), active, leading.tenure().stage()));
     } else if (active) {
       // An orderly end gives the tasks their grace, whether or not a member can take over.
       endTasks(leading, "it resigned, and no other voter can take over yet", nowNanos);
@@ -122,11 +124,14 @@ final class HandOver {
     }
   }
 
-  private String refusalReason(String wanted, boolean active) {
-    return active
-        ? "member '%s' cannot take over: it must be a reachable, eligible voter with a priority above 0 and the current configuration. The leader is unchanged"
-            .formatted(wanted)
-        : "this leader is not active yet; try again";
+  private String refusalReason(String wanted, boolean active, Tenure.Stage stage) {
+    if (active) {
+      return "member '%s' cannot take over: it must be a reachable, eligible voter with a priority above 0 and the current configuration. The leader is unchanged"
+          .formatted(wanted);
+    }
+    return stage == Tenure.Stage.ELECTED
+        ? "this leader is not active yet; try again"
+        : "this leader is no longer active; try again";
   }
 
   /**

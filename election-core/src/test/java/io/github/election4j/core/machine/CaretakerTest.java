@@ -168,6 +168,18 @@ class CaretakerTest {
   }
 
   @Test
+  @DisplayName("A caretaker that was active says so when it cannot hand over to a named member")
+  void refusesNamedSuccessor() {
+    MachineDriver a = leftWithoutSuccessor();
+    a.step(new Input.ResignRequested(Optional.of("b")));
+
+    assertEquals(
+        new Effect.HandOverEnded(
+            HandOverOutcome.NO_SUCCESSOR, "this leader is no longer active; try again"),
+        a.only(Effect.HandOverEnded.class));
+  }
+
+  @Test
   @DisplayName("A caretaker changes no members before the promises to other leaders have run out")
   void waitsForPromises() {
     MachineDriver a = wanted(eligible(replica("a", "b"), false), true).propose();
