@@ -10,10 +10,11 @@ import io.github.election4j.spi.ElectionObserver;
 import io.github.election4j.spi.Observation;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
@@ -26,12 +27,26 @@ final class Subscriber {
   /** The length of the queue from which on observations are dropped. */
   static final int MAX_QUEUED = 1_024;
 
+  private static final String NOT_DELIVERED_TOPIC = "event not delivered";
+
   private final String name;
+
+  /** Built in advance, because an error while building it would end the subscription. */
+  private final String notDeliveredLine;
+
   private final Callable<ElectionObserver> factory;
   private final MemberLog log;
 
-  /** A queue without a lock, so that a step never waits for the subscriber's thread. */
-  private final BlockingQueue<Consumer<ElectionObserver>> queue = new LinkedTransferQueue<>();
+  /**
+   * A queue without a lock, so that a step never waits for the subscriber's thread. It is not a
+   * {@code LinkedTransferQueue}, whose {@code take} swallows a later element if parking throws.
+   */
+  private final Queue<Consumer<ElectionObserver>> queue = new ConcurrentLinkedQueue<>();
+
+  /**
+   * Set during {@link #awaitElement}, so that an element does not unpark the application's code.
+   */
+  private volatile boolean waiting;
 
   /** The number dropped since the latest notice, and the term and the time of the last of them. */
   private final AtomicLong dropped = new AtomicLong();
@@ -50,15 +65,38 @@ final class Subscriber {
   /** {@code factory} is code of the application, so the first {@link #step} calls it. */
   Subscriber(String name, Callable<ElectionObserver> factory, MemberLog log) {
     this.name = name;
+    this.notDeliveredLine = "Could not deliver an event to " + name;
     this.factory = factory;
     this.log = log;
   }
 
   /** The body of the subscriber's own thread. */
   void run() {
+    Thread thread = Thread.currentThread();
+    onQueued =
+        () -> {
+          if (waiting) {
+            LockSupport.unpark(thread);
+          }
+        };
     while (step()) {
-      // Each step waits for the next element.
+      awaitElement();
     }
+  }
+
+  private void awaitElement() {
+    // Set before the queue is read: either this thread sees the element, or onQueued sees the flag.
+    waiting = true;
+    while (queue.isEmpty()) {
+      try {
+        // The application's code may have left an interrupt, which would end each park at once.
+        Thread.interrupted();
+        LockSupport.park(this);
+      } catch (OutOfMemoryError noMemory) {
+        // On JDK 21 a virtual thread needs memory to park. The subscription must outlast that.
+      }
+    }
+    waiting = false;
   }
 
   /** Runs without a thread of its own: one step for the factory, and one for each element. */
@@ -94,15 +132,12 @@ final class Subscriber {
 
   private void deliverNext(ElectionObserver observer) {
     try {
-      queue.take().accept(observer);
+      queue.remove().accept(observer);
       if (queue.isEmpty()) {
         enqueueDropNotice();
       }
-    } catch (InterruptedException ignored) {
-      // The application's code has left the flag set. That must not end the subscription.
     } catch (Throwable noMemory) {
-      log.tryWarning(
-          "event not delivered", "Could not deliver an event to %s".formatted(name), noMemory);
+      log.tryWarning(NOT_DELIVERED_TOPIC, notDeliveredLine, noMemory);
     }
   }
 

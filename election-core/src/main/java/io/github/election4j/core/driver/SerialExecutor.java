@@ -17,6 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class SerialExecutor {
 
+  private static final String STEP_FAILED = "Internal error in an election step; please report it";
+
   private final Scheduler scheduler;
   private final MemberLog log;
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
@@ -69,7 +71,7 @@ final class SerialExecutor {
     try {
       task.run();
     } catch (Throwable failure) {
-      log.tryWarning("Internal error in an election step; please report it", failure);
+      log.tryWarning(STEP_FAILED, failure);
     }
   }
 }

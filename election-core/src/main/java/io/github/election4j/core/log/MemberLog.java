@@ -185,7 +185,11 @@ public final class MemberLog {
     tryWarning(line, line, cause);
   }
 
-  /** Logs a warning from a catch block that must go on. Never throws, even without memory. */
+  /**
+   * Logs a warning from a catch block that must go on. Never throws, even without memory. A caller
+   * that must survive a full heap passes fields, because even the first use of a string literal
+   * allocates.
+   */
   public void tryWarning(String topic, String line, Throwable cause) {
     try {
       warning(topic, line, cause);

@@ -18,6 +18,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 public final class OnDemandExecutor implements DiskExecutor {
 
+  private static final String TASK_FAILED = "A call to a vote store or monitoring plug-in failed";
+
+  private final MemberLog log = MemberLog.withoutMember();
   private final ThreadLimiter limiter;
   private final Executor threads;
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
@@ -80,14 +83,14 @@ public final class OnDemandExecutor implements DiskExecutor {
     } while (!queue.isEmpty() && draining.compareAndSet(false, true));
   }
 
-  private static void run(Runnable task) {
+  /** Never throws, or {@link #draining} would stay set and no further task would run. */
+  private void run(Runnable task) {
     // An interrupt that the previous task has left would close the file channel of this one.
     Thread.interrupted();
     try {
       task.run();
     } catch (Throwable failure) {
-      MemberLog.withoutMember()
-          .tryWarning("A call to a vote store or monitoring plug-in failed", failure);
+      log.tryWarning(TASK_FAILED, failure);
     }
   }
 }

@@ -25,7 +25,8 @@ public interface Scheduler {
   void scheduleAt(long atNanos, Runnable task);
 
   /**
-   * Runs a task on the timer's thread once a second until it returns false, also without memory.
+   * Runs a task on the timer's thread once a second until it returns false. A full heap may cost
+   * single runs, but does not cancel the task.
    */
   void everySecond(BooleanSupplier task);
 

@@ -159,14 +159,24 @@ final class SystemScheduler implements Scheduler {
   }
 
   private void runPeriodic() {
-    for (Iterator<BooleanSupplier> tasks = periodic.iterator(); tasks.hasNext(); ) {
-      try {
-        if (!tasks.next().getAsBoolean()) {
+    try {
+      for (Iterator<BooleanSupplier> tasks = periodic.iterator(); tasks.hasNext(); ) {
+        if (!runOnce(tasks.next())) {
           tasks.remove();
         }
-      } catch (Throwable noMemory) {
-        // The next task, or this one in a second, may find memory.
       }
+    } catch (Throwable noMemory) {
+      // The iterator needs memory, and the timer never again runs a periodic task that has thrown.
+    }
+  }
+
+  /** Returns whether the task must run again. */
+  private static boolean runOnce(BooleanSupplier task) {
+    try {
+      return task.getAsBoolean();
+    } catch (Throwable noMemory) {
+      // The next task, or this one in a second, may find memory.
+      return true;
     }
   }
 

@@ -34,6 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class BlockingTransport implements NonBlockingTransport {
 
   private static final long MIN_START_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final String NO_THREAD = "Could not start a virtual thread for a request";
 
   private final Transport transport;
   private final ElectionThreads threads;
@@ -85,7 +86,7 @@ final class BlockingTransport implements NonBlockingTransport {
               }));
       return true;
     } catch (RuntimeException | Error noThread) {
-      log.tryWarning("Could not start a virtual thread for a request", noThread);
+      log.tryWarning(NO_THREAD, noThread);
       return false;
     }
   }
