@@ -319,9 +319,8 @@ public final class OperatorMessages {
   /** The line for a change of the promise. {@code longest} is the longest recent delay. */
   static String timesChanged(TimesInForce before, TimesInForce after, Delay longest) {
     boolean stretched = after.promiseNanos() > before.promiseNanos();
-    // No %d here or in describe. The collections of a filling heap cause this line, and if the
-    // first
-    // %d of a process finds no memory, the JDK's locale classes stay unusable for the application.
+    // No %d here or in describe. A filling heap causes this line, and if the first %d of a process
+    // finds no memory, the JDK's locale classes stay unusable for the application too.
     return "%s the lease promise from %s ms to %s ms (election timeout %s to %s ms): %s."
         .formatted(
             stretched ? "Stretched" : "Shortened",
