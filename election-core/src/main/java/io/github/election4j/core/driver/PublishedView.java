@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicMarkableReference;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
@@ -38,7 +39,7 @@ public final class PublishedView {
   private final Queue<Runnable> watchers = new ConcurrentLinkedQueue<>();
 
   /** The latest lease that a later view has replaced by none. */
-  private volatile Lease endedLease = Lease.NONE;
+  private final AtomicReference<Lease> endedLease = new AtomicReference<>(Lease.NONE);
 
   /** Observes each replacement of the view, on the thread that has made it. */
   @FunctionalInterface
@@ -88,7 +89,7 @@ public final class PublishedView {
    */
   long leaseLeftNanos(MachineSettings settings, long nowNanos) {
     Lease lease = current().lease();
-    Lease latest = lease.equals(Lease.NONE) ? endedLease : lease;
+    Lease latest = lease.equals(Lease.NONE) ? requireNonNull(endedLease.get()) : lease;
     return Math.clamp(
         latest.equals(Lease.NONE) ? 0 : latest.untilNanos() - nowNanos,
         settings.leaseNanos(),
@@ -105,9 +106,10 @@ public final class PublishedView {
       boolean marked = current.isMarked();
       boolean staysExpired = marked && next.holdsLease(before.term());
       NodeView view = staysExpired ? withLease(next, before.lease()) : next;
-      if (view.lease().equals(Lease.NONE) && !before.lease().equals(Lease.NONE)) {
-        // Before the view, so that no reader of the new view misses it.
-        endedLease = before.lease();
+      boolean endsLease = view.lease().equals(Lease.NONE) && !before.lease().equals(Lease.NONE);
+      // Before the view, so that no reader of the new view misses endedLease.
+      if (endsLease && !trySetEndedLease(before.lease())) {
+        continue;
       }
       if (current.compareAndSet(before, view, marked, staysExpired)) {
         leaseListener.onLease(before.lease(), view.lease(), clock.nanoTime());
@@ -116,6 +118,15 @@ public final class PublishedView {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns false if another thread has published meanwhile. A thread that was paused must not put
+   * back an older lease, or the port could close before the latest one has expired.
+   */
+  private boolean trySetEndedLease(Lease lease) {
+    Lease known = endedLease.get();
+    return current().lease().equals(lease) && endedLease.compareAndSet(known, lease);
   }
 
   private static NodeView withLease(NodeView view, Lease lease) {
