@@ -51,8 +51,9 @@ public interface RequestHandler {
    * closed. The member then stops taking part. Call it at most once, on the failed thread,
    * <em>before</em> the transport stops listening. It returns when the member has stopped being
    * active and its tasks have ended, or when its lease would have expired, so it may block for as
-   * long as a lease. So do not call it from within {@code send} or {@code peersChanged}, which run
-   * on threads that elections share. A transport that cannot fail in this way never calls it.
+   * long as a lease, or two if the member is stalled. So do not call it from within {@code send} or
+   * {@code peersChanged}, which run on threads that elections share. A transport that cannot fail
+   * in this way never calls it.
    *
    * @param reason a description of the failure; not null
    */

@@ -371,6 +371,11 @@ public final class GroupDriver {
     end(Role.CLOSED, Optional.empty());
   }
 
+  /** As {@link #abandon}, for a member that has failed. */
+  public void abandonAsFailed(String reason) {
+    end(Role.FAILED, Optional.of(reason));
+  }
+
   /** Completes when the member has ended and processes no more inputs. */
   public CompletableFuture<Void> ended() {
     return ended;
@@ -386,7 +391,10 @@ public final class GroupDriver {
     return inactive;
   }
 
-  /** How long a task that ignores its interrupt may still rely on this member's latest lease. */
+  /**
+   * How long a task that ignores its interrupt may still rely on this member's latest lease. Until
+   * the member has ended, a renewal can extend that time.
+   */
   public Duration leaseLeft() {
     return Duration.ofNanos(view.leaseLeftNanos(machineSettings, platform.nanoTime()));
   }

@@ -107,7 +107,11 @@ public final class PeerHandler {
 
   /** Fails the member. The caller keeps the port open until {@link GroupDriver#inactive}. */
   public void onTransportFailed(String reason) {
-    driver.submit(
-        new Input.Failed("the transport has failed (%s). Restart the member".formatted(reason)));
+    driver.submit(new Input.Failed(transportFailure(reason)));
+  }
+
+  /** The failure that the status shows after {@link #onTransportFailed}. */
+  public static String transportFailure(String reason) {
+    return "the transport has failed (%s). Restart the member".formatted(reason);
   }
 }

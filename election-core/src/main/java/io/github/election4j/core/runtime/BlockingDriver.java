@@ -97,8 +97,17 @@ final class BlockingDriver {
   /**
    * Waits for {@link GroupDriver#inactive}, or until every promise to this member has expired. Not
    * interruptible, because the caller closes the port next.
+   *
+   * @param failure what the caller has submitted. If no step processes it within a lease, this
+   *     method ends the member with it
    */
-  void awaitInactive() {
+  void awaitInactive(String failure) {
+    if (!view.current().isEnded()
+        && !awaitUninterruptibly(driver.ended(), Deadline.after(clock, driver.leaseLeft()))) {
+      driver.abandonAsFailed(failure);
+    }
+    // Safety: leaseLeft is read again after the end, because a step that was queued ahead of the
+    // failure may have renewed the lease.
     awaitUninterruptibly(driver.inactive(), Deadline.after(clock, driver.leaseLeft()));
   }
 

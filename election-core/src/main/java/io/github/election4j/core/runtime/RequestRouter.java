@@ -92,6 +92,6 @@ final class RequestRouter implements RequestHandler {
     peers.onTransportFailed(reason);
     // Safety: the transport closes the port when this returns, and another thread may take the
     // step.
-    blocking.awaitInactive();
+    blocking.awaitInactive(PeerHandler.transportFailure(reason));
   }
 }

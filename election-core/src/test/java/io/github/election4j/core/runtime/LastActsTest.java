@@ -4,12 +4,14 @@
  */
 package io.github.election4j.core.runtime;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Leadership;
 import io.github.election4j.Member;
+import io.github.election4j.Role;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
@@ -143,6 +145,49 @@ class LastActsTest {
           handler.join().failed("for the test");
           noteEnd();
           assertTrue(ended.join(), "the transport was let go, and the lease went on");
+        });
+  }
+
+  @Test
+  @DisplayName("has ended when its failed transport may close, although a step is stuck")
+  void failedDuringStep() throws Exception {
+    ends(
+        election -> {
+          CompletableFuture<Void> stuck = new CompletableFuture<>();
+          CompletableFuture<Void> resumed = new CompletableFuture<>();
+          // Only this thread gets stuck, because other tests share the threads of the library.
+          Thread stepping = Thread.ofPlatform().daemon().unstarted(() -> causeSteps(stuck));
+          // A watcher runs within the step that has published a view.
+          Components parts = ((DefaultElection) election).parts();
+          parts
+              .view()
+              .watch(
+                  () -> {
+                    if (Thread.currentThread().equals(stepping) && stuck.complete(null)) {
+                      resumed.join();
+                    }
+                  });
+          stepping.start();
+          try {
+            stuck.get(30, TimeUnit.SECONDS);
+            handler.join().failed("for the test");
+            noteEnd();
+            assertEquals(
+                Role.FAILED, parts.view().current().role(), "a step could still renew the lease");
+            assertTrue(ended.join(), "the transport was let go, and the lease went on");
+          } finally {
+            resumed.complete(null);
+          }
+          assertTrue(election.status().failure().orElseThrow().contains("for the test"));
+        });
+  }
+
+  private void causeSteps(CompletableFuture<?> until) {
+    Await.until(
+        "a step runs on this thread",
+        () -> {
+          handler.join().acquit("b");
+          return until.isDone();
         });
   }
 
