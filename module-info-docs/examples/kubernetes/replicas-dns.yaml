@@ -28,7 +28,7 @@ spec:
         config.linkerd.io/skip-inbound-ports: "7400"
         config.linkerd.io/skip-outbound-ports: "7400"
     spec:
-      # Covers the close (13 s) and one failover (10 s). A pod that is killed cannot give up its vote.
+      # Covers the close (13 s) and one failover (7 s). A pod that is killed cannot give up its vote.
       terminationGracePeriodSeconds: 30
       securityContext: {runAsNonRoot: true, runAsUser: 1000}
       topologySpreadConstraints:

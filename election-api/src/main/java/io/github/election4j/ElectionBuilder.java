@@ -352,8 +352,8 @@ public final class ElectionBuilder {
    * have precedence, whether those methods are called before or after this one. The times are then
    * fixed: see {@link #stretchUpTo(Duration)}.
    *
-   * @param times for example {@link ElectionSettings.Timing#SHARED}; by default the times begin at
-   *     {@link ElectionSettings.Timing#LOCAL} and stretch
+   * @param times for example {@link ElectionSettings.Timing#SHARED}; by default the lease is 1 s,
+   *     and stretches
    * @return this builder
    */
   public ElectionBuilder timing(ElectionSettings.Timing times) {
@@ -370,9 +370,11 @@ public final class ElectionBuilder {
    * failover slower, and never affect safety. {@link Election#timing()} returns the times in
    * effect.
    *
-   * <p>By default the times begin at {@link ElectionSettings.Timing#LOCAL} and stretch up to 2 s,
-   * the timeout of {@link ElectionSettings.Timing#WIDE}. If you set a preset or any time, all times
-   * are fixed, unless you also call this method.
+   * <p>By default the lease and the shortest election timeout begin at 1 s, and stretch up to 2 s.
+   * Under a ceiling below 1 s they begin at {@link ElectionSettings.Timing#LOCAL}. If you set a
+   * preset or any time, all times are fixed, unless you also call this method. {@code
+   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.15 s, but
+   * a pause of 0.1 s can then interrupt the leader.
    *
    * @param ceiling the most that the shortest election timeout may become; at least its configured
    *     value, which fixes the times
@@ -394,10 +396,10 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the time between two heartbeats of a leader. If you raise only this time, the other times
-   * grow in proportion.
+   * Sets the time between two heartbeats of a leader. Times that you do not set are then those of
+   * {@link ElectionSettings.Timing#LOCAL}, raised in proportion.
    *
-   * @param interval at most half of the shortest election timeout; default 50 ms
+   * @param interval at most half of the shortest election timeout; default 125 ms
    * @return this builder
    */
   public ElectionBuilder heartbeatInterval(Duration interval) {
@@ -410,9 +412,9 @@ public final class ElectionBuilder {
    * chosen at random between the two bounds. Heartbeat interval, lease and RPC timeout scale in
    * proportion unless they are set.
    *
-   * @param min the shortest wait; until then a leader counts as alive; by default 150 ms, until it
+   * @param min the shortest wait; until then a leader counts as alive; by default 1 s, until it
    *     stretches
-   * @param max the longest wait, more than {@code min}; default 300 ms
+   * @param max the longest wait, more than {@code min}; default 1.25 s
    * @return this builder
    */
   public ElectionBuilder electionTimeout(Duration min, Duration max) {
@@ -423,10 +425,10 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how long one request to a member may take. If you raise only this time, the other times
-   * grow in proportion.
+   * Sets how long one request to a member may take. Times that you do not set are then those of
+   * {@link ElectionSettings.Timing#LOCAL}, raised in proportion.
    *
-   * @param timeout at most the shortest election timeout; by default 150 ms, until it stretches
+   * @param timeout at most the shortest election timeout; by default 1 s, until it stretches
    * @return this builder
    */
   public ElectionBuilder rpcTimeout(Duration timeout) {
@@ -437,12 +439,12 @@ public final class ElectionBuilder {
   /**
    * Sets the lease duration: the length of the promise that each voter makes to the leader. A voter
    * that answers a heartbeat helps no other member become active for this long. The lease itself is
-   * a little shorter: {@code promise * (1 - d) / (1 + d)} with the drift {@code d}. If you raise
-   * only this time, the other times grow in proportion. If you lower it, the heartbeat interval
-   * shrinks with it.
+   * a little shorter: {@code promise * (1 - d) / (1 + d)} with the drift {@code d}. Times that you
+   * do not set are then those of {@link ElectionSettings.Timing#LOCAL}, raised in proportion. Below
+   * 150 ms, the heartbeat interval shrinks with the lease.
    *
    * @param promise at most the shortest election timeout, and long enough that the lease covers two
-   *     heartbeats; by default 150 ms, until it stretches
+   *     heartbeats; by default 1 s, until it stretches
    * @return this builder
    */
   public ElectionBuilder lease(Duration promise) {
@@ -520,7 +522,7 @@ public final class ElectionBuilder {
 
   /**
    * Sets how long {@link Election#close()} may take in total. A replica whose vote the others still
-   * need stays for up to one failover longer, which is 10 s with the default times.
+   * need stays for up to one failover longer, which is 7 s with the default times.
    *
    * @param timeout at least one and a half times the task grace, and at most 90 minutes. A task
    *     grace that is not set shrinks if necessary. Default 2 s
@@ -797,7 +799,7 @@ public final class ElectionBuilder {
             ? replica.map(found -> found.candidates().getFirst())
             : checkMembers(listed, rules, faults);
     faults.addAll(wanted.faults());
-    checkYield(wanted.timing().maxElectionTimeout(), faults);
+    checkYield(times.minYieldAfter(), faults);
     times.stretchUpTo.ifPresent(
         ceiling -> checkCeiling(ceiling, wanted.timing().minElectionTimeout(), faults));
     if (!replicas.isGiven()) {

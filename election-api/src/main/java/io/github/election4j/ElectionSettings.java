@@ -30,9 +30,9 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The settings that a builder begins with. Its times {@linkplain
-   * ElectionBuilder#stretchUpTo(Duration) stretch}; they are fixed if you pass these settings to
-   * it.
+   * The settings that a builder begins with, but with the fixed times of {@link Timing#LOCAL}. A
+   * builder that is given no times uses a lease of 1 s, which {@linkplain
+   * ElectionBuilder#stretchUpTo(Duration) stretches}.
    */
   public static final ElectionSettings DEFAULTS =
       new ElectionSettings(
@@ -71,8 +71,8 @@ public record ElectionSettings(
     /**
      * The preset for members in one data centre, on machines that are not overloaded. Heartbeats
      * every 50 ms, elections after 150 to 300 ms, as in the Raft paper (5.6, 9.3). A leader
-     * tolerates a delay of about 70 ms. By default the times begin here and {@linkplain
-     * ElectionBuilder#stretchUpTo(Duration) stretch} when delays are longer.
+     * tolerates a delay of about 70 ms. With {@link ElectionBuilder#stretchUpTo(Duration)} the
+     * times grow when delays are longer.
      */
     public static final Timing LOCAL =
         new Timing(
@@ -189,7 +189,7 @@ public record ElectionSettings(
    *     is not released; 0 to 1 hour, at most two thirds of {@code closeTimeout}, so that closing
    *     leaves tasks the whole grace
    * @param closeTimeout how long {@link Election#close()} may take in total; 1 ms to 90 minutes. A
-   *     replica whose vote the others still need stays for up to one failover longer, 10 s by
+   *     replica whose vote the others still need stays for up to one failover longer, 7 s by
    *     default
    * @param onShutdown whether a shutdown hook closes the member when the JVM shuts down
    * @param allowAdmin which callers may send admin commands

@@ -21,7 +21,21 @@ import java.util.stream.Stream;
  */
 final class TimingChoice {
 
-  /** The values to scale. */
+  /**
+   * The times of a member that sets none. The lease is as long as the shortest election timeout,
+   * and tolerates a delay of about 0.7 s, which is well above the pauses of a garbage collector.
+   * The heartbeat interval stays below the election timeout of {@link Timing#LOCAL}, so a follower
+   * with that preset does not time out. In {@code StretchScoreTest}, heartbeats every 200 ms lose
+   * more leaderships, and a wider range of timeouts only slows a failover.
+   */
+  private static final Timing STEADY =
+      new Timing(
+          Duration.ofMillis(125),
+          Duration.ofSeconds(1),
+          Duration.ofMillis(1_250),
+          Duration.ofSeconds(1));
+
+  /** The values to scale, if the user sets a single time. */
   private Timing base;
 
   private Duration baseLease;
@@ -55,8 +69,24 @@ final class TimingChoice {
 
   /** The ceiling of the shortest election timeout. A time that the user gives fixes all times. */
   Duration ceiling() {
-    boolean isGiven = baseIsGiven || isScaled();
-    return stretchUpTo.orElseGet(() -> (isGiven ? timing() : Timing.WIDE).minElectionTimeout());
+    return stretchUpTo.orElseGet(() -> (isGiven() ? timing() : Timing.WIDE).minElectionTimeout());
+  }
+
+  private boolean isGiven() {
+    return baseIsGiven || isScaled();
+  }
+
+  /** Under a ceiling that {@link #STEADY} exceeds, the times begin at {@link #base} instead. */
+  private boolean isSteady() {
+    return !isGiven() && ceiling().compareTo(STEADY.minElectionTimeout()) >= 0;
+  }
+
+  /**
+   * The least valid {@code yieldAfter}. It does not follow {@link #STEADY}, because programs that
+   * set no time may already use a shorter one.
+   */
+  Duration minYieldAfter() {
+    return (isSteady() ? base : timing()).maxElectionTimeout();
   }
 
   /** Whether a time is set by which the others scale. */
@@ -69,6 +99,9 @@ final class TimingChoice {
 
   /** The resulting times, except for the lease. */
   Timing timing() {
+    if (isSteady()) {
+      return STEADY;
+    }
     if (!isScaled() && maxElectionTimeout.isEmpty()) {
       return base;
     }
@@ -82,6 +115,9 @@ final class TimingChoice {
 
   /** The resulting promise. */
   Duration lease() {
+    if (isSteady()) {
+      return STEADY.minElectionTimeout();
+    }
     return isScaled() ? lease.orElseGet(() -> scale().of(baseLease)) : baseLease;
   }
 

@@ -54,7 +54,8 @@ class ElectionBuilderTest {
     assertEquals(
         List.of(Member.of("a", "place-1"), plan.self(), Member.of("c", "place-3").asObserver()),
         plan.founders());
-    assertEquals(ElectionSettings.DEFAULTS, plan.settings());
+    assertEquals(Election.builder().settings(), plan.settings());
+    assertEquals(Duration.ofSeconds(1), plan.settings().lease().promise());
     assertEquals(transport, plan.seams().transport());
     assertEquals(new Storage.Directory(DIRECTORY), plan.seams().storage());
     assertEquals(List.of(listener), plan.users().listeners());

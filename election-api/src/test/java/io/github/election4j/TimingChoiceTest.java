@@ -50,6 +50,10 @@ class TimingChoiceTest {
       textBlock =
           """
           # set                                           | heartbeat, election from, to, RPC, lease
+          grace=500                                       | 125 1000 1250 1000 1000
+          ceiling=1000                                    | 125 1000 1250 1000 1000
+          ceiling=999                                     | 50 150 300 150 150
+          ceiling=9000 heartbeat=50                       | 50 150 300 150 150
           preset=SHARED                                   | 150 500 1000 500 500
           preset=WIDE                                     | 500 2000 4000 2000 2000
           heartbeat=100                                   | 100 300 600 300 300
@@ -152,6 +156,15 @@ class TimingChoiceTest {
   @DisplayName("any given one fixes all, unless a ceiling is given too")
   void ceiling(String settings, long millis) {
     assertEquals(Duration.ofMillis(millis), builder(settings).stretchUpTo());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"grace=500, 300, false", "grace=500, 299, true", "preset=SHARED, 999, true"})
+  @DisplayName("the default ones allow any yieldAfter that the preset LOCAL allows")
+  void yieldAfter(String set, long millis, boolean refused) {
+    Faults faults = new Faults();
+    builder(set).yieldAfter(Duration.ofMillis(millis)).plan(new Providers(), faults);
+    assertEquals(refused, faults.all().stream().anyMatch(f -> f.setting().equals("yieldAfter")));
   }
 
   @Test

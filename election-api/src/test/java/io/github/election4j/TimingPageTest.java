@@ -30,8 +30,15 @@ class TimingPageTest {
     List<MatchResult> rows =
         rows(
             "settings.md",
-            "`([A-Z]+)`.*?\\| " + time + " ([\\d.]+) to " + time + " " + time + ".*\\| " + time);
-    assertEquals(3, rows.size());
+            "(`[A-Z]+`|none).*?\\| "
+                + time
+                + " ([\\d.]+) to "
+                + time
+                + " "
+                + time
+                + ".*\\| "
+                + time);
+    assertEquals(4, rows.size());
     for (MatchResult row : rows) {
       ElectionSettings settings = preset(row.group(1));
       Timing timing = settings.timing();
@@ -53,7 +60,11 @@ class TimingPageTest {
   }
 
   private static ElectionSettings preset(String name) throws ReflectiveOperationException {
-    return Election.builder("a").timing((Timing) Timing.class.getField(name).get(null)).settings();
+    ElectionBuilder builder = Election.builder("a");
+    if (!name.equals("none")) {
+      builder.timing((Timing) Timing.class.getField(name.replace("`", "")).get(null));
+    }
+    return builder.settings();
   }
 
   /** How late a heartbeat may be without the loss of the lease. */

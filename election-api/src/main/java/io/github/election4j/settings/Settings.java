@@ -117,7 +117,7 @@ public final class Settings {
                       + " 500ms..1s) or wide (500ms, 2s..4s); the options below override single"
                       + " values; a preset or any given time fixes all times")
               .reads(SettingValues::preset, ElectionBuilder::timing)
-              .byDefault("start at local, and stretch the times after delays"),
+              .byDefault("a lease of 1s, which stretches after delays"),
           new Setting(
                   TIMING,
                   "stretch-up-to TIME",

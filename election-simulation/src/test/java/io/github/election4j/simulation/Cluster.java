@@ -117,7 +117,7 @@ final class Cluster {
     // Two periods on a slow clock, and the second after which an idle driver notices.
     awaitNone(
         this::stretchedGroups,
-        3 * run.plan().periods().period().toNanos() + 2 * SECOND,
+        3 * run.plan().delayPeriod().toNanos() + 2 * SECOND,
         Invariant.TIMES_SHRINK,
         "members have stretched times in ");
     if (run.plan().faults().contains(FaultKind.INELIGIBLE)) {

@@ -8,6 +8,7 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
 import io.github.election4j.Activation;
+import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.driver.DelayTracker;
 import io.github.election4j.core.simulation.ReplicaPlan;
@@ -41,7 +42,7 @@ record Plan(
     List<FaultKind> faults,
     long maxFaultGapNanos,
     List<Integer> ceilings,
-    DelayTracker.Periods periods) {
+    Duration delayPeriod) {
 
   static final long FAULTS_END_NANOS = 8 * SECOND;
 
@@ -80,8 +81,7 @@ record Plan(
         List.copyOf(faults),
         dice.oneOf(List.of(200, 600, 1_200)) * MILLISECOND,
         dice.oneOf(CEILINGS),
-        new DelayTracker.Periods(
-            Duration.ofMillis(200), Duration.ofNanos(dice.millis(200, 1_200))));
+        Duration.ofNanos(dice.millis(200, 1_200)));
   }
 
   /** The hosts of replicas. Their faults come from the {@code Orchestrator}. */
@@ -98,44 +98,39 @@ record Plan(
         List.of(),
         0,
         List.of(1),
-        new DelayTracker.Periods(Duration.ofMillis(200), Duration.ofSeconds(1)));
+        Duration.ofSeconds(1));
   }
 
   /** Three members of each group with the default times, and no faults. */
   static Plan calm(int groups) {
+    ElectionSettings defaults = Election.builder().settings();
+    return calm(groups, defaults.timing(), defaults.lease().promise(), 2);
+  }
+
+  /** The same with the times of {@code LOCAL}, which stretch up to about 2 s. */
+  static Plan calmAndFast(int groups) {
+    return calm(groups, ElectionSettings.Timing.LOCAL, Duration.ofMillis(150), 13);
+  }
+
+  /** The same with other times, which stretch by up to the factor {@code ceiling}. */
+  static Plan calm(int groups, ElectionSettings.Timing timing, Duration promise, int ceiling) {
+    ElectionSettings.Lease lease =
+        new ElectionSettings.Lease(promise, 0.1, Activation.WHEN_EXCLUSIVE, false);
     return new Plan(
         3,
         3,
         3,
         false,
-        IntStream.range(0, groups).mapToObj(i -> settings("g" + i, 1, 0.1, false)).toList(),
+        IntStream.range(0, groups)
+            .mapToObj(i -> settings("g" + i, 1, 0.1, false).withTiming(timing).withLease(lease))
+            .toList(),
         Duration.ZERO,
         true,
         false,
         List.of(),
         0,
-        List.of(13),
-        DelayTracker.Periods.DEFAULTS);
-  }
-
-  /** This plan with times that do not stretch. */
-  Plan withFixed(ElectionSettings.Timing timing, Duration promise) {
-    ElectionSettings.Lease lease =
-        new ElectionSettings.Lease(
-            promise, maxClockDrift(), Activation.WHEN_EXCLUSIVE, refusedMeansDead());
-    return new Plan(
-        hosts,
-        founders,
-        members,
-        discovered,
-        elections.stream().map(each -> each.withTiming(timing).withLease(lease)).toList(),
-        yieldAfter,
-        repetition,
-        strayObserver,
-        faults,
-        maxFaultGapNanos,
-        List.of(1),
-        periods);
+        List.of(ceiling),
+        DelayTracker.DEFAULT_PERIOD);
   }
 
   private static ElectionSettings settings(

@@ -36,7 +36,7 @@ record ProcessParts(
         process,
         process.newThread(),
         core,
-        Environment.start(core, run.plan().periods()),
+        Environment.start(core, run.plan().delayPeriod()),
         new VoteStorage(run.findings(), process, core, disk),
         sockets,
         sockets.newProvider());

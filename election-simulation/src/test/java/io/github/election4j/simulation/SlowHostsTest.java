@@ -32,8 +32,13 @@ class SlowHostsTest {
   @MethodSource("seeds")
   @DisplayName("elect a leader that stays, when the quorum comes to need them")
   void elect(long seed) {
+    assertElects(Plan.calm(2), seed);
+    assertElects(Plan.calmAndFast(2), seed);
+  }
+
+  private static void assertElects(Plan plan, long seed) {
     Dice dice = new Dice(seed);
-    RunContext run = RunContext.of(Plan.calm(2), dice);
+    RunContext run = RunContext.of(plan, dice);
     Cluster cluster = new Cluster(run);
     cluster.network().useRealWindows();
     cluster.boot();

@@ -37,13 +37,12 @@ record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis)
   /** The shortest fixed lease that loses no leadership, or else the longest, with its score. */
   record Floor(long leaseMillis, StretchScore score) {}
 
-  static StretchScore ofStretching(DelayTrace trace, long seed) {
+  static StretchScore ofDefaults(DelayTrace trace, long seed) {
     return of(trace, Plan.calm(trace.elections()), seed);
   }
 
-  /** The leaderships that a fixed lease loses. */
-  static int lostWithFixed(DelayTrace trace, long leaseMillis, long seed) {
-    return new TraceReplay(trace, fixed(trace, leaseMillis), seed).losses().size();
+  static StretchScore ofStretchedLocal(DelayTrace trace, long seed) {
+    return of(trace, Plan.calmAndFast(trace.elections()), seed);
   }
 
   /**
@@ -66,12 +65,14 @@ record StretchScore(int lost, int lostLate, long crashMillis, long freezeMillis)
     return Math.min(millis + millis / 10, LONGEST_LEASE_MILLIS);
   }
 
-  /** With the heartbeats and timeouts that stretching gives to a lease of that length. */
+  /**
+   * With the heartbeats and timeouts that stretching {@code LOCAL} gives to a lease of that length.
+   */
   private static Plan fixed(DelayTrace trace, long leaseMillis) {
     ElectionSettings defaults = ElectionSettings.DEFAULTS;
     TimesInForce times =
         TimesInForce.of(leaseMillis * MILLISECOND, defaults.timing(), MachineSettings.of(defaults));
-    return Plan.calm(trace.elections()).withFixed(times.timing(), Duration.ofMillis(leaseMillis));
+    return Plan.calm(trace.elections(), times.timing(), Duration.ofMillis(leaseMillis), 1);
   }
 
   private static StretchScore of(DelayTrace trace, Plan plan, long seed) {

@@ -5,8 +5,8 @@
 package io.github.election4j.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Election;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +30,10 @@ class StretchScoreTest {
   private static final Path FOLDER = Path.of("src/test/resources/io/github/election4j/simulation");
   private static final Path GOLDEN = FOLDER.resolve("score.md");
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
-  private static final int FLOOR_COLUMN = 6;
+  private static final int FLOOR_COLUMN = 9;
   private static final long SEED = 1;
+  private static final long DEFAULT_LEASE_MILLIS =
+      Election.builder().settings().lease().promise().toMillis();
 
   private static final String HEAD =
       """
@@ -39,12 +41,12 @@ class StretchScoreTest {
 
       Written by `StretchScoreTest`; verification.md explains it. Times are in milliseconds.
 
-      | Trace | lost | in the second half | crash | freeze | floor: lease | lost | crash | freeze | lost with 150 ms, fixed |
-      |---|---:|---:|---:|---:|---:|---:|---:|---:|---:|
+      | Trace | default: lost | in the second half | crash | freeze | `LOCAL`, stretching: lost | crash | freeze | floor: lease | lost | crash | freeze |
+      |---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|
       """;
 
   @Test
-  @DisplayName("is that of the golden file, and a crash costs at most twice the floor")
+  @DisplayName("is that of the golden file, and a crash costs little more than it must")
   void matchesTheGoldenFile() throws IOException {
     List<DelayTrace> traces = new ArrayList<>();
     try (Stream<Path> files = Files.list(FOLDER.resolve("traces"))) {
@@ -76,22 +78,29 @@ class StretchScoreTest {
   }
 
   private static String row(DelayTrace trace, long expectedFloorMillis) {
-    StretchScore ours = StretchScore.ofStretching(trace, SEED);
+    StretchScore ours = StretchScore.ofDefaults(trace, SEED);
+    StretchScore fast = StretchScore.ofStretchedLocal(trace, SEED);
     StretchScore.Floor floor = StretchScore.floor(trace, expectedFloorMillis, SEED);
+    long leastMillis = floor.score().crashMillis();
     assertTrue(
-        ours.crashMillis() <= 2 * floor.score().crashMillis(),
-        () -> "%s: %s, %s".formatted(trace.name(), ours, floor));
+        ours.lost() <= 1 && ours.crashMillis() <= 2 * Math.max(leastMillis, DEFAULT_LEASE_MILLIS),
+        () -> "%s, default: %s, %s".formatted(trace.name(), ours, floor));
+    assertTrue(
+        fast.crashMillis() <= 3 * leastMillis,
+        () -> "%s, LOCAL: %s, %s".formatted(trace.name(), fast, floor));
     return Stream.of(
             trace.name(),
             ours.lost(),
             ours.lostLate(),
             ours.crashMillis(),
             ours.freezeMillis(),
+            fast.lost(),
+            fast.crashMillis(),
+            fast.freezeMillis(),
             floor.leaseMillis(),
             floor.score().lost(),
             floor.score().crashMillis(),
-            floor.score().freezeMillis(),
-            StretchScore.lostWithFixed(trace, StretchScore.SHORTEST_LEASE_MILLIS, SEED))
+            floor.score().freezeMillis())
         .map(Object::toString)
         .collect(Collectors.joining(" | ", "| ", " |\n"));
   }

@@ -14,23 +14,20 @@ public record Delay(Kind kind, long nanos) {
    * because {@code StretchScoreTest} is worse without it.
    */
   public enum Kind {
-    NONE(/* isLoss= */ false, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ true),
+    NONE(/* isLoss= */ false, /* countsBeyondCeiling= */ true),
     /** A timer woke up late. */
-    TIMER(/* isLoss= */ false, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ false),
+    TIMER(/* isLoss= */ false, /* countsBeyondCeiling= */ false),
     /** The quorum of a leader or candidate replied late, or the leader read its replies late. */
-    QUORUM(/* isLoss= */ false, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ true),
+    QUORUM(/* isLoss= */ false, /* countsBeyondCeiling= */ true),
     /** A lease expired. The delay was at least what that lease tolerated. */
-    EXPIRY(/* isLoss= */ true, /* countsInWarmUp= */ true, /* countsBeyondCeiling= */ true),
+    EXPIRY(/* isLoss= */ true, /* countsBeyondCeiling= */ true),
     /** A leader that was silent for this long, and was given up, has answered again. */
-    LEADER(/* isLoss= */ true, /* countsInWarmUp= */ false, /* countsBeyondCeiling= */ false),
+    LEADER(/* isLoss= */ true, /* countsBeyondCeiling= */ false),
     /** The process runs many elections, which may all have work at once. This is an estimate. */
-    ELECTIONS(/* isLoss= */ false, /* countsInWarmUp= */ true, /* countsBeyondCeiling= */ true);
+    ELECTIONS(/* isLoss= */ false, /* countsBeyondCeiling= */ true);
 
     /** The delay has cost a leadership, so {@link DelayMemory} keeps it longer. */
     final boolean isLoss;
-
-    /** If late timers and peers counted, every start of a JVM would slow the next failover. */
-    final boolean countsInWarmUp;
 
     /**
      * A pause that not even the ceiling tolerates is no reason for a longer lease, which would only
@@ -39,9 +36,9 @@ public record Delay(Kind kind, long nanos) {
      */
     final boolean countsBeyondCeiling;
 
-    Kind(boolean isLoss, boolean countsInWarmUp, boolean countsBeyondCeiling) {
+    Kind(boolean isLoss, boolean countsBeyondCeiling) {
       this.isLoss = isLoss;
-      this.countsInWarmUp = countsInWarmUp;
+
       this.countsBeyondCeiling = countsBeyondCeiling;
     }
   }

@@ -45,7 +45,7 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
   }
 
   /** For how long a single near miss counts. */
-  long briefNanos() {
+  private long briefNanos() {
     return periodNanos / BRIEF_TIMES_PER_PERIOD;
   }
 

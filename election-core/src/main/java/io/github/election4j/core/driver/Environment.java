@@ -6,6 +6,7 @@ package io.github.election4j.core.driver;
 
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
+import java.time.Duration;
 
 /** What the drivers of one process share. */
 public record Environment(
@@ -13,16 +14,19 @@ public record Environment(
 
   /** Starts a scheduler, which the caller shuts down when the last driver has ended. */
   public static Environment start(Platform platform) {
-    return start(platform, DelayTracker.Periods.DEFAULTS);
+    return start(platform, DelayTracker.DEFAULT_PERIOD);
   }
 
-  /** With other periods, so that a simulation of some seconds sees the times shrink. */
-  public static Environment start(Platform platform, DelayTracker.Periods periods) {
+  /**
+   * Remembers delays for another period, so that a simulation of some seconds sees the times
+   * shrink.
+   */
+  public static Environment start(Platform platform, Duration delayPeriod) {
     Scheduler scheduler = platform.newScheduler();
     return new Environment(
         platform,
         scheduler,
         new CampaignLimiter(scheduler, platform.availableProcessors()),
-        new DelayTracker(platform, periods));
+        new DelayTracker(delayPeriod));
   }
 }

@@ -13,16 +13,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a member learns about delays from the leader that it follows: the promise that this leader
- * asks for, and a pause that has cost it the leadership (design, section 7, Stretching). Confined
- * to the executor, except for {@link #promiseNanos}.
+ * Measures a pause that has cost this member's leader its leadership (design, section 7 rule 2,
+ * Near misses). Confined to the executor.
  */
 final class FollowedLeader {
 
   private static final long NO_TERM = -1;
 
   private final ElectionMachine machine;
-  private final long keepNanos;
 
   /** The leader that this member follows, or that has fallen silent and has not answered since. */
   private Optional<Sender> leader = Optional.empty();
@@ -30,14 +28,12 @@ final class FollowedLeader {
   /** When the first call to that leader began that has failed since it fell silent. */
   private OptionalLong unansweredSinceNanos = OptionalLong.empty();
 
-  private volatile long followedTerm = NO_TERM;
-  private volatile long askedNanos;
-  private volatile long givenUpNanos;
+  private long followedTerm = NO_TERM;
+  private long askedNanos;
+  private long givenUpNanos;
 
-  /** {@code keepNanos} is for how long the promise of a former leader counts. */
-  FollowedLeader(ElectionMachine machine, long keepNanos) {
+  FollowedLeader(ElectionMachine machine) {
     this.machine = machine;
-    this.keepNanos = keepNanos;
   }
 
   void onStep(Input input, long nowNanos) {
@@ -56,11 +52,6 @@ final class FollowedLeader {
       askedNanos = machine.promiseInForceNanos();
     }
     followedTerm = term;
-  }
-
-  /** The promise that the leader asks for, or that the last one did until recently; or else 0. */
-  long promiseNanos(long nowNanos) {
-    return followedTerm != NO_TERM || nowNanos - givenUpNanos < keepNanos ? askedNanos : 0;
   }
 
   /** A call to a peer that began at {@code sentNanos} has failed. */

@@ -401,7 +401,12 @@ public final class GroupDriver {
 
   /** How much longer than its close timeout this member may keep its vote. */
   public Duration closeExtension() {
-    return Duration.ofNanos(isReplica() ? machineSettings.longestFailoverNanos() : 0);
+    return isReplica() ? longestFailover() : Duration.ZERO;
+  }
+
+  /** See {@link MachineSettings#longestFailoverNanos}. */
+  public Duration longestFailover() {
+    return Duration.ofNanos(machineSettings.longestFailoverNanos());
   }
 
   public TimesInForce times() {
@@ -453,7 +458,7 @@ public final class GroupDriver {
         stepAfterBeats(new Input.ClockJumped(jump.getAsLong()));
       }
       if (!(input instanceof Input.Started)) {
-        stretcher.inputBefore(input, platform.nanoTime()).ifPresent(this::stepAfterBeats);
+        stretcher.nextInput(platform.nanoTime()).ifPresent(this::stepAfterBeats);
       }
       if (machine.needsWallClock() && !(input instanceof Input.Started)) {
         stepAfterBeats(

@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.core.machine.MachineSettings;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Chooses the length of the promise that fits a delay (design, section 7 rule 2, Near misses).
@@ -12,11 +13,11 @@ import io.github.election4j.core.machine.MachineSettings;
  */
 final class StretchRule {
 
-  /**
-   * A promise grows by whole steps, 50 ms by default, because each change interrupts the repeated
-   * heartbeats.
-   */
+  /** A promise grows by whole steps, because each change interrupts the repeated heartbeats. */
   private static final int STEPS_PER_PROMISE = 3;
+
+  /** Without this limit, any near miss would stretch a lease of 1 s to the default ceiling. */
+  private static final long MAX_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
    * A stretched lease tolerates so much more than the longest delay, because the next one may be
@@ -36,7 +37,7 @@ final class StretchRule {
 
   StretchRule(MachineSettings settings) {
     this.settings = settings;
-    stepNanos = Math.ceilDiv(settings.promiseNanos(), STEPS_PER_PROMISE);
+    stepNanos = Math.min(Math.ceilDiv(settings.promiseNanos(), STEPS_PER_PROMISE), MAX_STEP_NANOS);
     normalDelayNanos = settings.leastToleratedNanos() / 2;
   }
 
@@ -59,16 +60,5 @@ final class StretchRule {
       promise = Math.min(promise + stepNanos, settings.maxPromiseNanos());
     }
     return promise;
-  }
-
-  /**
-   * The promise that a follower takes over from its leader. It is shorter by the margin, or a
-   * stretch would never end while leaders keep changing. At most a quarter of the range up to the
-   * ceiling is deducted, or under a low ceiling a slow successor could not win its election.
-   */
-  long inheritedFrom(long promiseNanos) {
-    long roomNanos = settings.maxPromiseNanos() - settings.promiseNanos();
-    long deductedNanos = Math.min(MARGIN_STEPS * stepNanos, roomNanos / 4);
-    return Math.max(settings.promiseNanos(), promiseNanos - deductedNanos);
   }
 }

@@ -41,10 +41,8 @@ final class Stretcher {
   private final Timing ceiling;
   private final FollowedLeader leader;
 
-  /** The promise of the latest {@link Input.PromiseWanted}, and that of the delays alone. */
+  /** The promise of the latest {@link Input.PromiseWanted}. */
   private volatile long wantedNanos;
-
-  private volatile long measuredNanos;
 
   private boolean running;
   private volatile TimesInForce inForce;
@@ -66,8 +64,8 @@ final class Stretcher {
     rule = new StretchRule(settings);
     renewal = machine.leaseRenewal();
     wantedNanos = settings.promiseNanos();
-    measuredNanos = settings.promiseNanos();
-    leader = new FollowedLeader(machine, delays.briefNanos());
+
+    leader = new FollowedLeader(machine);
     ceiling = timesOf(settings.maxPromiseNanos()).timing();
     inForce = new TimesInForce(settings.promiseNanos(), configured);
   }
@@ -153,12 +151,12 @@ final class Stretcher {
 
   /**
    * A process starts, closes, dies or returns, which gives work to all elections that it shares
-   * with this one. With few elections that is no near miss, and is ignored. For any thread.
+   * with this one. That is ignored while the configured lease tolerates it. For any thread.
    */
   void onBusy(long nowNanos) {
-    long expectedNanos = delays.expected().nanos();
-    if (rule.isNearMiss(expectedNanos)) {
-      onDelay(Delay.Kind.ELECTIONS, BUSY_FACTOR * expectedNanos, nowNanos);
+    long busyNanos = BUSY_FACTOR * delays.expected().nanos();
+    if (busyNanos > settings.leastToleratedNanos()) {
+      onDelay(Delay.Kind.ELECTIONS, busyNanos, nowNanos);
     }
   }
 
@@ -173,46 +171,22 @@ final class Stretcher {
 
   /** Whether {@link #nextInput} has one. For any thread. */
   boolean isOutdated(long nowNanos) {
-    long measured = rule.promiseFor(delays.longest(nowNanos).nanos());
-    return measured != measuredNanos || wantedNanos(measured, nowNanos) != wantedNanos;
-  }
-
-  /**
-   * As {@link #nextInput}, for the moment before the machine gets {@code input}. A message from a
-   * peer may first restart the warm-up: see {@link DelayTracker#onPeerHeard}.
-   */
-  Optional<Input> inputBefore(Input input, long nowNanos) {
-    if (input instanceof Input.RequestReceived || input instanceof Input.ReplyReceived) {
-      delays.onPeerHeard(nowNanos);
-    }
-    return nextInput(nowNanos);
+    return rule.promiseFor(delays.longest(nowNanos).nanos()) != wantedNanos;
   }
 
   /** The input for the machine, if the delays call for another promise than it knows. */
   Optional<Input> nextInput(long nowNanos) {
     Delay longest = delays.longest(nowNanos);
-    long before = measuredNanos;
-    long measured = rule.promiseFor(longest.nanos());
-    measuredNanos = measured;
-    if (measured != before && delays.isFirstToReport(settings, measured)) {
-      listener.onStretched(timesOf(before), timesOf(measured), longest);
-    }
-    long wanted = wantedNanos(measured, nowNanos);
-    if (wanted == wantedNanos) {
+    long before = wantedNanos;
+    long wanted = rule.promiseFor(longest.nanos());
+    if (wanted == before) {
       return Optional.empty();
     }
     wantedNanos = wanted;
+    if (delays.isFirstToReport(settings, wanted)) {
+      listener.onStretched(timesOf(before), timesOf(wanted), longest);
+    }
     return Optional.of(new Input.PromiseWanted(wanted));
-  }
-
-  /**
-   * A process that still loads classes asks for at least twice the configured promise, because the
-   * lease of its votes would otherwise expire before its first heartbeat is answered.
-   */
-  private long wantedNanos(long measured, long nowNanos) {
-    long own = Math.max(measured, delays.isWarmingUp(nowNanos) ? 2 * settings.promiseNanos() : 0);
-    long inherited = rule.inheritedFrom(leader.promiseNanos(nowNanos));
-    return settings.clamp(Math.max(own, inherited));
   }
 
   /** Reads the machine after a step, before the effects of that step are executed. */

@@ -28,6 +28,9 @@ import java.util.Set;
  */
 final class Campaign {
 
+  /** The head start of a founder over the next in rank, which lets it win even in a cold JVM. */
+  private static final long HEARTBEATS_PER_RANK = 3;
+
   private final RaftState state;
   private final StepDown stepDown;
   private final LeaderDuties duties;
@@ -150,18 +153,27 @@ final class Campaign {
 
   /**
    * Begins the first election when all founders have shown the same list. No answer is missing
-   * then, so the highest in rank waits for no timeout (design, section 5 rule 12, Bootstrap).
+   * then, so the highest in rank waits for no timeout (design, section 5 rule 12, Bootstrap). The
+   * others follow in the order of their ranks, because the highest may not be eligible.
    */
   void beginFirstElection(long nowNanos) {
     if (state.term() > 0
-        || !(state.role() instanceof Follower)
+        || !(state.role() instanceof Follower follower)
         || state.leader().isPresent()
         || !bootstrap.allFoundersAgree()) {
       return;
     }
     state.setHolds(state.holds().quietUntil(nowNanos));
-    if (Rank.position(state, state.self) == 0 && state.mayCampaign() && state.isBallotDurable()) {
+    if (!state.mayCampaign() || !state.isBallotDurable()) {
+      return;
+    }
+    int position = Rank.position(state, state.self);
+    if (position == 0) {
       beginPreVote(nowNanos, Cause.NO_LEADER, "all initial members are reachable");
+    } else {
+      long waitNanos = position * HEARTBEATS_PER_RANK * state.settings.timing().heartbeatNanos();
+      state.updateRoleState(
+          new Follower(NanoTime.earlier(follower.deadlineNanos(), nowNanos + waitNanos)));
     }
   }
 

@@ -9,10 +9,8 @@ import io.github.election4j.core.machine.ProgressTracker.Ack;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply.TimeoutNowReply;
-import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.PeerRequest.Release;
 import io.github.election4j.wire.PeerRequest.TimeoutNow;
-import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Verdict;
 import java.util.Comparator;
 import java.util.Optional;
@@ -258,38 +256,13 @@ final class HandOver {
     state.updateRoleState(leading.with(leading.handOver().trying(successor.get())));
     // Safety: local readers must see the end of the lease before the release is sent.
     state.publishChanges();
-    if (leading.handOver().tried().isEmpty()) {
-      stretchIfSlow(lastAck(leading, successor.get()));
-    }
+
     Release release = new Release(state.self, state.term());
     state.emit(
         new Effect.Call(
             successor.get(),
             new TimeoutNow(state.header(state.nextRound()), release, leading.change().wanted()),
             0));
-  }
-
-  /**
-   * Asks all voters for the longest promise before a release to a slow successor (design, section 7
-   * rule 7, Inheriting). With the configured times, the successor would get no lease and the others
-   * would not wait for it. The round is not tracked, so its replies support no lease here.
-   */
-  private void stretchIfSlow(Ack successor) {
-    MachineSettings settings = state.settings;
-    if (successor.distanceNanos() <= settings.leastToleratedNanos()) {
-      return;
-    }
-    RequestHeader header = state.header(state.nextRound());
-    for (ConfigurationMember member : state.configuration().members()) {
-      long promiseNanos = state.promiseLimit(member.id(), settings.maxPromiseNanos());
-      if (member.voter()
-          && !member.id().equals(state.self)
-          && promiseNanos > state.promiseInForceNanos()) {
-        Heartbeat heartbeat =
-            new Heartbeat(header, promiseNanos, state.configuration().id(), Optional.empty());
-        state.emit(new Effect.Call(member.id(), heartbeat, 0));
-      }
-    }
   }
 
   void onReply(String peer, TimeoutNowReply reply, long nowNanos) {
@@ -406,8 +379,11 @@ final class HandOver {
     reportOutcome(outcome, detail);
   }
 
+  /** Lets another member win the next election. A sole voter would only prolong the outage. */
   private void backOff(long nowNanos) {
-    state.setHolds(state.holds().backOffUntil(nowNanos + 2 * state.timing().maxElectionNanos()));
+    if (!state.isSoleVoter()) {
+      state.setHolds(state.holds().backOffUntil(nowNanos + 2 * state.timing().maxElectionNanos()));
+    }
   }
 
   private void reportOutcome(HandOverOutcome outcome, String detail) {

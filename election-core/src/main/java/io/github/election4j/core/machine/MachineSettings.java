@@ -116,10 +116,24 @@ public record MachineSettings(
   }
 
   /**
-   * What to ask of a peer that has refused a promise: the configured one, doubled as often as it
-   * stays shorter. The limit of a member with these times, fixed, is one of those lengths.
+   * The shortest promise that a peer may be asked for: half of the configured one, if that lease
+   * still covers two heartbeats. A member with the fixed times of {@code LOCAL}, the default of the
+   * first releases, refuses the default promise but grants half of it.
+   */
+  long minPromiseNanos() {
+    long half = promiseNanos / 2;
+    return leaseNanos(half) > 2 * timing.heartbeatNanos ? half : promiseNanos;
+  }
+
+  /**
+   * What to ask of a peer that has refused a promise: {@link #minPromiseNanos}, or the configured
+   * one, doubled as often as it stays shorter. The limit of a member with these times, fixed, is
+   * one of those lengths.
    */
   long shorterThan(long refusedNanos) {
+    if (refusedNanos <= promiseNanos) {
+      return minPromiseNanos();
+    }
     long promise = promiseNanos;
     while (2 * promise < refusedNanos) {
       promise *= 2;

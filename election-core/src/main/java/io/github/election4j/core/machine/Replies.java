@@ -73,8 +73,8 @@ final class Replies {
     if (senders.showsOtherFounders(reply, nowNanos)) {
       return;
     }
-    if (refusesStretch(input)) {
-      onStretchRefused(input, nowNanos);
+    if (refusesPromise(input)) {
+      onPromiseRefused(input, nowNanos);
       return;
     }
     if (!senders.accepts(reply)) {
@@ -114,15 +114,15 @@ final class Replies {
   }
 
   /**
-   * Whether a peer has refused a stretched promise. Such a reply is anonymous, so it is not checked
-   * like the others; a forged one only shortens leases.
+   * Whether a peer has refused a promise that can be shortened. Such a reply is anonymous, so it is
+   * not checked like the others; a forged one only shortens leases.
    */
-  private boolean refusesStretch(Input.ReplyReceived input) {
+  private boolean refusesPromise(Input.ReplyReceived input) {
     return input.reply().header().verdict() == Verdict.IMPLAUSIBLE
-        && MessageValidator.promiseIn(input.request()) > state.settings.promiseNanos();
+        && MessageValidator.promiseIn(input.request()) > state.settings.minPromiseNanos();
   }
 
-  private void onStretchRefused(Input.ReplyReceived input, long nowNanos) {
+  private void onPromiseRefused(Input.ReplyReceived input, long nowNanos) {
     state.onPromiseRefused(input.peer(), MessageValidator.promiseIn(input.request()));
     if (state.role() instanceof Candidate candidate
         && candidate.round().number() == input.request().header().round()) {

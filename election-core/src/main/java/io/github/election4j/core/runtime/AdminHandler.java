@@ -182,7 +182,9 @@ final class AdminHandler {
   }
 
   private OrderReply execute(ControlRequest command) throws RequestRefusedException {
-    Duration timeout = parts.settings().handOver().closeTimeout();
+    // A resignation without a successor is followed by an ordinary election.
+    Duration timeout =
+        parts.settings().handOver().closeTimeout().plus(parts.driver().longestFailover());
     try {
       return switch (command) {
         case ControlRequest.StatusRequest ignored ->

@@ -25,7 +25,7 @@ class DelayMemoryTest {
   /** Close to the overflow of the clock. */
   private static final long START = Long.MAX_VALUE - 45 * SECOND;
 
-  private DelayMemory memory = DelayMemory.empty(DelayTracker.Periods.DEFAULTS.period().toNanos());
+  private DelayMemory memory = DelayMemory.empty(DelayTracker.DEFAULT_PERIOD.toNanos());
 
   private void add(Delay.Kind kind, long millis, long second) {
     memory = memory.with(new Delay(kind, millis * MILLISECOND), START + second * SECOND);

@@ -6,15 +6,14 @@ package io.github.election4j.core.driver;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.MachineSettings;
 import java.time.Duration;
-import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which promise fits a delay: design, section 7 rules 2 and 7. */
+/** Which promise fits a delay: design, section 7 rule 2. */
 class StretchRuleTest {
 
   private static final long MILLISECOND = Duration.ofMillis(1).toNanos();
@@ -39,17 +38,13 @@ class StretchRuleTest {
     assertEquals(FIXED.promiseNanos(), new StretchRule(FIXED).promiseFor(delay * MILLISECOND));
   }
 
-  @ParameterizedTest(name = "of {0} ms a follower inherits {1} ms")
-  @CsvSource({"0,150", "150,150", "350,150", "400,200", "2000,1800"})
-  void inheritsLess(long asked, long inherited) {
-    assertEquals(inherited * MILLISECOND, RULE.inheritedFrom(asked * MILLISECOND));
-  }
+  @ParameterizedTest(name = "by default, a delay of {0} ms calls for {1} ms")
+  @CsvSource({"0,1000", "340,1000", "350,1100", "600,1400", "900,1800", "60000,2000"})
+  void stretchesTheDefaultInShortSteps(long delay, long promise) {
+    StretchRule rule =
+        new StretchRule(
+            MachineSettings.of(Election.builder().settings()).stretchingUpTo(2_000 * MILLISECOND));
 
-  @Test
-  @DisplayName("Under a low ceiling a follower inherits most of a stretch")
-  void inheritsUnderALowCeiling() {
-    StretchRule rule = new StretchRule(FIXED.stretchingUpTo(350 * MILLISECOND));
-
-    assertEquals(300 * MILLISECOND, rule.inheritedFrom(350 * MILLISECOND));
+    assertEquals(promise * MILLISECOND, rule.promiseFor(delay * MILLISECOND));
   }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The times of a leader with default settings")
+@DisplayName("The times of a leader with the preset LOCAL and a ceiling")
 class StretcherTest {
 
   private static final Duration CALM = Duration.ofNanos(500_000);
@@ -34,7 +34,7 @@ class StretcherTest {
     StartOptions options = StartOptions.DEFAULTS.withStretchUpTo(Timing.WIDE.minElectionTimeout());
     cluster = VirtualCluster.of(all, options);
     cluster.startAll();
-    // Outlasts the warm-up, in which the lease is longer.
+
     pass(Duration.ofSeconds(20));
     leader = cluster.active().getFirst();
     followers = cluster.members().stream().filter(each -> each != leader).toList();

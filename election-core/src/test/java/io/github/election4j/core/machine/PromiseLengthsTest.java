@@ -6,6 +6,7 @@ package io.github.election4j.core.machine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,6 +22,16 @@ class PromiseLengthsTest {
   @CsvSource({"2000,1200", "1200,600", "601,600", "300,150", "151,150"})
   void stepsDownOneLength(long refused, long next) {
     assertEquals(next * MILLISECOND, SETTINGS.shorterThan(refused * MILLISECOND));
+  }
+
+  @ParameterizedTest(name = "by default, after a refusal of {0} ms it tries {1} ms")
+  @CsvSource({"2000,1000", "1100,1000", "1000,500"})
+  void stepsBelowTheDefault(long refused, long next) {
+    MachineSettings defaults = MachineSettings.of(Election.builder().settings());
+
+    assertEquals(next * MILLISECOND, defaults.shorterThan(refused * MILLISECOND));
+    assertEquals(500 * MILLISECOND, defaults.minPromiseNanos());
+    assertEquals(FIXED.promiseNanos(), FIXED.minPromiseNanos());
   }
 
   @ParameterizedTest(name = "for a promise of {0} ms it stores {1} ms")

@@ -5,7 +5,6 @@
 package io.github.election4j.core.simulation;
 
 import io.github.election4j.Role;
-import io.github.election4j.core.driver.DelayTracker;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.simulation.Messenger.OutgoingCall;
 import io.github.election4j.wire.Configuration;
@@ -126,10 +125,10 @@ abstract class Cluster {
   }
 
   /** So short that times shrink several times in a run, often while long promises are owed. */
-  DelayTracker.Periods delayPeriods() {
+  Duration delayPeriod() {
     Duration unit = Duration.ofNanos(plan.cluster().maxElectionNanos());
     int halves = 1 + Math.floorMod(plan.id().seed(), PERIODS);
-    return new DelayTracker.Periods(unit, unit.multipliedBy(halves).dividedBy(2));
+    return unit.multipliedBy(halves).dividedBy(2);
   }
 
   /** The generator from which a new machine draws its election timeouts. */

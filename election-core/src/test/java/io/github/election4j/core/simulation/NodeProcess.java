@@ -61,7 +61,7 @@ final class NodeProcess {
     graceNanos = settings.handOver().taskGrace().toNanos();
     Runnable onEnd = () -> output(() -> node.processStopped(view().role()));
     Outputs outputs = new Outputs(transport, writes::save, tasks, observer, observer, onEnd);
-    Environment environment = Environment.start(platform, node.cluster().delayPeriods());
+    Environment environment = Environment.start(platform, node.cluster().delayPeriod());
     wired = WiredDriver.wire(environment, machine, settings, observer, (view, monitor) -> outputs);
   }
 

@@ -31,6 +31,9 @@ final class PlanMaker {
 
   private static final int[] PRIORITIES = {1, 1, 1, 2, 5};
 
+  /** One in so many runs mixes the default times with those of the first releases. */
+  private static final int UPGRADE_RUNS = 13;
+
   private static final int FIXED_RUNS = 4;
 
   /** Multiples of the configured times. A member with fixed times refuses the last two. */
@@ -60,6 +63,9 @@ final class PlanMaker {
     SettingsPlan settings =
         new SettingsMaker(voters, changesMembers)
             .make(size, kinds.contains(FaultKind.OTHER_SETTINGS), random.split());
+    if (Math.floorMod(id.seed(), UPGRADE_RUNS) == UPGRADE_RUNS - 1) {
+      settings = SettingsPlan.upgrade(size, id.seed());
+    }
     settings = withCeilings(settings, kinds.contains(FaultKind.OTHER_SETTINGS), random.split());
     // Chosen by the number of the run, so that all other draws stay as they are.
     boolean yields = Math.floorMod(id.seed(), 5) == 2 && settings.hasOneMinimumQuorum();

@@ -4,11 +4,14 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.machine.MachineSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The settings of all nodes, at first and after their owner has changed them. */
@@ -17,6 +20,24 @@ record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> later) 
   static SettingsPlan alike(int nodes, MachineSettings settings) {
     List<MachineSettings> all = Collections.nCopies(nodes, settings);
     return new SettingsPlan(all, all);
+  }
+
+  /**
+   * Each node has the default times or those of {@code LOCAL}, by a bit of {@code mix}, and the
+   * other times after a change. Unless its times stretch, a node with {@code LOCAL} refuses the
+   * default promise (design, section 7 rule 6, Refusals).
+   */
+  static SettingsPlan upgrade(int nodes, long mix) {
+    return new SettingsPlan(mixed(nodes, mix), mixed(nodes, ~mix));
+  }
+
+  private static List<MachineSettings> mixed(int nodes, long mix) {
+    return IntStream.range(0, nodes)
+        .mapToObj(
+            node ->
+                (mix >> node & 1) == 0 ? ElectionSettings.DEFAULTS : Election.builder().settings())
+        .map(MachineSettings::of)
+        .toList();
   }
 
   /** The same settings, with leaders that soon yield to members of higher priority. */

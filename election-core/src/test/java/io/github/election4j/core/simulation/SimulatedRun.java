@@ -151,7 +151,7 @@ final class SimulatedRun implements Run {
       return;
     }
     // Two periods on a slow clock, and the second after which an idle driver notices.
-    long patience = 3 * cluster.delayPeriods().period().toNanos() + 2 * Nanos.SECOND;
+    long patience = 3 * cluster.delayPeriod().toNanos() + 2 * Nanos.SECOND;
     if (!cluster.comesTrue(() -> stretchedMembers().isEmpty(), patience)) {
       throw new Violation(
           Invariant.TIMES_SHRINK,

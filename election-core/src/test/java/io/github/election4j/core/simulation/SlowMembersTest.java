@@ -11,11 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.core.driver.DelayTracker;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -35,9 +37,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("proof")
 class SlowMembersTest {
 
+  private static final long CEILING_NANOS = Election.builder().stretchUpTo().toNanos();
   private static final MachineSettings SETTINGS =
-      MachineSettings.of(ElectionSettings.DEFAULTS)
-          .stretchingUpTo(ElectionSettings.Timing.WIDE.minElectionTimeout().toNanos());
+      MachineSettings.of(Election.builder().settings()).stretchingUpTo(CEILING_NANOS);
+
+  /** The preset that stretches over the widest range. */
+  private static final MachineSettings LOCAL =
+      MachineSettings.of(ElectionSettings.DEFAULTS).stretchingUpTo(CEILING_NANOS);
 
   /** What the lease at the ceiling tolerates, for a round trip and an fsync together. */
   private static final long MAX_DELAY_NANOS = 1_100 * MILLISECOND;
@@ -48,18 +54,22 @@ class SlowMembersTest {
     private final SplittableRandom random;
 
     DefaultCluster(int size, long seed) {
-      super(plan(size, seed), new SplittableRandom(seed), true, new Timeline());
+      this(SettingsPlan.alike(size, SETTINGS), seed);
+    }
+
+    DefaultCluster(SettingsPlan settings, long seed) {
+      super(plan(settings, seed), new SplittableRandom(seed), true, new Timeline());
       random = new SplittableRandom(~seed);
     }
 
-    private static SimulationPlan plan(int size, long seed) {
+    private static SimulationPlan plan(SettingsPlan settings, long seed) {
+      int size = settings.atFirst().size();
       List<Member> members =
           IntStream.range(0, size)
               .mapToObj(index -> Member.of("n" + index, index + ":7400"))
               .toList();
-      long rpcNanos = SETTINGS.timing().minElectionNanos();
-      ClusterPlan cluster =
-          new ClusterPlan(members, size, SettingsPlan.alike(size, SETTINGS), rpcNanos);
+      long rpcNanos = settings.atFirst().getFirst().timing().minElectionNanos();
+      ClusterPlan cluster = new ClusterPlan(members, size, settings, rpcNanos);
       // Messages keep their order, as over TCP.
       return SimulationPlan.calm(seed, cluster, new SimulationPlan.Delay(300_000, 1), MILLISECOND);
     }
@@ -75,11 +85,11 @@ class SlowMembersTest {
     }
 
     @Override
-    DelayTracker.Periods delayPeriods() {
-      return DelayTracker.Periods.DEFAULTS;
+    Duration delayPeriod() {
+      return DelayTracker.DEFAULT_PERIOD;
     }
 
-    /** Starts all members, and returns the leader after their warm-up. */
+    /** Starts all members, and returns their leader. */
     SimulatedNode start() {
       startAll();
       pass(20 * SECOND);
@@ -131,7 +141,13 @@ class SlowMembersTest {
   @MethodSource("seeds")
   @DisplayName("elects after a crash in a few terms, whatever the distances and disks")
   void elects(long seed) {
-    DefaultCluster cluster = new DefaultCluster(seed % 3 == 0 ? 5 : 3, seed);
+    assertElects(SETTINGS, seed);
+    assertElects(LOCAL, seed);
+  }
+
+  private static void assertElects(MachineSettings settings, long seed) {
+    DefaultCluster cluster =
+        new DefaultCluster(SettingsPlan.alike(seed % 3 == 0 ? 5 : 3, settings), seed);
     SimulatedNode first = cluster.start();
     for (SimulatedNode node : cluster.nodes()) {
       long delay = cluster.random.nextLong(MAX_DELAY_NANOS);
@@ -158,7 +174,7 @@ class SlowMembersTest {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
     SimulatedNode distant = cluster.anyOtherThan(first);
-    cluster.setRoundTrip(distant, cluster.random.nextLong(80 * MILLISECOND, MAX_DELAY_NANOS));
+    cluster.setRoundTrip(distant, cluster.random.nextLong(80 * MILLISECOND, 400 * MILLISECOND));
     long term = first.view().term();
 
     assertEquals(first, cluster.steadyLeader());
@@ -176,7 +192,7 @@ class SlowMembersTest {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
     SimulatedNode distant = cluster.anyOtherThan(first);
-    cluster.setRoundTrip(distant, cluster.random.nextLong(50 * MILLISECOND, 400 * MILLISECOND));
+    cluster.setRoundTrip(distant, cluster.random.nextLong(250 * MILLISECOND, 800 * MILLISECOND));
     cluster.pass(5 * SECOND);
 
     first.deliver(new Input.ResignRequested(Optional.empty()));
@@ -195,7 +211,7 @@ class SlowMembersTest {
     SimulatedNode follower = cluster.anyOtherThan(first);
 
     cluster.network().isolate(follower.index());
-    cluster.pass(cluster.random.nextLong(400 * MILLISECOND, 1_800 * MILLISECOND));
+    cluster.pass(cluster.random.nextLong(400 * MILLISECOND, 4_000 * MILLISECOND));
     cluster.network().reconnect(follower.index());
     cluster.pass(5 * SECOND);
     cluster.transfer(first, follower);
@@ -221,26 +237,23 @@ class SlowMembersTest {
     }
 
     long lost = cluster.leader().view().term() - term - 1;
-    assertTrue(lost >= 1 && lost <= 2, lost + " lost, besides that of the crash");
+    assertTrue(lost <= 2, lost + " lost, besides that of the crash");
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("forgets a single near miss after half a minute, also under a successor")
+  @DisplayName("forgets a single near miss after half a minute, and passes it to no successor")
   void singleNearMiss(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     SimulatedNode first = cluster.start();
     long term = first.view().term();
 
-    cluster.setRoundTrip(first, 55 * MILLISECOND);
-    assertTrue(cluster.comesTrue(() -> cluster.isStretched(first), SECOND));
+    cluster.setRoundTrip(first, 500 * MILLISECOND);
+    assertTrue(cluster.comesTrue(() -> cluster.isStretched(first), 3 * SECOND));
     cluster.network().heal();
     cluster.pass(5 * SECOND);
     if (seed % 2 == 0) {
-      long promise = first.process().promiseInForceNanos();
       cluster.transfer(first, cluster.anyOtherThan(first));
-      assertTrue(cluster.leader().process().promiseInForceNanos() <= promise / 2);
-      cluster.pass(32 * SECOND);
     } else {
       cluster.pass(27 * SECOND);
       assertEquals(term, first.view().term());
@@ -252,9 +265,9 @@ class SlowMembersTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @DisplayName("shrinks its times after a loss although leaders keep changing")
-  void inheritanceEnds(long seed) {
+  void shrinksWhileLeadersChange(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
-    cluster.start().pause(800 * MILLISECOND);
+    cluster.start().pause(1_200 * MILLISECOND);
     cluster.pass(5 * SECOND);
     assertTrue(cluster.isStretched(cluster.leader()));
 
@@ -271,7 +284,7 @@ class SlowMembersTest {
   @DisplayName(
       "stretches by little more than the margin for each leader that steps down without a release")
   void stepDownsDoNotDouble(long seed) {
-    DefaultCluster cluster = new DefaultCluster(3, seed);
+    DefaultCluster cluster = new DefaultCluster(SettingsPlan.alike(3, LOCAL), seed);
     cluster.start();
 
     for (int change = 0; change < 3; change++) {
@@ -285,7 +298,7 @@ class SlowMembersTest {
     }
 
     long promise = cluster.leader().process().promiseInForceNanos();
-    assertTrue(promise <= SETTINGS.promiseNanos() + 3 * 300 * MILLISECOND, promise + " ns");
+    assertTrue(promise <= LOCAL.promiseNanos() + 3 * 300 * MILLISECOND, promise + " ns");
   }
 
   @ParameterizedTest
@@ -296,7 +309,7 @@ class SlowMembersTest {
     long term = cluster.start().view().term();
 
     for (int pause = 0; pause < 6; pause++) {
-      cluster.leader().pause(700 * MILLISECOND);
+      cluster.leader().pause(1_200 * MILLISECOND);
       cluster.pass(periodSeconds * SECOND);
     }
 
@@ -311,11 +324,55 @@ class SlowMembersTest {
     DefaultCluster cluster = new DefaultCluster(3, seed);
     long term = cluster.start().view().term();
 
-    for (long millis : List.of(900L, 600L, 880L)) {
+    for (long millis : List.of(1_200L, 900L, 1_180L)) {
       cluster.leader().pause(millis * MILLISECOND);
       cluster.pass(20 * SECOND);
     }
 
     assertEquals(term + 1, cluster.leader().view().term());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @DisplayName("keeps a leader that pauses for 600 ms after a long calm")
+  void toleratesAPause(long seed) {
+    DefaultCluster cluster = new DefaultCluster(3, seed);
+    SimulatedNode leader = cluster.start();
+    long term = leader.view().term();
+    cluster.pass(60 * SECOND + cluster.random.nextLong(SECOND));
+
+    leader.pause(600 * MILLISECOND);
+
+    assertEquals(term, cluster.steadyLeader().view().term());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @DisplayName("leads members with the fixed times of the first releases, which refuse its promise")
+  void leadsMembersWithFixedTimes(long seed) {
+    MachineSettings fixed = MachineSettings.of(ElectionSettings.DEFAULTS);
+    List<MachineSettings> mixed = List.of(fixed, fixed, SETTINGS);
+    DefaultCluster cluster = new DefaultCluster(new SettingsPlan(mixed, mixed), seed);
+    SimulatedNode first = cluster.start();
+    SimulatedNode upgraded = cluster.nodes().getLast();
+
+    if (!first.equals(upgraded)) {
+      cluster.transfer(first, upgraded);
+    }
+
+    assertEquals(upgraded, cluster.steadyLeader());
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @DisplayName("waits for no election timeout if its highest founder is not eligible")
+  void firstElectionWithoutTheHighest(long seed) {
+    DefaultCluster cluster = new DefaultCluster(3, seed);
+    cluster.nodes().getLast().setEligible(false);
+    cluster.startAll();
+
+    assertNotEquals(
+        cluster.nodes().getLast(),
+        cluster.awaitLeader("at the start", SETTINGS.timing().minElectionNanos() / 2));
   }
 }

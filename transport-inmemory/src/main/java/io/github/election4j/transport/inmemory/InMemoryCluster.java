@@ -6,6 +6,7 @@ package io.github.election4j.transport.inmemory;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
@@ -78,8 +79,8 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster with default settings, whose members are called {@code n1}, {@code n2} and so
-   * on.
+   * Starts a cluster with the short times of {@link ElectionSettings.Timing#LOCAL}, whose members
+   * are called {@code n1}, {@code n2} and so on.
    *
    * @param size how many members; at least 1
    * @return a running cluster, to be closed by the caller
@@ -318,6 +319,11 @@ public final class InMemoryCluster implements AutoCloseable {
       builder.joining(id);
     }
     each.accept(id, builder);
+    if (builder.settings().timing().equals(Election.builder().settings().timing())) {
+      // The test has set no times, and should not wait a second for each failover.
+      Duration ceiling = builder.stretchUpTo();
+      builder.timing(ElectionSettings.Timing.LOCAL).stretchUpTo(ceiling);
+    }
     Election election =
         builder
             .transport(network.transport())
