@@ -51,9 +51,15 @@
  */
 @SuppressWarnings("module") // The modules that get qualified exports are built after this one.
 module io.github.election4j {
+  // Used only where it is the backend of System.Logger, so an image does not need it.
+  requires static java.logging;
+
   exports io.github.election4j;
   exports io.github.election4j.spi;
   exports io.github.election4j.wire;
+  exports io.github.election4j.log to
+      io.github.election4j.core,
+      io.github.election4j.transport.socket;
   exports io.github.election4j.report to
       io.github.election4j.cli,
       io.github.election4j.core;

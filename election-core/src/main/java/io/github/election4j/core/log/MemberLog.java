@@ -5,6 +5,7 @@
 package io.github.election4j.core.log;
 
 import io.github.election4j.core.log.LogLine.Source;
+import io.github.election4j.log.Loggers;
 import io.github.election4j.settings.ReplicaIds;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -29,9 +30,7 @@ import java.util.regex.Pattern;
 public final class MemberLog {
 
   private static final LogQueue QUEUE =
-      new LogQueue(
-          () -> System.getLogger("io.github.election4j.core"),
-          () -> System.getLogger("io.github.election4j.core.events"));
+      new LogQueue(() -> Loggers.get(Loggers.CORE), () -> Loggers.get(Loggers.EVENTS));
 
   /** Whether the current thread's lines are discarded. See {@link #passOnSilence}. */
   private static final ThreadLocal<Boolean> SILENT = new ThreadLocal<>();
