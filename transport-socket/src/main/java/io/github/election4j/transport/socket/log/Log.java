@@ -6,12 +6,15 @@ package io.github.election4j.transport.socket.log;
 
 import static java.util.Objects.requireNonNull;
 
+import io.github.election4j.log.Loggers;
 import io.github.election4j.wire.PlainText;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -29,8 +32,8 @@ import java.util.concurrent.atomic.LongAdder;
 public final class Log {
 
   /**
-   * The log of all transports in this JVM. It gets its logger and its executor with the first line,
-   * because a native image may initialize this class when it is built.
+   * The log of all transports in this JVM. It gets its executor with the first line, because a
+   * native image may initialize this class when it is built.
    */
   public static final Log SHARED = new Log(Optional.empty(), Optional.empty());
 
@@ -52,7 +55,7 @@ public final class Log {
   private static final long DEBUG_MUTE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private volatile OptionalLong debugMutedUntilNanos = OptionalLong.empty();
-  private volatile Optional<Logger> logger;
+  private final Optional<Logger> logger;
   private final AtomicReference<Optional<Executor>> writer;
   private final AtomicInteger waiting = new AtomicInteger();
   private final LongAdder dropped = new LongAdder();
@@ -70,10 +73,7 @@ public final class Log {
   }
 
   private Logger logger() {
-    if (logger.isEmpty()) {
-      logger = Optional.of(System.getLogger("io.github.election4j.transport.socket"));
-    }
-    return logger.orElseThrow();
+    return logger.orElseGet(() -> Loggers.get(Loggers.SOCKET));
   }
 
   /** The loser of a race drops its executor, which has no thread yet. */
@@ -127,6 +127,20 @@ public final class Log {
             debugMutedUntilNanos = OptionalLong.of(System.nanoTime() + DEBUG_MUTE_NANOS);
           }
         });
+  }
+
+  /** Waits until the queued lines are written. Returns false if they are not written in time. */
+  public boolean flush(Duration timeout) throws InterruptedException {
+    if (waiting.get() == 0) {
+      return true;
+    }
+    CountDownLatch written = new CountDownLatch(1);
+    try {
+      writer().execute(written::countDown);
+    } catch (RuntimeException | Error noThread) {
+      return false;
+    }
+    return written.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private void add(Level level, Runnable line) {

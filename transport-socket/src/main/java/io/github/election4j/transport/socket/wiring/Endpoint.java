@@ -41,6 +41,8 @@ public final class Endpoint implements NonBlockingTransport {
   /** How long {@link #close} lets handlers finish before it interrupts them. */
   private static final Duration HANDLER_GRACE = Duration.ofMillis(600);
 
+  private static final Duration LOG_FLUSH_TIMEOUT = Duration.ofMillis(100);
+
   private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(900);
 
   private final SocketPlatform platform;
@@ -212,6 +214,10 @@ public final class Endpoint implements NonBlockingTransport {
     if (!workers.awaitIdle(deadline) || !released) {
       Log.SHARED.add(
           Level.WARNING, "The transport threads of member '%s' did not stop in time", self.id());
+    }
+    if (port.isEmpty()) {
+      // The process may exit next, and the JVM does not wait for the thread of the log.
+      Log.SHARED.flush(LOG_FLUSH_TIMEOUT);
     }
   }
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.testkit.Await;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.ResourceBundle;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,6 +51,20 @@ class LogTest {
     assertTrue(written.contains("line 255"));
     log.warning("afterwards", new IllegalStateException("for the test"));
     Await.until("it goes on", () -> written.contains("afterwards"));
+  }
+
+  @Test
+  @DisplayName("waits in a flush for the queued lines, but not for a logger that blocks")
+  void flushWaitsForQueuedLines() throws Exception {
+    Log log = new Log(new BlockedLogger(), Log.oneThread(platform));
+    assertTrue(log.flush(Duration.ZERO));
+    assertEquals(0, threads.get());
+    log.add(Logger.Level.WARNING, "first");
+    log.add(Logger.Level.WARNING, "last");
+    assertEquals(false, log.flush(Duration.ofMillis(1)));
+    pipe.countDown();
+    assertTrue(log.flush(Await.TIMEOUT));
+    assertEquals(List.of("first", "last"), written);
   }
 
   @Test
