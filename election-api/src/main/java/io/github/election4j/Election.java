@@ -671,6 +671,9 @@ public interface Election extends AutoCloseable {
    * still run then are interrupted, logged and abandoned. When it returns, this member is not the
    * leader, and its address and state directory are free.
    *
+   * <p>It also waits until the lines of the close are logged. A blocked logger adds at most 100 ms
+   * to the bound, or 500 ms while the JVM shuts down, and does not delay the hand-over.
+   *
    * <p>Idempotent: a second call waits for the first within the same bound. May be called at any
    * time, also while the member starts or campaigns. Called from a listener, it does not wait for
    * that listener to return. Called from a task, it does not block at all: the member ends when the

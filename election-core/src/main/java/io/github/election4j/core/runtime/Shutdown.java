@@ -10,10 +10,12 @@ import io.github.election4j.core.driver.CloseSequence;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.log.Loggers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Closes one election within its close timeout: it waits between the steps of the {@link
@@ -23,6 +25,9 @@ import java.util.concurrent.CompletableFuture;
 final class Shutdown {
 
   private static final Duration LOG_FLUSH_TIMEOUT = Duration.ofMillis(100);
+
+  /** Longer, because a line that is not written when the shutdown hooks return is lost. */
+  private static final Duration LOG_FLUSH_TIMEOUT_AT_EXIT = Duration.ofMillis(500);
 
   private final Components parts;
   private final GroupDriver driver;
@@ -34,6 +39,12 @@ final class Shutdown {
 
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private volatile Optional<Thread> hook = Optional.empty();
+
+  /** Whether the close has waited for a thread of the pool for most of its time, or still does. */
+  private volatile boolean queued = true;
+
+  private final ReentrantLock warningLock = new ReentrantLock();
+  private boolean warned;
 
   Shutdown(Components parts) {
     this.parts = parts;
@@ -80,19 +91,30 @@ final class Shutdown {
     if (driver.isCurrentThreadTask()) {
       return;
     }
-    if (!BlockingDriver.awaitUninterruptibly(finished, begun.join().plus(driver.closeExtension()))
-        && !parts.view().current().isEnded()) {
+    Deadline deadline = begun.join().plus(driver.closeExtension());
+    if (BlockingDriver.awaitUninterruptibly(finished, deadline)) {
+      return;
+    }
+    if (!parts.view().current().isEnded()) {
       // On a busy machine the pool's thread may not have run. A closed member must not lead.
       driver.abandon();
+    }
+    // The process may exit next, before the pool's thread has logged why the close is late.
+    warnOfThreadsOnce();
+    Duration timeLeft = Duration.ofNanos(deadline.plus(lastFlushTimeout()).remainingNanos());
+    if (Loggers.isJvmShuttingDown()) {
+      MemberLog.flush(timeLeft);
+    } else {
+      MemberLog.flushLines(timeLeft);
     }
   }
 
   private void run(CloseSequence sequence, Deadline deadline) {
-    boolean queued = deadline.remainingNanos() < closeTimeout.toNanos() / 2;
+    queued = deadline.remainingNanos() < closeTimeout.toNanos() / 2;
     try {
       sequence.finish(closeTimeout, Shutdown::blockThenRun, parts.transport()::close);
       parts.events().close();
-      awaitThreads(deadline.plus(sequence.extension()), queued);
+      awaitThreads(deadline.plus(sequence.extension()));
     } catch (RuntimeException | Error failure) {
       log.warning("The close failed, so the member was stopped by force", failure);
       driver.abandon();
@@ -104,13 +126,20 @@ final class Shutdown {
     }
   }
 
-  /** Only the last close writes the counts of suppressed lines, or each would write its own. */
+  /**
+   * Only the last close writes the counts of suppressed lines, or each would write its own. Earlier
+   * closes wait only briefly, because the caller may hand over another election next.
+   */
   private void flushLog() {
     if (parts.host().closePool().onClosed()) {
-      MemberLog.flush(LOG_FLUSH_TIMEOUT);
+      MemberLog.flush(lastFlushTimeout());
     } else {
       MemberLog.flushLines(LOG_FLUSH_TIMEOUT);
     }
+  }
+
+  private static Duration lastFlushTimeout() {
+    return Loggers.isJvmShuttingDown() ? LOG_FLUSH_TIMEOUT_AT_EXIT : LOG_FLUSH_TIMEOUT;
   }
 
   /** Because this blocks, {@link CloseSequence#finish} returns only after its last step. */
@@ -119,15 +148,27 @@ final class Shutdown {
     next.run();
   }
 
+  private void awaitThreads(Deadline deadline) {
+    ElectionThreads threads = parts.threads();
+    if (!BlockingDriver.awaitUninterruptibly(threads.terminated(), deadline)) {
+      warnOfThreadsOnce();
+      threads.interruptVirtualThreads();
+    }
+  }
+
   /**
    * Every thread was asked to end, so one that goes on most likely runs code of the application,
-   * unless the close was {@code queued} for most of its time.
+   * unless the close was {@link #queued}. The pool's thread and the caller may both reach the
+   * deadline; the lock ensures that the warning is in the log's queue before either one flushes.
    */
-  private void awaitThreads(Deadline deadline, boolean queued) {
-    ElectionThreads threads = parts.threads();
-    BlockingDriver.awaitUninterruptibly(threads.terminated(), deadline);
-    List<String> left = threads.running();
-    if (!left.isEmpty()) {
+  private void warnOfThreadsOnce() {
+    warningLock.lock();
+    try {
+      List<String> left = parts.threads().running();
+      if (warned || left.isEmpty()) {
+        return;
+      }
+      warned = true;
       log.warning(
           "threads left behind",
           "Closed, but these still run after the closeTimeout of %d ms: %s. %s"
@@ -138,7 +179,8 @@ final class Shutdown {
                       ? "The close waited for the closes of other elections. Raise closeTimeout."
                       : "Make tasks and listeners return sooner, check the disk if the store is"
                           + " named, or raise closeTimeout."));
-      threads.interruptVirtualThreads();
+    } finally {
+      warningLock.unlock();
     }
   }
 
