@@ -237,6 +237,7 @@ class LifecycleTest {
 
   private void assertFinishesAfterSigterm(Call run) throws Exception {
     ServiceProcess leader = services.get(run.member());
+    int loggedBefore = leader.log().length();
     leader.terminate();
     try {
       assertNoRunFor(RUN_TIME);
@@ -251,6 +252,10 @@ class LifecycleTest {
     assertTrue(following.term() > run.term());
     leader.process().waitFor();
     assertFalse(leader.log().contains("JobCutShortException"), leader.log());
+    // The JDK removes Spring's bridge from java.util.logging as soon as the signal arrives.
+    String shutdown = leader.log().substring(loggedBefore);
+    String handOver = ".* INFO .* term=%d This member no longer leads.*".formatted(run.term());
+    assertEquals(1, shutdown.lines().filter(line -> line.matches(handOver)).count(), shutdown);
   }
 
   @Test
