@@ -108,6 +108,13 @@ def start(member):
     return lambda cluster: cluster.restart(member)
 
 
+def replace_leader(cluster):
+    """As a rolling update does: the leader closes, and its next process starts at once."""
+    old = cluster.calm(0)
+    end(old, 'close')(cluster)
+    cluster.restart(old)
+
+
 def rollout(second):
     return [step for number in range(3) for step in (
         (second + 10 * number, end(f'm{number}', 'close')), (second + 10 * number + 1, start(f'm{number}')))]
@@ -144,6 +151,8 @@ TRACES = {
     'quorum-pauses': Trace('Both followers are stopped for 0.2 to 0.4 s every 10 s.', 120, pausing(10, 0.2, 0.4, lambda chance: [1, 2])),
     'frozen-leader': Trace('The leader freezes, and returns a second after it was replaced.', 60, scripted((5, freeze_leader))),
     'rollout': Trace('The leader is stopped for 0.2 to 0.3 s every 3 s, and each member is closed and restarted.', 90, rollout_with_pauses),
+    'rolling-update': Trace('Every 10 s the leader is closed, and replaced by a JVM that is busy for 3 s before it joins.', 62,
+                            Condition('', scripted(*((2 + 10 * number, replace_leader) for number in range(6))), args=['--load', 'startup'])),
     'many-elections': Trace('100 elections start. One process is killed and returns, and another closes and returns.', 90,
                             scripted((35, end('m0', 'kill')), (55, start('m0')), (70, end('m1', 'close')), (75, start('m1'))),
                             elections=100, calm=None),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 
 /** The work of a service that has a member in its process. */
 final class Load {
@@ -21,6 +22,12 @@ final class Load {
   private static final long BURST_NANOS = 600_000_000;
   private static final long BURST_PERIOD_NANOS = 3_000_000_000L;
 
+  private static final int STARTUP_THREADS = 3;
+  private static final long STARTUP_NANOS = 3_000_000_000L;
+
+  /** Keeps the compiler from removing the work of the startup. */
+  private static volatile Row latest;
+
   private record Row(long id, String name, byte[] content) {}
 
   private Load() {}
@@ -31,9 +38,27 @@ final class Load {
       case "none" -> () -> {};
       case "cache" -> filledCache();
       case "bursts" -> Load::startBursts;
+      case "startup" -> {
+        startLikeFramework();
+        yield () -> {};
+      }
       default ->
-          throw new IllegalArgumentException("--load " + name + "; expected none, cache or bursts");
+          throw new IllegalArgumentException(
+              "--load " + name + "; expected none, cache, bursts or startup");
     };
+  }
+
+  /** Keeps the processors busy, as class loading and the compilers do while a service starts. */
+  private static void startLikeFramework() {
+    long began = System.nanoTime();
+    IntStream.range(0, STARTUP_THREADS)
+        .parallel()
+        .forEach(
+            thread -> {
+              while (System.nanoTime() - began < STARTUP_NANOS) {
+                latest = row(thread);
+              }
+            });
   }
 
   private static Runnable filledCache() {
