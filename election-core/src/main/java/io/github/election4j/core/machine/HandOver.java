@@ -6,6 +6,7 @@ package io.github.election4j.core.machine;
 
 import io.github.election4j.core.machine.Effect.HandOverOutcome;
 import io.github.election4j.core.machine.ProgressTracker.Ack;
+import io.github.election4j.core.machine.ProgressTracker.Arrival;
 import io.github.election4j.core.machine.RoleState.Leader;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.PeerReply.TimeoutNowReply;
@@ -297,8 +298,8 @@ final class HandOver {
   }
 
   /**
-   * Picks by priority, then a near member, then the newest granted round, then the shortest round
-   * trip (design, section 6 rule 6, Orderly end).
+   * Picks by priority, then a near member, then the latest to join, then the newest granted round,
+   * then the shortest round trip (design, section 6 rule 6, Orderly end).
    */
   private Optional<String> bestSuccessor(Leader leading, HandOverProgress handOver, long nowNanos) {
     // With stretched times, a member that has replied recently may have hung for seconds.
@@ -320,9 +321,34 @@ final class HandOver {
                         !state.settings.isDistant(
                             lastAck(leading, member.id()).distanceNanos(),
                             state.settings.promiseNanos()))
+                .thenComparingLong(member -> joinOrder(leading, member.id(), nowNanos))
                 .thenComparingLong(member -> lastAck(leading, member.id()).round().number())
                 .thenComparingLong(member -> -lastAck(leading, member.id()).roundTripNanos()))
         .map(ConfigurationMember::id);
+  }
+
+  /**
+   * Higher for a member that has joined later. A rolling update has already replaced that member,
+   * so the leadership need not move again. It is 0 for a member that might not take over at once.
+   *
+   * <p>A replica's incarnation is its wall clock at its start, so it also orders the replicas that
+   * joined before this leader's election. Other members count their own starts, so only an arrival
+   * under this leader tells anything.
+   */
+  private long joinOrder(Leader leading, String peer, long nowNanos) {
+    // One reply may be under way, but a member that has missed two heartbeats may have hung.
+    if (!leading.progress().hasAckedWithin(2 * state.timing().heartbeatNanos(), peer, nowNanos)) {
+      return 0;
+    }
+    Arrival arrival = lastAck(leading, peer).arrival();
+    if (state.replica) {
+      return arrival.incarnation();
+    }
+    long afterElectionNanos = arrival.firstReplyNanos() - leading.tenure().start().electedAtNanos();
+    boolean wasPresent = afterElectionNanos < state.settings.timing().minElectionNanos();
+    // A restarted member waits for the promise that it assumes, which no release voids.
+    boolean mayOwePromise = nowNanos - arrival.firstReplyNanos() < state.settings.maxPromiseNanos();
+    return wasPresent || mayOwePromise ? 0 : afterElectionNanos;
   }
 
   /**

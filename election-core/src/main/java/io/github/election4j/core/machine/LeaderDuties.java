@@ -99,7 +99,16 @@ final class LeaderDuties {
     List<Ack> acks =
         votes.granted().stream()
             .sorted()
-            .map(voter -> new Ack(voter, round, nowNanos, ConfigurationId.NONE, nowNanos, grant))
+            .map(
+                voter ->
+                    new Ack(
+                        voter,
+                        state.incarnations().incarnationOf(voter),
+                        round,
+                        nowNanos,
+                        ConfigurationId.NONE,
+                        nowNanos,
+                        grant))
             .toList();
     return new ProgressTracker(List.of(round), round.number(), acks, nowNanos, Set.of());
   }
@@ -222,6 +231,7 @@ final class LeaderDuties {
     Ack ack =
         new Ack(
             peer,
+            reply.header().sender().incarnation(),
             round.get(),
             nowNanos,
             reply.configurationId(),

@@ -34,6 +34,15 @@ record ProgressTracker(
    */
   record SentRound(long number, long sentAtNanos) {}
 
+  /** A peer's process, and when it first replied to this leader. */
+  record Arrival(long incarnation, long firstReplyNanos) {
+
+    /** A late reply of an earlier process never gets here, because the machine refuses it. */
+    private Arrival orEarlier(Arrival before) {
+      return incarnation == before.incarnation ? before : this;
+    }
+  }
+
   /**
    * The newest round that a peer has granted, the configuration that it confirmed in that reply,
    * since when its replies have come without a gap, what it has promised, and the round trip of the
@@ -41,6 +50,7 @@ record ProgressTracker(
    */
   record Ack(
       String peer,
+      Arrival arrival,
       SentRound round,
       long receivedAtNanos,
       ConfigurationId held,
@@ -51,12 +61,21 @@ record ProgressTracker(
     /** The first reply of a peer. */
     Ack(
         String peer,
+        long incarnation,
         SentRound round,
         long receivedAtNanos,
         ConfigurationId held,
         long steadySinceNanos,
         Grant grant) {
-      this(peer, round, receivedAtNanos, held, steadySinceNanos, grant, 0);
+      this(
+          peer,
+          new Arrival(incarnation, receivedAtNanos),
+          round,
+          receivedAtNanos,
+          held,
+          steadySinceNanos,
+          grant,
+          0);
     }
 
     /** The shorter of the last two round trips, since a single reply may have waited for a disk. */
@@ -71,6 +90,7 @@ record ProgressTracker(
     private Ack withoutConfiguration() {
       return new Ack(
           peer,
+          arrival,
           round,
           receivedAtNanos,
           ConfigurationId.NONE,
@@ -170,6 +190,7 @@ record ProgressTracker(
     all[index] =
         new Ack(
             ack.peer,
+            ack.arrival.orEarlier(before.arrival),
             newest.round,
             ack.receivedAtNanos,
             newest.held,
@@ -198,6 +219,7 @@ record ProgressTracker(
         all[i] =
             new Ack(
                 before.peer,
+                before.arrival,
                 new SentRound(before.round.number, sent),
                 received,
                 before.held,

@@ -69,8 +69,11 @@ final class Moments {
           "lengthNanos",
           "timeoutNanos");
 
-  /** Read only by leaders that yield, which the exploration does not have. */
-  private static final String UNREAD = "steadySinceNanos";
+  /**
+   * These stay at {@link #NOW}, because they only choose among successors that are all safe: when a
+   * leader yields, which it never does here, and which member has joined last.
+   */
+  private static final Set<String> FROZEN = Set.of("steadySinceNanos", "firstReplyNanos");
 
   /** It would last millions of ticks. No disk is lost here, so any time that passes may end it. */
   private static final String BOOTSTRAP_WAIT = "waitEndNanos";
@@ -129,7 +132,7 @@ final class Moments {
     if (MOMENTS.contains(name)) {
       return true;
     }
-    if (name.endsWith("Nanos") && !DURATIONS.contains(name) && !name.equals(UNREAD)) {
+    if (name.endsWith("Nanos") && !DURATIONS.contains(name) && !FROZEN.contains(name)) {
       throw new IllegalStateException(
           "'%s' is new to the exploration: say in Moments whether it is a moment or a duration"
               .formatted(name));

@@ -112,6 +112,53 @@ class HandOverTest {
     assertEquals(List.of(fast), a.asked(TimeoutNow.class));
   }
 
+  @ParameterizedTest
+  @CsvSource({"b, c", "c, b", "c, d"})
+  @DisplayName("Design 6: among those of one priority the successor is who has restarted last")
+  void latestRestartChoosesTheSuccessor(String earlier, String latest) {
+    MachineDriver a = MachineDriver.confirmed("a", "b", "c", "d");
+    beat(a, 4, "b", "c", "d");
+    for (String restarted : List.of(earlier, earlier, latest)) {
+      a.restartPeer(restarted);
+      beat(a, 4, "b", "c", "d");
+    }
+    // The reply of the latest to this heartbeat is still under way.
+    beat(a, 1, earlier);
+
+    assertEquals(List.of(latest), successorsOf(a));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "b,   4, 1, c",
+    "b:2, 4, 1, b", // priority decides
+    "b,   2, 1, b", // c may owe a promise from before its restart
+    "b,   4, 2, b" // c has missed two heartbeats
+  })
+  @DisplayName("Design 6: a restarted member is preferred only if it can take over at once")
+  void restartedMemberMustBeReady(String b, int answered, int missed, String successor) {
+    MachineDriver a = MachineDriver.confirmed("a", b, "c");
+    beat(a, 4, "b", "c");
+    a.restartPeer("c");
+    beat(a, answered, "c", "b");
+    beat(a, missed, "b");
+
+    assertEquals(List.of(successor), successorsOf(a));
+  }
+
+  private static void beat(MachineDriver leader, int count, String... answering) {
+    for (int i = 0; i < count; i++) {
+      leader.pass(MachineDriver.HEARTBEAT);
+      List.of(answering).forEach(leader::acknowledge);
+    }
+  }
+
+  private static List<String> successorsOf(MachineDriver leader) {
+    leader.step(new Input.ResignRequested(Optional.empty()));
+    leader.step(new Input.TasksEnded(1));
+    return leader.asked(TimeoutNow.class);
+  }
+
   @Test
   @DisplayName("Design 6: a successor has answered lately: within the shortest election timeout")
   void answeredLately() {

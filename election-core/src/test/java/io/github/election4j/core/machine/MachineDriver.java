@@ -24,7 +24,9 @@ import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.VoteRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -53,6 +55,7 @@ final class MachineDriver {
   private long requests;
   private long rounds;
   private final List<Effect> all = new ArrayList<>();
+  private final Map<String, Long> incarnations = new HashMap<>();
   private Optional<Long> timerNanos = Optional.empty();
 
   MachineDriver(
@@ -284,7 +287,12 @@ final class MachineDriver {
             .mapToInt(Member::priority)
             .findFirst()
             .orElse(Member.DEFAULT_PRIORITY);
-    return new Sender(id, 1, id.hashCode(), priority);
+    return new Sender(id, incarnations.getOrDefault(id, 1L), id.hashCode(), priority);
+  }
+
+  /** From now on, the messages of a peer come from its next process. */
+  void restartPeer(String id) {
+    incarnations.put(id, peer(id).incarnation() + 1);
   }
 
   RequestHeader header(String from, long term) {

@@ -258,6 +258,19 @@ public record ReplicaPlan(
         Duration.ofMillis(150));
   }
 
+  ReplicaPlan withHosts(int count) {
+    return new ReplicaPlan(
+        count,
+        applications,
+        source,
+        stalenessNanos,
+        quirks,
+        faults,
+        maxFaultGapNanos,
+        settings,
+        stretchUpTo);
+  }
+
   private static ElectionSettings settings(boolean refusedMeansDead) {
     return settings(refusedMeansDead, Duration.ofMillis(400), Duration.ofSeconds(5));
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -80,6 +81,40 @@ class ReplicaSimulationTest {
             // Each pod takes up to half a second to start, and as long to close.
             run.timeline().runUntil(run.timeline().now() + 4 * Nanos.SECOND);
             assertTrue(application.areMembersRight(), run::report);
+          });
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PODS", "NAME", "FIXED"})
+  @DisplayName("move the leadership at most twice in a rolling update of five")
+  void rollWithFewMoves(ReplicaPlan.Source source) {
+    boolean fixed = source == ReplicaPlan.Source.FIXED;
+    long stalenessNanos = source == ReplicaPlan.Source.NAME ? Nanos.SECOND : 0;
+    ReplicaPlan plan =
+        ReplicaPlan.of(source, stalenessNanos, Set.of(), ReplicaPlan.Fault.ROLL)
+            .withHosts(fixed ? 5 : 7);
+    for (long seed = 1; seed <= 12; seed++) {
+      ReplicaRun run = new ReplicaRun(plan, seed);
+      run.play(
+          application -> {
+            application.pods.scale(5);
+            run.timeline().runUntil(10 * Nanos.SECOND);
+            int before = application.leaderships();
+            if (fixed) {
+              // Each pod returns at its address, which is the only free one.
+              for (Pods.Pod pod : application.pods.all()) {
+                pod.terminate(plan.closeNanos(), 0);
+                run.timeline().runUntil(run.timeline().now() + 3 * Nanos.SECOND);
+              }
+            } else {
+              application.pods.roll(1);
+              run.timeline().runUntil(40 * Nanos.SECOND);
+            }
+            assertTrue(application.areMembersRight(), run::report);
+            // The second move is needed if the leader closes before any new pod votes.
+            int moves = application.leaderships() - before;
+            assertTrue(moves == 1 || moves == 2, () -> moves + " moves: " + run.report());
           });
     }
   }
