@@ -49,21 +49,29 @@ def build_quickly(java_home, class_path, modules):
     missing = [module for module in modules if module not in ('election4j', 'floor') and not glob.glob(f'{MADE}/members/{module}/closure/*')]
     if missing:
         maven(BENCHMARKS, java_home, f'-Dmade={MADE}', '-pl', ','.join(f'members/{module}' for module in missing), '-am', 'package')
-    shutil.rmtree(f'{MADE}/members/election4j/closure', ignore_errors=True)
+    pack_library(class_path, 'election4j')
+    for module in modules:
+        compile_program(java_home, module, module)
+
+
+def pack_library(class_path, built):
+    shutil.rmtree(f'{MADE}/members/{built}/closure', ignore_errors=True)
     for number, folder in enumerate(class_path.split(':')):
         if not os.path.isdir(folder):
-            sys.exit(f'--classes: {folder} is not a folder; expected the class folders of the api, the core and the socket transport')
-        pack(folder, f'{MADE}/members/election4j/closure/library{number}')
-    for module in modules:
-        source, made = f'{BENCHMARKS}/members/{module}', f'{MADE}/members/{module}'
-        classes = f'{made}/build/classes'
-        shutil.rmtree(classes, ignore_errors=True)
-        if os.path.isdir(f'{source}/resources'):
-            shutil.copytree(f'{source}/resources', classes)
-        files = [*glob.glob(f'{source}/src/benchmarks/*.java'), *glob.glob(f'{BENCHMARKS}/members/common/src/benchmarks/*.java')]
-        subprocess.run([f'{java_home}/bin/javac', '-J-XX:TieredStopAtLevel=1', '--release', str(OLDEST_JDK), '-proc:none', '-nowarn',
-                        '-cp', f'{made}/closure/*:{made}/beside/*', '-d', classes, *files], check=True)
-        pack(classes, f'{made}/build/program')
+            sys.exit(f'{folder} is not a folder; expected the class folders of the api, the core and the socket transport')
+        pack(folder, f'{MADE}/members/{built}/closure/library{number}')
+
+
+def compile_program(java_home, module, built):
+    source, made = f'{BENCHMARKS}/members/{module}', f'{MADE}/members/{built}'
+    classes = f'{made}/build/classes'
+    shutil.rmtree(classes, ignore_errors=True)
+    if os.path.isdir(f'{source}/resources'):
+        shutil.copytree(f'{source}/resources', classes)
+    files = [*glob.glob(f'{source}/src/benchmarks/*.java'), *glob.glob(f'{BENCHMARKS}/members/common/src/benchmarks/*.java')]
+    subprocess.run([f'{java_home}/bin/javac', '-J-XX:TieredStopAtLevel=1', '--release', str(OLDEST_JDK), '-proc:none', '-nowarn',
+                    '-cp', f'{made}/closure/*:{made}/beside/*', '-d', classes, *files], check=True)
+    pack(classes, f'{made}/build/program')
 
 
 def pack(classes, name):

@@ -1,4 +1,4 @@
-"""A picture of a run: every loss a point, medians as lines, on a logarithmic scale of milliseconds."""
+"""A picture of a comparison: every loss a point, medians as lines, on a logarithmic scale of milliseconds."""
 
 import math
 from html import escape
@@ -6,7 +6,7 @@ from html import escape
 import report
 from contestants import CONTESTANTS, FLOOR, OURS
 
-WIDTH, LEFT, RIGHT, ROW, HEAD = 900, 200, 70, 20, 30
+WIDTH, LEFT, RIGHT, ROW, HEAD = 1000, 300, 80, 20, 30
 COLOURS = {**dict.fromkeys(OURS, '#0b6e4f'), FLOOR: '#888888'}
 OTHERS = '#b3541e'
 

@@ -36,7 +36,6 @@ class Process:
         self.log = open(log, 'a')
         self.child = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self.log, bufsize=0)
         self.began = micros()
-        self.was_paused = False
         self.reader = threading.Thread(target=self.read, daemon=True)
         self.reader.start()
 
@@ -75,7 +74,7 @@ class Cluster:
     def __init__(self, contestant, java, made, resident, condition=None):
         self.jvm, self.args = ([*condition.jvm, WARNINGS_ONLY], condition.args) if condition else (JVM, [])
         self.contestant, self.java, self.resident = contestant, java, resident
-        self.module = f'{made}/members/{contestant.module}'
+        self.module = f'{made}/members/{contestant.built}'
         self.cache = f'{self.module}/build/program.aot'
         self.changed = threading.Condition()
         self.events, self.marks, self.pauses = [], [], []
@@ -104,6 +103,11 @@ class Cluster:
     def timeouts(self):
         """The shortest election timeout in force at each member, if the library tells it."""
         return {who: int(text.split()[1]) for _, who, text in self.marks if text.startswith('timeout ')}
+
+    def is_stretched(self, member):
+        """Whether the member's times are longer than the configured ones; None if the library does not tell."""
+        words = [text.split() for _, who, text in self.marks if who == member and text.startswith('timeout ')]
+        return int(words[-1][1]) > int(words[-1][2]) if words else None
 
     def wait(self, answer, seconds, what):
         """What the question answers as soon as it answers anything."""
@@ -256,7 +260,6 @@ class Cluster:
             yield since
         finally:
             process.child.send_signal(signal.SIGCONT)
-        process.was_paused = True
         self.pauses.append(Pause(member, after_leader, since, micros()))
 
     def order(self, member, verb):

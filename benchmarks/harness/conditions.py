@@ -10,7 +10,7 @@ import quota
 from cluster import SOURCES, micros
 from contestants import MEMBERS
 
-# Longer than the time after a start in which Election4j ignores delays.
+# The delays of starting JVMs are no part of a condition.
 CALM_SECONDS = 4
 CPU_LIMIT = 0.25
 

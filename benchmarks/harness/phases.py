@@ -6,10 +6,8 @@ import time
 import machine
 from cluster import Event, micros, millis
 
-LOSS_SECONDS = 60
-
-# Election4j ignores delays in the first three seconds of its elections; after that, this pause stretches its times to the ceiling.
-STARTING_SECONDS, PAUSE_SECONDS = 3.5, 1.25
+# With their default times, JGroups and ZooKeeper need most of a minute to give up on a member.
+LOSS_SECONDS = 90
 
 
 def repeated(once):
@@ -21,26 +19,14 @@ def repeated(once):
             row = {}
             rows.append(row)
             try:
-                if cluster.contestant.at_ceiling:
-                    stretch(cluster)
                 old = cluster.calm(plan.calm)
-                if old in cluster.timeouts():
-                    row['timeout_ms'] = cluster.timeouts()[old]
+                row['stretched'] = cluster.is_stretched(old)
                 once(cluster, old, row)
             except TimeoutError as failed:
                 row['failed'] = str(failed)
         return rows
 
     return phase
-
-
-def stretch(cluster):
-    """Pauses the processes that have not been paused yet."""
-    cluster.calm(STARTING_SECONDS)
-    for member, process in cluster.processes.items():
-        if not process.was_paused:
-            cluster.pause(member, PAUSE_SECONDS)
-            cluster.calm(0.5)
 
 
 def kill(cluster, old, row):

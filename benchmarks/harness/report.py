@@ -7,17 +7,15 @@ import textwrap
 import chart
 from building import BENCHMARKS, CHECKOUT
 from conditions import CONDITIONS
-from contestants import CONTESTANTS, OURS, variants
+from contestants import COMPARISONS, CONTESTANTS, OURS
 
 RESULTS = os.path.join(BENCHMARKS, 'results')
 PAGE = os.path.join(CHECKOUT, 'module-info-docs', 'performance.md')
-BEGIN, END = '<!-- written by benchmarks/run -->\n', '<!-- end of what benchmarks/run wrote -->\n'
-STEADINESS_BEGIN = '<!-- written by benchmarks/run, steadiness -->\n'
+BEGIN, END = '<!-- written by benchmarks/run, {} -->\n', '<!-- end of what benchmarks/run wrote -->\n'
 PAGE_WIDTH = 140
 PHASES = {'start': 'Cold start', 'kill': '`kill -9`', 'tenth': '`kill -9` of practised processes', 'hang': 'SIGSTOP', 'stop': 'Orderly stop', 'transfer': 'Transfer'}
 BUSY = 0.1
-CONFIGURED_TIMEOUT_MS = 150
-LOSSES, PARTS, STEADINESS = 'results.json', 'parts.json', 'steadiness.json'
+PARTS, STEADINESS = 'parts.json', 'steadiness.json'
 
 
 def values(results, phase, name, key):
@@ -55,6 +53,14 @@ def contestants(results):
     return list(results['footprint'])
 
 
+def libraries(results):
+    """The first contestant of each library."""
+    first = {}
+    for name in contestants(results):
+        first.setdefault(CONTESTANTS[name].built, name)
+    return list(first.values())
+
+
 def losses(results, phase):
     """A table of one kind of loss, ours first; the last columns say how many times as long as ours."""
     own = next(filter(None, (values(results, phase, name, key_of(phase)) for name in OURS)), [])
@@ -76,8 +82,8 @@ def losses(results, phase):
 
 def stretched(results, phase, name):
     """At how many losses the leader's times were longer than the configured ones."""
-    timeouts = values(results, phase, name, 'timeout_ms')
-    return str(sum(timeout > CONFIGURED_TIMEOUT_MS for timeout in timeouts)) if timeouts else ''
+    known = values(results, phase, name, 'stretched')
+    return str(sum(known)) if known else ''
 
 
 def remarks(results, phase, name):
@@ -123,24 +129,26 @@ def summary(results):
         rows.append([CONTESTANTS[name].title, *(f'{number(median(ms))} / {number(ms[-1])}' if ms else '' for ms in took),
                      number(sum(process['cpu_seconds'] for process in rest)) if rest else '',
                      number(sum(process['resident_mib'] for process in rest)) if rest else '',
-                     f'{parts["bytes"] / 1e6:.1f}' if parts['jars'] and name == variants(name)[0] else ''])
+                     f'{parts["bytes"] / 1e6:.1f}' if parts['jars'] and name in libraries(results) else ''])
     return table(['', *phases.values(), 'CPU', 'memory', 'jars'], rows) + '\n'
 
 
 def footprint(results):
     rows = [[CONTESTANTS[name].title, str(parts['jars']), f'{parts["bytes"] / 1e6:.2f}']
-            for name, parts in results['footprint'].items() if name == variants(name)[0] and parts['jars']]
+            for name, parts in results['footprint'].items() if name in libraries(results) and parts['jars']]
     return '### What a program ships\n\n' + table(['', 'jars', 'MB'], rows) + '\n'
 
 
 def method(results):
     """What a reader of the page needs to know of a run."""
     at, settings, versions = results['machine'], results['settings'], results['versions']
-    libraries = ', '.join(f'{CONTESTANTS[name].title.split(" with ")[0]} {versions[CONTESTANTS[name].version]}'
-                          for name in contestants(results) if CONTESTANTS[name].version)
-    return (f'Each cell has {settings["repetitions"]} losses, with {settings["calm_seconds"]:g} s of calm before each; a cold start has one '
-            f'for each kind of loss. {at["processor"]}, {at["cores"]} processors, Linux, JDK {at["java"]}, `{settings["jvm"][0]}`. '
-            + f'The other libraries: {libraries}. ' * bool(libraries))
+    others = ', '.join(f'{CONTESTANTS[CONTESTANTS[name].module].title.split(" with ")[0]} {versions[CONTESTANTS[name].version]}'
+                       for name in libraries(results) if CONTESTANTS[name].version)
+    is_slow = any(run['phase'] in CONTESTANTS[run['contestant']].slow for run in results['runs'])
+    slow = f' ({settings["slow_repetitions"]} where a loss takes tens of seconds)' if is_slow else ''
+    return (f'Each cell has {settings["repetitions"]} losses{slow}, with {settings["calm_seconds"]:g} s of calm before each; a cold start has '
+            f'one for each kind of loss. {at["processor"]}, {at["cores"]} processors, Linux, JDK {at["java"]}, `{settings["jvm"][0]}`. '
+            + f'The other libraries: {others}. ' * bool(others))
 
 
 def circumstances(results):
@@ -157,7 +165,7 @@ def line(run):
     took = sorted(row['leader_ms'] for row in run['rows'] if row.get('leader_ms') is not None)
     said = f'median {number(median(took))} ms of {len(took)}' if took else ''
     failed = [row['failed'] for row in [run, *run['rows']] if 'failed' in row]
-    return f'{run["phase"]:8} {run["contestant"]:13} {said} {"; ".join(failed)} (neighbours {run["neighbours"]})'
+    return f'{run["phase"]:8} {run["contestant"]:20} {said} {"; ".join(failed)} (neighbours {run["neighbours"]})'
 
 
 def in_order(runs):
@@ -222,7 +230,7 @@ def parts(measured):
         metric, garbage = one['primaryMetric'], one['secondaryMetrics'].get('gc.alloc.rate.norm', {})
         rows.append([f'{name[1].removesuffix("Benchmark")}, `{name[2]}`', f'{metric["score"]:,.2f} {metric["scoreUnit"].split("/")[0]}',
                      f'{metric["scoreError"]:.2f}' if isinstance(metric['scoreError'], float) else '', f'{garbage.get("score", 0):,.0f}'])
-    return '### Parts\n\n' + table(['', 'each', '±', 'bytes'], rows) + '\n'
+    return '## Parts\n\n' + table(['', 'each', '±', 'bytes'], rows) + '\n'
 
 
 def read(folder, name):
@@ -233,26 +241,42 @@ def read(folder, name):
         return json.load(file)
 
 
+def write_results(folder, comparison, results):
+    """Keeps the part of a run that belongs to a comparison. Without such a part, the earlier results stay."""
+    names = [name for name in contestants(results) if comparison in CONTESTANTS[name].comparisons]
+    runs = [run for run in results['runs'] if run['contestant'] in names]
+    if runs:
+        with open(os.path.join(folder, f'{comparison}.json'), 'w') as file:
+            json.dump(dict(results, footprint={name: results['footprint'][name] for name in names}, runs=runs), file, indent=1)
+
+
 def write(folder):
-    """Prints all tables, and writes them beside the results; where these are the project's, its page gets the summary."""
-    results, measured, endured = read(folder, LOSSES), read(folder, PARTS), read(folder, STEADINESS)
-    text = ''
-    if results:
-        with open(os.path.join(folder, 'losses.svg'), 'w') as file:
-            file.write(chart.svg(results))
-        text += circumstances(results) + 'Every single figure is in [results.json](results.json).\n\n![Every loss as a point](losses.svg)\n\n'
-        text += ''.join(losses(results, phase) for phase in PHASES) + idle(results) + footprint(results)
+    """Prints all tables, and writes them beside the results; where these are the project's, its page gets the summaries."""
+    measured, endured = read(folder, PARTS), read(folder, STEADINESS)
+    text = ''.join(write_comparison(folder, comparison) for comparison in COMPARISONS)
     if endured:
-        text += steadiness(endured)
+        text += '## Steadiness\n\n' + steadiness(endured)
     if measured:
         text += parts(measured)
     print(text)
     with open(os.path.join(folder, 'tables.md'), 'w') as file:
         file.write('# Results\n\n' + text)
-    if folder == RESULTS and results:
-        write_into_page(BEGIN, summary(results), method(results))
     if folder == RESULTS and endured:
-        write_into_page(STEADINESS_BEGIN, steadiness_summary(endured), steadiness_method(endured))
+        write_into_page(BEGIN.format('steadiness'), steadiness_summary(endured), steadiness_method(endured))
+
+
+def write_comparison(folder, comparison):
+    """Writes its picture and its summary, and returns its tables."""
+    results = read(folder, f'{comparison}.json')
+    if not results:
+        return ''
+    with open(os.path.join(folder, f'{comparison}.svg'), 'w') as file:
+        file.write(chart.svg(results))
+    if folder == RESULTS:
+        write_into_page(BEGIN.format(comparison), summary(results), method(results))
+    return (f'## {COMPARISONS[comparison]}\n\n{circumstances(results)}Every single figure is in [{comparison}.json]({comparison}.json).\n\n'
+            f'![Every loss as a point]({comparison}.svg)\n\n'
+            + ''.join(losses(results, phase) for phase in PHASES) + idle(results) + footprint(results))
 
 
 def write_into_page(begin, table_text, paragraph):

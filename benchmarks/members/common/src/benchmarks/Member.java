@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * <pre>
  * EVENT MICROS MEMBER SOURCE ROLE LEADER    SOURCE is callback or getter
  * MARK  MICROS MEMBER TEXT                  start, started, begin/end/failed of an order,
- *                                           stalled MICROS, timeout MILLIS
+ *                                           stalled MICROS, timeout MILLIS CONFIGURED
  * </pre>
  *
  * What is not known is "-". Of each source only changes are printed.

@@ -30,11 +30,13 @@ final class Election4jMember {
 
   public static void main(String[] args) throws Exception {
     Member member = new Member(args);
-    Election election = builder(member).start();
+    ElectionBuilder builder = builder(member);
+    Election election = builder.start();
+    long configuredMillis = builder.settings().timing().minElectionTimeout().toMillis();
     AtomicLong timeout = new AtomicLong();
     member.ask(
         () -> {
-          markTimeout(member, election, timeout);
+          markTimeout(member, election, timeout, configuredMillis);
           return state(member, election);
         });
     member.serve(
@@ -52,7 +54,7 @@ final class Election4jMember {
             .refusedMeansDead(Boolean.parseBoolean(member.option("refused-means-dead", "false")))
             .listener((at, event) -> listen(member, event));
     if (!member.hasDefaultTimes()) {
-      builder.timing(ElectionSettings.Timing.LOCAL);
+      builder.timing(ElectionSettings.Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2));
     }
     return builder;
   }
@@ -102,10 +104,11 @@ final class Election4jMember {
     }
   }
 
-  private static void markTimeout(Member member, Election election, AtomicLong marked) {
+  private static void markTimeout(
+      Member member, Election election, AtomicLong marked, long configuredMillis) {
     long millis = election.timing().minElectionTimeout().toMillis();
     if (marked.getAndSet(millis) != millis) {
-      member.mark("timeout " + millis);
+      member.mark("timeout " + millis + " " + configuredMillis);
     }
   }
 
