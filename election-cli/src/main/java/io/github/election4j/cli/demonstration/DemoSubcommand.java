@@ -45,8 +45,11 @@ public final class DemoSubcommand extends Subcommand {
   /** A slow machine needs as much longer for each group. */
   private static final Duration WAIT_PER_GROUP = Duration.ofMillis(100);
 
-  /** The pause before a kill, in which members that have just started become ready to vote. */
-  private static final Duration PAUSE_BEFORE_KILL = Duration.ofMillis(600);
+  /**
+   * A member that has just restarted delays a failover by up to the longest lease, because it may
+   * have promised one before. This is that lease with the default times.
+   */
+  private static final Duration PAUSE_BEFORE_KILL = Duration.ofSeconds(2);
 
   /** The leader of replicas keeps an odd number of voters, up to this one. */
   private static final int MAX_REPLICA_VOTERS = 5;
@@ -97,7 +100,8 @@ public final class DemoSubcommand extends Subcommand {
       try {
         List<Kill> done = new ArrayList<>();
         int lost = 0;
-        for (Mode mode : kills < 2 ? List.of(Mode.FAST) : List.of(Mode.values())) {
+        int defaultKills = kills - kills / 2;
+        for (Mode mode : kills < 2 ? List.of(Mode.DEFAULT) : List.of(Mode.values())) {
           try (LocalCluster cluster =
               new LocalCluster(
                   mode.group,
@@ -109,7 +113,9 @@ public final class DemoSubcommand extends Subcommand {
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "end-demo"));
             ClusterRun part = new ClusterRun(mode, cluster, report, kills);
             done.addAll(
-                mode == Mode.DEFAULT ? part.run(1, kills / 2) : part.run(kills / 2 + 1, kills));
+                mode == Mode.DEFAULT
+                    ? part.run(1, defaultKills)
+                    : part.run(defaultKills + 1, kills));
             lost += cluster.histories().stream().mapToInt(LeaderHistory::ended).sum();
           }
         }

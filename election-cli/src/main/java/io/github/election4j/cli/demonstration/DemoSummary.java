@@ -21,6 +21,13 @@ import java.util.List;
  */
 record DemoSummary(List<Kill> kills, int lost) {
 
+  private static final String FASTER_FAILOVERS =
+      """
+      With election run, there are two ways to a faster failover:
+        --refused-means-dead               do not wait for the lease of a dead process
+        --timing local --stretch-up-to 2s  use a shorter lease, which a pause can end\
+      """;
+
   record Kill(Mode mode, Failover failover) {}
 
   boolean isGood() {
@@ -56,7 +63,7 @@ record DemoSummary(List<Kill> kills, int lost) {
     List<String> lines = new ArrayList<>();
     if (!kills.isEmpty()) {
       lines.add(several ? tableOfModes() : tableOfKills() + "\n\n" + tableOfModes());
-      lines.add("");
+      lines.addAll(List.of("", FASTER_FAILOVERS, ""));
     }
     lines.add(Table.fit(verdict(several)));
     lines.add(Table.fit(losses()));
@@ -132,6 +139,6 @@ record DemoSummary(List<Kill> kills, int lost) {
         : count
             + " A live leader steps down when it cannot renew its lease in time, usually because"
             + " the machine is busy. That costs a failover, but two members never lead at once. For"
-            + " longer timeouts, use --timing shared or --timing wide.";
+            + " longer timeouts, use --timing wide.";
   }
 }

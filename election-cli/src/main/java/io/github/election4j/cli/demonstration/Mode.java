@@ -8,11 +8,15 @@ import io.github.election4j.cli.cluster.LocalCluster;
 
 /** How the members of one cluster of the demo learn that their leader is dead. */
 enum Mode {
-  DEFAULT("default", "Default failover", "The new leader waits until the old lease has expired."),
+  DEFAULT(
+      LocalCluster.GROUP,
+      "Default failover",
+      "The new leader waits until the old lease has expired. The default lease is one second,"
+          + " so that a short pause of the leader does not interrupt its work."),
 
   /** Safe here: on loopback only the kernel refuses connections, and members run no programs. */
   FAST(
-      LocalCluster.GROUP,
+      "fast",
       "Fast failover (--refused-means-dead)",
       "A refused connection counts as proof that the leader is dead. That is true on loopback, but"
           + " not behind a proxy, NAT or a firewall that rejects.");

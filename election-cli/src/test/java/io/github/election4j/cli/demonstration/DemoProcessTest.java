@@ -69,6 +69,7 @@ class DemoProcessTest {
       String all = String.join("\n", result.output());
       assertFinds("1 of 1: .,\\D* [2-5] groups", all);
       assertFinds("(?m)^([2-5]) of \\1 ", all);
+      assertFinds("(?m)^  " + Mode.DEFAULT.title, all);
     }
   }
 
@@ -82,6 +83,7 @@ class DemoProcessTest {
       Pattern allVote = Pattern.compile("=>[^=]*?;\\s+3\\s+of\\s+3\\s");
       assertEquals(3, allVote.matcher(String.join("\n", lines)).results().count(), lines::toString);
       assertTrue(lines.stream().anyMatch(line -> line.startsWith("3 of 3 ")));
+      assertFinds("(?m)^  1 +default .*\n  2 +default .*\n  3 +fast ", String.join("\n", lines));
       assertTrue(lines.stream().allMatch(line -> line.length() <= 80), lines::toString);
       assertEquals(List.of(), leftBehind());
     }

@@ -62,20 +62,21 @@ class DemoReportTest {
   @Test
   @DisplayName("shows the default failover beside the fast one")
   void comparesModes() {
-    List<Kill> kills = List.of(new Kill(Mode.DEFAULT, GOOD), fastKill(10), fastKill(20));
+    List<Kill> kills =
+        List.of(kill(Mode.DEFAULT, 950), kill(Mode.DEFAULT, 980), kill(Mode.FAST, 20));
     assertWording("demo: both modes", new DemoSummary(kills, 3).toText(false));
     assertWording("demo: both modes, several groups", new DemoSummary(kills, 3).toText(true));
   }
 
-  private static Kill fastKill(long millis) {
+  private static Kill kill(Mode mode, long millis) {
     Tenure next = new Tenure("demo", "b", 2, START.plusMillis(millis));
-    return new Kill(Mode.FAST, new Failover(OLD, START, START, List.of(next)));
+    return new Kill(mode, new Failover(OLD, START, START, List.of(next)));
   }
 
   @Test
   @DisplayName("counts and explains the leaderships that no kill has ended, and still succeeds")
   void countsOtherLosses() {
-    DemoSummary summary = new DemoSummary(List.of(fastKill(10)), 5);
+    DemoSummary summary = new DemoSummary(List.of(kill(Mode.FAST, 10)), 5);
 
     assertWording("demo: losses without a kill", summary.toText(false));
 
