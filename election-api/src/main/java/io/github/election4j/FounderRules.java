@@ -35,6 +35,14 @@ final class FounderRules {
 
   /** Checks the founders of a cluster. The member itself must be one of them. */
   void checkFounders(String ownId, List<Member> founders, int minimumQuorum) {
+    if (ownId.isEmpty() && founders.isEmpty()) {
+      faults.add(
+          "replicas",
+          Optional.empty(),
+          "expected the addresses of the peers: call replicas(addresses). Members with disks need"
+              + " an {id} and {members} instead");
+      return;
+    }
     if (!WireLimits.isName(ownId)) {
       faults.add("id", ownId, WireLimits.NAME_RULE);
     }
@@ -43,8 +51,7 @@ final class FounderRules {
           "members",
           founders,
           "expected a member(id, address) for every member, including this one, or joining(address)"
-              + " to join a running cluster"
-              + (ownId.isEmpty() ? ", or else only replicas(addresses)" : ""));
+              + " to join a running cluster");
       return;
     }
     if (founders.stream().noneMatch(member -> member.id().equals(ownId))) {

@@ -575,11 +575,12 @@ class GivenPropertiesTest {
         List.of(
             builder("replicas= "),
             builder("replica=h:1"),
-            fromMap(Map.of("election.replica", "h:1")),
-            Election.builder())) {
+            fromMap(Map.of("election.replica", "h:1")))) {
       String faults = faults(builder).toString();
       assertTrue(faults.contains("or else only replicas"), faults);
     }
+    String faults = faults(Election.builder()).toString();
+    assertTrue(faults.contains("call replicas(addresses)"), faults);
   }
 
   @ParameterizedTest
