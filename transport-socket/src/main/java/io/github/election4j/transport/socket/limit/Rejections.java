@@ -34,8 +34,12 @@ public final class Rejections {
 
   private static final int MAX_HOSTS_PER_MINUTE = 16;
 
+  /** The time of the core's {@code SlowRestart}, which this module cannot see. */
+  private static final long SLOW_RESTART_NANOS = 120_000_000_000L;
+
   private final Log log;
   private final Clock clock;
+  private final long startNanos;
 
   /** By their documented names, in a fixed order. */
   private final Map<String, LongAdder> counts = new LinkedHashMap<>();
@@ -48,6 +52,7 @@ public final class Rejections {
   public Rejections(Log log, Clock clock) {
     this.log = log;
     this.clock = clock;
+    this.startNanos = clock.nanoTime();
     this.hostWarnings = new RateLimit(clock, MAX_HOSTS_PER_MINUTE);
     counts.put(ACCEPTED, new LongAdder());
     counts.put(TURNED_AWAY, new LongAdder());
@@ -109,13 +114,17 @@ public final class Rejections {
     if (loggedHosts.size() >= MAX_HOSTS) {
       loggedHosts.clear();
     }
-    boolean warn = loggedHosts.add(host) && hostWarnings.tryAcquire();
+    // Processes with several elections open them one after another, so a group may still be
+    // missing.
+    boolean starting =
+        violation.fault() == Fault.GROUP && clock.nanoTime() - startNanos < SLOW_RESTART_NANOS;
+    boolean first = loggedHosts.add(starting ? "start " + host : host) && hostWarnings.tryAcquire();
     log.add(
-        warn ? Level.WARNING : Level.DEBUG,
+        !first ? Level.DEBUG : starting ? Level.INFO : Level.WARNING,
         "Closed the connection with %s: %s%s",
         host,
         Failures.describe(violation),
-        warn ? " (logged once for each host)" : "");
+        first ? " (logged once for each host)" : "");
   }
 
   public void onRequestRefused(Limit limit, String host, String reason) {

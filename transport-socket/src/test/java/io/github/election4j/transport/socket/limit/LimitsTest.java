@@ -11,10 +11,13 @@ import io.github.election4j.transport.socket.io.Clock;
 import io.github.election4j.transport.socket.log.LineLogger;
 import io.github.election4j.transport.socket.log.Log;
 import io.github.election4j.wire.WireLimits;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,5 +80,20 @@ class LimitsTest {
     }
     assertEquals(3 + ProtocolException.Fault.values().length + Limit.values().length, names.size());
     assertEquals(names, List.copyOf(rejections.counters().keySet()));
+  }
+
+  @Test
+  @DisplayName("warn of a missing group only after the time of a slow start")
+  void missingGroup() {
+    AtomicLong nanos = new AtomicLong();
+    LineLogger logger = new LineLogger(new ArrayList<>());
+    Rejections logged = new Rejections(new Log(logger, Runnable::run), nanos::get);
+    for (int second = 0; second < 300; second += 10) {
+      nanos.set(second * 1_000_000_000L);
+      logged.onTurnedAway("host", new ProtocolException(ProtocolException.Fault.GROUP, "absent"));
+      assertEquals(second < 120 ? 0 : 1, Collections.frequency(logger.levels, Level.WARNING));
+    }
+    assertEquals(1, Collections.frequency(logger.levels, Level.INFO));
+    assertEquals(30, logged.turnedAway());
   }
 }
