@@ -33,8 +33,8 @@ import static java.util.Objects.requireNonNull;
  *   <td>{@link Condition#NO_LEADER}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">other members name a leader, but it receives nothing from that leader</th>
  *   <td>{@link Condition#LEADER_UNHEARD}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">it was elected and is not active yet; or the initial members
- * have found each other and do not agree yet</th>
+ * <tr><th scope="row">it was elected and is not active yet, or is handing over; or the initial
+ * members have found each other and do not agree yet</th>
  *   <td>{@link Condition#LEADER_NOT_ACTIVE}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">it follows a leader, as a voter or as an observer</th>
  *   <td>{@link Condition#WELL}</td><td>yes</td><td>yes</td></tr>
@@ -98,7 +98,7 @@ public record ElectionHealth(Condition condition, String detail) {
     NO_LEADER,
     /** The member knows the leader only from other members. */
     LEADER_UNHEARD,
-    /** The elected leader is not active yet. */
+    /** The elected leader is not active yet, or is handing over. */
     LEADER_NOT_ACTIVE,
     /** The member is ready. */
     WELL,

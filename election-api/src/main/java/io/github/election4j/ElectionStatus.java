@@ -31,9 +31,9 @@ import java.util.Optional;
  * @param peers its view of each other member, ordered by id
  * @param missingVoters how many more voters must answer before a leader can be elected; 0 while it
  *     knows one
- * @param diagnosis why it has no leader, or why the leader does not reach it, and what to do. Right
- *     after a start there is never a leader, so wait a few election timeouts before you show it.
- *     Empty if all is well
+ * @param diagnosis why it has no leader, why the leader does not reach it, or which job its
+ *     hand-over is waiting for, and what to do. Right after a start there is never a leader, so
+ *     wait a few election timeouts before you show it. Empty if all is well
  * @param counters the counters since its start
  * @param failure why the member has {@linkplain Role#FAILED failed}, and what to do; empty if it
  *     has not

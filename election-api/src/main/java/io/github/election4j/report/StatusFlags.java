@@ -12,18 +12,21 @@ import io.github.election4j.wire.ControlReply.StatusReply;
  * sender's incarnation, which is 0 in the status of a member that knows no flags.
  *
  * @param stalled whether the member is a replica for which waiting cannot help
+ * @param handingOver whether the member is a leader whose hand-over waits for jobs or tasks
  */
-public record StatusFlags(boolean stalled) {
+public record StatusFlags(boolean stalled, boolean handingOver) {
 
   private static final long STALLED = 1;
+  private static final long HANDING_OVER = 2;
 
   /** Ignores other bits, which a newer member may set. */
   public static StatusFlags decode(StatusReply status) {
-    return new StatusFlags((status.sender().incarnation() & STALLED) != 0);
+    long bits = status.sender().incarnation();
+    return new StatusFlags((bits & STALLED) != 0, (bits & HANDING_OVER) != 0);
   }
 
   /** The incarnation for the sender of a {@link StatusReply}. */
   public long encode() {
-    return stalled ? STALLED : 0;
+    return (stalled ? STALLED : 0) | (handingOver ? HANDING_OVER : 0);
   }
 }

@@ -51,8 +51,8 @@ public sealed interface ControlReply extends Reply {
    * A member's view of each other member.
    *
    * @param memberId the id of the answering member
-   * @param diagnosis why it has no leader, or why the leader does not reach it, as human-readable
-   *     text; empty if all is well
+   * @param diagnosis why it has no leader, why the leader does not reach it, or which job its
+   *     hand-over is waiting for, as human-readable text; empty if all is well
    * @param peers the other members
    * @param counters its counters since its start, by name; at most {@link WireLimits#MAX_COUNTERS},
    *     in display order

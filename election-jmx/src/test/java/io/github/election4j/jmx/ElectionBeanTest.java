@@ -114,8 +114,7 @@ class ElectionBeanTest {
     cluster.member("n1").eligible(false);
     assertEquals(false, server.getAttribute(name("n1"), "Eligible"));
     Await.until(
-        "the reason is shown",
-        () -> bean.getHealth().contains("the application has set it ineligible"));
+        "the reason is shown", () -> bean.getHealth().contains("has called eligible(false)"));
   }
 
   @Test

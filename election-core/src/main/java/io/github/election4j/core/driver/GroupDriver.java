@@ -357,6 +357,11 @@ public final class GroupDriver {
     return tasks.status(view.current());
   }
 
+  /** The runs that a hand-over is waiting for: the name of each job, or empty for a task. */
+  public List<Optional<String>> awaitedByHandOver() {
+    return tasks.awaitedByHandOver();
+  }
+
   public boolean isCurrentThreadTask() {
     return tasks.isCurrentThreadTask();
   }

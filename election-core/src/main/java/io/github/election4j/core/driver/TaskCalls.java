@@ -172,7 +172,7 @@ public final class TaskCalls {
     private boolean open() {
       run.forgetReported();
       // With isValid, a job around a task that is skipped does not count as finished.
-      boolean starts = job.isPresent() ? run.enterJob() : run.isValid();
+      boolean starts = job.isPresent() ? run.enterJob(job.get()) : run.isValid();
       if (borrowed.isEmpty() || !starts) {
         return starts;
       }

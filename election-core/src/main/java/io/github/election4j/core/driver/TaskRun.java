@@ -24,6 +24,9 @@ final class TaskRun implements Leadership {
   /** How many calls of {@code runJobIfLeader} are open. Only the run's thread writes it. */
   private volatile int jobs;
 
+  /** The name of the outermost open job, or of the last one. */
+  private volatile String jobName = "";
+
   private volatile boolean foundInvalid;
   private volatile boolean inGrace;
   private volatile boolean interrupted;
@@ -88,7 +91,10 @@ final class TaskRun implements Leadership {
    * job inside another one may start during a hand-over, or the outer one would finish without it.
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes jobs.
-  boolean enterJob() {
+  boolean enterJob(String name) {
+    if (jobs == 0) {
+      jobName = name;
+    }
     // Safety: the write comes before the read of the lease. A step publishes the end of the lease
     // before it calls mayFinish, so it spares this job, or this job does not start.
     return jobs++ > 0 ? !isCutShort() : holdsLease();
@@ -101,6 +107,11 @@ final class TaskRun implements Leadership {
 
   boolean isInJob() {
     return jobs > 0;
+  }
+
+  /** The name of the outermost open job. */
+  Optional<String> job() {
+    return isInJob() ? Optional.of(jobName) : Optional.empty();
   }
 
   /** Whether a job is open during a hand-over, which delays the interrupt. */

@@ -145,6 +145,11 @@ final class TaskTracker {
     return outcomes.runsCutShort();
   }
 
+  /** See {@link GroupDriver#awaitedByHandOver}. For any thread. */
+  List<Optional<String>> awaitedByHandOver() {
+    return running().filter(TaskRun::isHandingOver).map(TaskRun::job).toList();
+  }
+
   /** For any thread. */
   boolean isCurrentThreadTask() {
     return running().anyMatch(run -> run.thread().isCurrentThread());

@@ -122,7 +122,7 @@ final class DiscoveredBootstrap {
   private void warnIfOverdue(Member other, long nowNanos) {
     boolean overdue =
         !consenting.containsKey(other.id())
-            && nowNanos - waitingSinceNanos.orElse(nowNanos) > state.settings.contactWaitNanos();
+            && nowNanos - waitingSinceNanos.orElse(nowNanos) > SlowRestart.NANOS;
     warnings.warnOrClear(
         overdue, other.id(), "no answer", () -> BootstrapMessages.waitsForAnswer(other));
   }

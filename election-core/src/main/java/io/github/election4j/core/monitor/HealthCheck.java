@@ -47,6 +47,8 @@ final class HealthCheck {
   private volatile boolean replica;
 
   private volatile Supplier<List<Caution>> cautions = List::of;
+  private volatile long bootstrapWaitNanos;
+  private volatile Supplier<List<Optional<String>>> awaitedByHandOver = List::of;
 
   HealthCheck(
       Supplier<Member> self,
@@ -71,6 +73,25 @@ final class HealthCheck {
     replica = true;
     setFounderSearch(condition::progress);
     cautions = condition::cautions;
+    bootstrapWaitNanos = condition.bootstrapWaitNanos();
+  }
+
+  /** Zero unless this member is a replica. */
+  long bootstrapWaitNanos() {
+    return bootstrapWaitNanos;
+  }
+
+  void setAwaitedByHandOver(Supplier<List<Optional<String>>> runs) {
+    awaitedByHandOver = runs;
+  }
+
+  /** What this leader's hand-over is waiting for; empty if no run holds it up. */
+  Optional<String> handOver(NodeView view) {
+    return view.role() != Role.LEADER || view.lease().held()
+        ? Optional.empty()
+        : Optional.of(awaitedByHandOver.get())
+            .filter(runs -> !runs.isEmpty())
+            .map(OperatorMessages::handOver);
   }
 
   List<Caution> cautions() {
@@ -90,13 +111,34 @@ final class HealthCheck {
   }
 
   /**
-   * Whether the application keeps this member from leading, and no leader is known although no
-   * needed voter is missing.
+   * One sentence on what a member without heartbeats is waiting for. Empty if its search for
+   * replicas or founders has logged that.
    */
-  boolean waitsForApplication(NodeView view) {
-    return ineligible.contains(Eligibility.Reason.APPLICATION)
-        && view.leader().isEmpty()
-        && missingVoters(view, peers(view)) == 0;
+  Optional<String> waitingFor(NodeView view) {
+    Configuration configuration = view.cluster().configuration();
+    if (progress().isPresent() && (replica || configuration.members().isEmpty())) {
+      return Optional.empty();
+    }
+    if (configuration.members().isEmpty()) {
+      return Optional.of("Waiting to be added to a cluster.");
+    }
+    if (view.leader().isPresent()) {
+      return Optional.of(
+          "Waiting for heartbeats of leader '%s'.".formatted(view.leader().get().id()));
+    }
+    List<PeerStatus> others = peers(view);
+    List<String> absent =
+        others.stream()
+            .map(peer -> peer.member().id())
+            .filter(id -> peers.find(id).flatMap(PeerStats::failure).isPresent())
+            .toList();
+    if (missingVoters(view, others) > 0 && !absent.isEmpty()) {
+      return Optional.of(OperatorMessages.waitingFor(absent, configuration.members().size()));
+    }
+    return Optional.of(
+        ineligible.contains(Eligibility.Reason.APPLICATION)
+            ? "Waiting until a member is ready to lead."
+            : "Waiting for the election of a leader.");
   }
 
   private Optional<String> notEligible() {
@@ -253,7 +295,7 @@ final class HealthCheck {
         view.leader().isEmpty()
             || Configurations.isDiscoveryInProgress(view.cluster().configuration())
             || (view.role() != Role.LEADER && leaderSilence.isLongSilent(clock.nanoTime()));
-    return troubled && !view.isEnded() ? Optional.of(describe(view)) : Optional.empty();
+    return troubled && !view.isEnded() ? Optional.of(describe(view)) : handOver(view);
   }
 
   /** Why no leader is known, or why the leader that is known does not reach this member. */

@@ -107,6 +107,10 @@ public final class Monitor implements GroupListener {
   // Used within steps only.
   private OptionalLong campaignSince = OptionalLong.empty();
   private OptionalLong handOverSince = OptionalLong.empty();
+  private boolean ineligibleForOwnReason;
+
+  /** The latest term whose hand-over was logged. Used by the timer's thread only. */
+  private long loggedHandOverTerm = -1;
 
   public Monitor(
       Member self,
@@ -151,7 +155,11 @@ public final class Monitor implements GroupListener {
   }
 
   /** Called once, before the driver starts. */
-  public void readTasksFrom(Supplier<TaskStatus> status, LongSupplier cutShort) {
+  public void readTasksFrom(
+      Supplier<TaskStatus> status,
+      LongSupplier cutShort,
+      Supplier<List<Optional<String>>> awaitedByHandOver) {
+    health.setAwaitedByHandOver(awaitedByHandOver);
     tasks = status;
     runsCutShort = cutShort;
   }
@@ -233,6 +241,11 @@ public final class Monitor implements GroupListener {
   public boolean isStalled() {
     return replica.filter(ReplicaCondition::isStalled).isPresent()
         && !sources.view().current().isEnded();
+  }
+
+  /** Whether this member is a leader whose hand-over waits for jobs or tasks. */
+  public boolean isHandingOver() {
+    return health.handOver(sources.view().current()).isPresent();
   }
 
   private ElectionCounters counters() {
@@ -353,11 +366,19 @@ public final class Monitor implements GroupListener {
   @Override
   public void onEligibilityChanged(Set<Eligibility.Reason> reasons) {
     health.setIneligible(reasons);
-    log.info(
-        "eligibility " + reasons,
+    boolean before = ineligibleForOwnReason;
+    ineligibleForOwnReason =
+        reasons.stream().anyMatch(reason -> reason != Eligibility.Reason.APPLICATION);
+    String line =
         reasons.isEmpty()
             ? "This member is eligible to lead."
-            : OperatorMessages.notEligible(reasons));
+            : OperatorMessages.notEligible(reasons);
+    // The application knows of its own calls, which a framework makes at every start and stop.
+    if (before || ineligibleForOwnReason) {
+      log.info("eligibility " + reasons, line);
+    } else {
+      log.debug(() -> line);
+    }
   }
 
   @Override
@@ -383,6 +404,11 @@ public final class Monitor implements GroupListener {
     long now = clock.nanoTime();
     NodeView view = sources.view().current();
     silenceWarnings.check(view, now);
+    Optional<String> handOver = health.handOver(view);
+    if (handOver.isPresent() && view.term() != loggedHandOverTerm) {
+      loggedHandOverTerm = view.term();
+      log.info("hand-over waits", handOver.get());
+    }
     if (bootstrapWarnings.isPresent()) {
       bootstrapWarnings.get().check(view.cluster().configuration(), now);
     }

@@ -44,6 +44,11 @@ public final class OperatorMessages {
 
   private static final byte[] ELLIPSIS = "…".getBytes(StandardCharsets.UTF_8);
 
+  /** The most members or jobs that one sentence names. */
+  private static final int MAX_NAMED = 5;
+
+  private static final int MAX_JOB_NAME_BYTES = 100;
+
   /** The remedy for a voter that runs with another state directory than its own. */
   static final String OTHER_DISK_ADVICE =
       "Attach the original disk (never a backup), or run 'election members replace ID"
@@ -262,6 +267,20 @@ public final class OperatorMessages {
         .formatted(name(peer.member()), duration(failingNanos), trouble(peer));
   }
 
+  static String waitingFor(PeerStatus peer) {
+    return "Waiting for member %s: %s.".formatted(name(peer.member()), trouble(peer));
+  }
+
+  static String waitingFor(List<String> ids, int members) {
+    return "Waiting for %d of %d members to start: %s."
+        .formatted(ids.size(), members, firstOf(ids));
+  }
+
+  private static String firstOf(List<String> names) {
+    return names.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+        + (names.size() > MAX_NAMED ? " and " + (names.size() - MAX_NAMED) + " more" : "");
+  }
+
   private static String trouble(PeerStatus peer) {
     return peer.trouble().map(PeerStatus.Trouble::detail).orElse("no reply yet");
   }
@@ -316,19 +335,31 @@ public final class OperatorMessages {
     return text.substring(0, rest.position()) + "…";
   }
 
+  /**
+   * Says what a hand-over waits for. {@code runs} is not empty, and has the name of each job, or no
+   * name for a task. The names come from the application, and go to terminals and over the wire.
+   */
+  static String handOver(List<Optional<String>> runs) {
+    List<String> jobs =
+        runs.stream()
+            .flatMap(Optional::stream)
+            .map(name -> "'" + truncate(PlainText.line(name), MAX_JOB_NAME_BYTES) + "'")
+            .distinct()
+            .toList();
+    return jobs.isEmpty()
+        ? "Handing over the leadership: waiting for a task to end."
+        : "Handing over the leadership: waiting for %s %s to finish."
+            .formatted(jobs.size() == 1 ? "job" : "jobs", firstOf(jobs));
+  }
+
   /** The line for a change of the promise. {@code longest} is the longest recent delay. */
   static String timesChanged(TimesInForce before, TimesInForce after, Delay longest) {
-    boolean stretched = after.promiseNanos() > before.promiseNanos();
     // No %d here or in describe. A filling heap causes this line, and if the first %d of a process
     // finds no memory, the JDK's locale classes stay unusable for the application too.
-    return "%s the lease promise from %s ms to %s ms (election timeout %s to %s ms): %s."
-        .formatted(
-            stretched ? "Stretched" : "Shortened",
-            TimeUnit.NANOSECONDS.toMillis(before.promiseNanos()),
-            TimeUnit.NANOSECONDS.toMillis(after.promiseNanos()),
-            after.timing().minElectionTimeout().toMillis(),
-            after.timing().maxElectionTimeout().toMillis(),
-            stretched ? describe(longest) : "no recent delay needs the longer promise");
+    String lease = duration(after.promiseNanos());
+    return after.promiseNanos() > before.promiseNanos()
+        ? "Lease duration is raised to %s, because %s.".formatted(lease, describe(longest))
+        : "Lease duration is back to %s.".formatted(lease);
   }
 
   private static String describe(Delay delay) {
@@ -337,7 +368,7 @@ public final class OperatorMessages {
       case TIMER -> "a timer woke up %s ms late".formatted(millis);
       case QUORUM -> "a quorum replied %s ms late".formatted(millis);
       case EXPIRY -> "a lease expired after a delay of more than %s ms".formatted(millis);
-      case LEADER -> "the previous leader was silent for %s ms, and was alive".formatted(millis);
+      case LEADER -> "the previous leader paused for %s ms".formatted(millis);
       case ELECTIONS -> "this process runs many elections";
       case NONE -> "no delay was measured";
     };
@@ -350,9 +381,11 @@ public final class OperatorMessages {
         .map(
             reason ->
                 switch (reason) {
-                  case APPLICATION -> "the application has set it ineligible";
+                  case APPLICATION ->
+                      "its application is starting or stopping, or has called eligible(false)";
                   case UNCONFIRMED ->
-                      "its list has not shown yet that this cluster is its application's";
+                      "discovery has not confirmed yet that this cluster belongs to its"
+                          + " application";
                   case TASK_FAILED -> "a task has failed";
                   case TASK_HANGS -> "a task of an earlier leadership has not ended";
                 })

@@ -13,6 +13,9 @@ public interface ReplicaCondition {
   /** What a replica without a leader waits for; empty text if it knows of nothing. */
   String progress();
 
+  /** How long a new cluster has no leader after the start of its last replica. */
+  long bootstrapWaitNanos();
+
   /** The dangers that the latest review has found. */
   List<Caution> cautions();
 

@@ -6,25 +6,30 @@ package io.github.election4j.core.monitor;
 
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
+import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Warns of a peer that has not answered for long, of a leader that is not heard, and of an own
- * address that differs from the configuration. The end of a silence needs no operator, so it is
- * only logged. Used by the timer's thread only.
+ * Reports a peer that has not answered for long, a leader that is not heard, and an own address
+ * that differs from the configuration. Every start and deployment causes silences, so a silence is
+ * first logged at INFO, and causes a warning when it has outlasted a {@link SlowRestart}. Its end
+ * needs no operator, and is only logged. Used by the timer's thread only.
  */
 final class SilenceWarnings {
 
-  /** An application that has not made its member eligible by then is probably stuck. */
-  private static final long APPLICATION_START_NANOS = 120_000_000_000L;
+  /** Whoever has started a member wants to know soon why it has no leader. */
+  private static final long FIRST_LEADER_NANOS = 2_000_000_000L;
 
   private final Supplier<Member> self;
   private final LongSupplier longSilenceNanos;
@@ -32,16 +37,21 @@ final class SilenceWarnings {
   private final LeaderSilence leaderSilence;
   private final HealthCheck health;
   private final MessageSink warnings;
-  private final MessageSink recoveries;
+  private final MessageSink infos;
 
-  /** The peers whose silence has caused a warning, and whether each had ever replied before. */
+  /** The peers whose silence was reported, and whether each had ever replied before. */
   private final Map<PeerStats, Boolean> missing = new HashMap<>(0);
 
-  /** The known leader whose silence has caused a warning. */
+  /** Those of the {@link #missing} peers that have caused a warning. */
+  private final Set<PeerStats> warnedPeers = new HashSet<>(0);
+
+  /** The known leader whose silence was reported. */
   private Optional<Leader> unheard = Optional.empty();
 
-  /** How many checks in a row have found the leader silent. */
+  /** How many checks in a row have found the leader silent, and silent beyond a slow restart. */
   private int silentChecks;
+
+  private int overdueChecks;
 
   private Configuration checked = Configuration.NONE;
 
@@ -55,14 +65,14 @@ final class SilenceWarnings {
       LeaderSilence leaderSilence,
       HealthCheck health,
       MessageSink warnings,
-      MessageSink recoveries) {
+      MessageSink infos) {
     this.self = self;
     this.longSilenceNanos = longSilenceNanos;
     this.peers = peers;
     this.leaderSilence = leaderSilence;
     this.health = health;
     this.warnings = warnings;
-    this.recoveries = recoveries;
+    this.infos = infos;
     configuredAddress = self.get().address();
   }
 
@@ -72,38 +82,44 @@ final class SilenceWarnings {
     if (!configuration.equals(checked)) {
       checked = configuration;
       missing.keySet().retainAll(peers.all());
+      warnedPeers.retainAll(peers.all());
       checkOwnAddress(configuration);
     }
     for (PeerStats peer : peers.all()) {
       if (peer.failure().isPresent() || missing.containsKey(peer)) {
-        configuration.member(peer.id()).ifPresent(member -> checkPeer(member, peer, nowNanos));
+        configuration
+            .member(peer.id())
+            .ifPresent(member -> checkPeer(member, peer, view, nowNanos));
       }
     }
+    checkLeader(view, nowNanos);
+  }
+
+  private void checkLeader(NodeView view, long nowNanos) {
+    long silenceNanos = leaderSilence.silenceNanos(nowNanos);
+    boolean starting = leaderSilence.awaitsFirstLeader();
+    boolean silent = leaderSilence.isLongSilent(nowNanos);
+    long normalNanos = SlowRestart.NANOS + (starting ? health.bootstrapWaitNanos() : 0);
     silentChecks =
-        leaderSilence.isLongSilent(nowNanos) && !isApplicationStarting(view, nowNanos)
-            ? silentChecks + 1
-            : 0;
+        silent || (starting && silenceNanos >= FIRST_LEADER_NANOS) ? silentChecks + 1 : 0;
+    overdueChecks = silent && silenceNanos >= normalNanos ? overdueChecks + 1 : 0;
     // Not at the first check, because a process that was paused could not hear anybody.
-    if (silentChecks == 2) {
+    if (overdueChecks == 2) {
       unheard = view.leader();
       String topic =
           unheard.map(leader -> "no heartbeat of " + leader.id()).orElse("no leader for long");
-      warnings.accept(topic, health.describeSilence(view, leaderSilence.silenceNanos(nowNanos)));
+      warnings.accept(topic, health.describeSilence(view, silenceNanos));
+    } else if (silentChecks == 2) {
+      unheard = view.leader();
+      health.waitingFor(view).ifPresent(line -> infos.accept(line, line));
     } else if (silentChecks == 0 && unheard.isPresent()) {
       // LeaderChanges logs any other leader.
       if (unheard.equals(view.leader())) {
         String id = unheard.get().id();
-        recoveries.accept(
-            "heartbeats of " + id, "Heartbeats of leader '%s' arrive now.".formatted(id));
+        infos.accept("heartbeats of " + id, "Heartbeats of leader '%s' arrive now.".formatted(id));
       }
       unheard = Optional.empty();
     }
-  }
-
-  private boolean isApplicationStarting(NodeView view, long nowNanos) {
-    return leaderSilence.awaitsFirstLeader()
-        && leaderSilence.silenceNanos(nowNanos) < APPLICATION_START_NANOS
-        && health.waitsForApplication(view);
   }
 
   /** A member that listens at another address than the others call is heard, and hears nobody. */
@@ -119,19 +135,26 @@ final class SilenceWarnings {
     configuredAddress = address;
   }
 
-  private void checkPeer(ConfigurationMember member, PeerStats peer, long nowNanos) {
+  private void checkPeer(ConfigurationMember member, PeerStats peer, NodeView view, long nowNanos) {
     long failingNanos = peer.failingForNanos();
-    if (failingNanos >= longSilenceNanos.getAsLong() && !missing.containsKey(peer)) {
-      missing.put(peer, peer.hasReplied());
+    boolean silent = failingNanos >= longSilenceNanos.getAsLong();
+    if (silent && failingNanos >= SlowRestart.NANOS && warnedPeers.add(peer)) {
+      missing.putIfAbsent(peer, peer.hasReplied());
       warnings.accept(
           "no reply from " + member.id(),
           OperatorMessages.noReply(health.peer(member, nowNanos), failingNanos)
               + peer.originWhileFailing()
                   .map(origin -> OperatorMessages.moved(checked, member.id(), origin))
                   .orElse(""));
+    } else if (silent && view.role() == Role.LEADER && !missing.containsKey(peer)) {
+      // Only a leader keeps calling. Without a leader, one line names all missing members.
+      missing.put(peer, peer.hasReplied());
+      infos.accept(
+          "waiting for " + member.id(), OperatorMessages.waitingFor(health.peer(member, nowNanos)));
     } else if (peer.failure().isEmpty() && missing.containsKey(peer)) {
+      warnedPeers.remove(peer);
       boolean hadReplied = Boolean.TRUE.equals(missing.remove(peer));
-      recoveries.accept(
+      infos.accept(
           "reply from " + member.id(),
           "Member %s is reachable %s."
               .formatted(

@@ -14,12 +14,12 @@ import io.github.election4j.core.machine.MachineSettings;
 final class Thresholds {
 
   /**
-   * A peer or leader causes a warning when it is silent for this many longest election timeouts.
-   * Several elections, or the restart of a process, fit into that time.
+   * A peer or leader counts as missing when it is silent for this many longest election timeouts.
+   * Several elections fit into that time.
    */
   private static final int LONG_SILENCE_TIMEOUTS = 10;
 
-  /** With stretched times, a missing leader causes a warning after this many of those timeouts. */
+  /** With stretched times, a leader counts as missing after this many of those timeouts. */
   private static final int STRETCHED_NO_LEADER_TIMEOUTS = 3;
 
   private final long configuredSilenceNanos;
@@ -42,7 +42,7 @@ final class Thresholds {
     return LONG_SILENCE_TIMEOUTS * inForce.timing().maxElectionTimeout().toNanos();
   }
 
-  /** The silence of a leader that causes a warning. Ten timeouts at the ceiling would be 40 s. */
+  /** The silence after which a leader is missing. Ten timeouts at the ceiling would be 40 s. */
   long longLeaderSilenceNanos() {
     return Math.max(
         configuredSilenceNanos,

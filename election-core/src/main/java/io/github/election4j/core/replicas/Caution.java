@@ -5,7 +5,15 @@
 package io.github.election4j.core.replicas;
 
 /** A danger that a replica with a cluster knows of. It is reported for as long as it lasts. */
-public record Caution(Kind kind, String message) {
+public record Caution(Kind kind, Explanation explanation) {
+
+  Caution(Kind kind, String message) {
+    this(kind, new Explanation(message));
+  }
+
+  public String message() {
+    return explanation.text();
+  }
 
   /** A replica has at most one caution of each kind at a time. */
   public enum Kind {
@@ -36,6 +44,14 @@ public record Caution(Kind kind, String message) {
     /** The name in reports to operators. Scripts depend on it. */
     public String key() {
       return key;
+    }
+
+    /** Whether replicas that start or stop one after another cause this caution for a while. */
+    public boolean occursInDeployments() {
+      return switch (this) {
+        case NO_SPARE_VOTER, ONE_FAILURE_DOMAIN, SILENT_ADDRESS -> true;
+        case UNLISTED_MEMBER, SECOND_CLUSTER, CLOCKS_DIFFER -> false;
+      };
     }
   }
 }

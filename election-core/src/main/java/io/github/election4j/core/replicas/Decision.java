@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  *
  * @param delayNanos when to review again if nothing happens; empty for never
  * @param left whether a closing member is no longer needed
- * @param progress what a replica without a cluster waits for; otherwise empty text
+ * @param progress what a replica without a cluster waits for; otherwise {@link Explanation#NONE}
  * @param stalled whether waiting will not make it a member with a leader, unless other pods go
  * @param podNames the name of the pod at each address, as far as it is known
  */
@@ -24,7 +24,7 @@ public record Decision(
     List<Action> actions,
     OptionalLong delayNanos,
     boolean left,
-    String progress,
+    Explanation progress,
     List<Caution> cautions,
     boolean stalled,
     Map<String, String> podNames) {

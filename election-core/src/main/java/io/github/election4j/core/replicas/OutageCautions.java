@@ -22,6 +22,8 @@ final class OutageCautions {
   /** A process is listed before it starts, and a short list's wait is less than a start takes. */
   private static final long MIN_SILENCE_NANOS = 10_000_000_000L;
 
+  private static final int FEWEST_WITH_SPARE = 3;
+
   private final ReplicaSettings settings;
   private final AddressBook book;
 
@@ -42,7 +44,7 @@ final class OutageCautions {
         (int) running.stream().filter(ConfigurationMember::voter).count() - (voters / 2 + 1);
     List<Caution> found =
         Stream.of(
-                spareVoters > 0 ? oneDomain(running, spareVoters) : noSpareVoter(running.size()),
+                spareVoters > 0 ? oneDomain(running, spareVoters) : noSpareVoter(running, voters),
                 silentAddresses(nowNanos))
             .flatMap(Optional::stream)
             .toList();
@@ -56,21 +58,37 @@ final class OutageCautions {
   }
 
   /** The sole replica of a fixed list depends on no other process. */
-  private Optional<Caution> noSpareVoter(int running) {
+  private Optional<Caution> noSpareVoter(List<ConfigurationMember> running, int voters) {
     if (settings.source() == ReplicaSettings.Source.FIXED_LIST && book.latestSize() <= 1) {
       return Optional.empty();
     }
+    String summary =
+        switch (running.size()) {
+          case 1 -> "Only 1 replica is reachable.";
+          case 2 -> "Only 2 replicas are reachable.";
+          default ->
+              "Only %d of %d voters are reachable."
+                  .formatted(running.stream().filter(ConfigurationMember::voter).count(), voters);
+        };
     return Optional.of(
         new Caution(
             Caution.Kind.NO_SPARE_VOTER,
-            "The next crash can end this cluster, because %s. There would be no leader until every listed address answers, and the bootstrap wait of %d s is over. Run at least three replicas."
-                .formatted(
-                    running == 1
-                        ? "only one replica is a member"
-                        : running == 2
-                            ? "only two replicas are members that answer"
-                            : "too few voters answer",
-                    settings.bootstrapWaitSeconds())));
+            new Explanation(
+                summary,
+                "Another crash can leave the cluster without a leader. "
+                    + remedy(running.size()))));
+  }
+
+  private String remedy(int running) {
+    if (running == 1
+        && book.latestSize() == 1
+        && settings.source() == ReplicaSettings.Source.DNS_NAME) {
+      return "This is a cluster of one, because %s has no other address. If other replicas run, the name hides them, and each will lead. Set minimumFounders (--minimum-founders) to 2 unless one replica is intended."
+          .formatted(settings.listName());
+    }
+    return Math.max(running, book.latestSize()) < FEWEST_WITH_SPARE
+        ? "Run at least three replicas."
+        : "Start the missing replicas.";
   }
 
   /** A single range of addresses says nothing: it may be a network of many machines. */
@@ -89,20 +107,23 @@ final class OutageCautions {
     if (!zones && votersByDomain.size() == 1) {
       return Optional.empty();
     }
-    String text =
+    String summary =
+        zones ? "The voters %s are in one zone." : "The voters %s are in one range of addresses.";
+    String details =
         zones
-            ? "The voters %s are in one zone, whose loss would end this cluster. Run replicas in"
-                + " three zones or more."
-            : "The voters %s are in one range of addresses. If that is one node or zone, its loss"
-                + " would end this cluster. Spread the replicas over three or more, or name their"
-                + " zones with replicaZone (--replica-zone).";
+            ? "Its loss would leave the cluster without a leader. Run replicas in three zones or"
+                + " more."
+            : "If that is one node or zone, its loss would leave the cluster without a leader."
+                + " Spread the replicas over three or more, or name their zones with replicaZone"
+                + " (--replica-zone).";
     return votersByDomain.values().stream()
         .filter(voters -> voters.size() > spareVoters)
         .findFirst()
         .map(
             voters ->
                 new Caution(
-                    Caution.Kind.ONE_FAILURE_DOMAIN, text.formatted(String.join(", ", voters))));
+                    Caution.Kind.ONE_FAILURE_DOMAIN,
+                    new Explanation(summary.formatted(String.join(", ", voters)), details)));
   }
 
   /** A stale list names a process that has ended for the staleness, which is no fault. */
@@ -117,10 +138,9 @@ final class OutageCautions {
         : Optional.of(
             new Caution(
                 Caution.Kind.SILENT_ADDRESS,
-                "No replica answers at %s, which %s names. If this cluster ends, no new one can be bootstrapped. %s"
-                    .formatted(
-                        Silences.describe(silent, nowNanos),
-                        settings.listName(),
-                        Silences.wayOut(settings))));
+                Silences.waitingFor(silent, book.latestSize(), settings, nowNanos)
+                    .withMoreDetails(
+                        "Until then, no new cluster can be bootstrapped if this one loses its"
+                            + " majority.")));
   }
 }

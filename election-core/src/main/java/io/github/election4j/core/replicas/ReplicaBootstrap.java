@@ -84,27 +84,24 @@ final class ReplicaBootstrap {
     return isProposer(nowNanos) && obstacle(nowNanos).isEmpty() && founders(nowNanos).isEmpty();
   }
 
-  /**
-   * What a bootstrap waits for, as the end of a sentence. Empty if this replica knows of nothing.
-   */
-  Optional<String> obstacle(long nowNanos) {
+  /** What a bootstrap waits for. Empty if this replica knows of nothing. */
+  Optional<Explanation> obstacle(long nowNanos) {
     List<Address> listed = book.neededForBootstrap(nowNanos);
     if (!book.self().isInLatestList()) {
       return Optional.of(untilListed());
     }
     if (listed.size() > WireLimits.MAX_MEMBERS) {
-      return Optional.of(
-          "until the list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
+      return waiting("until the list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
     }
     if (book.latestSize() < settings.minimumFounders()) {
-      return Optional.of(
+      return waiting(
           "until the list has %d addresses, as minimumFounders requires; it has %d"
               .formatted(settings.minimumFounders(), book.latestSize()));
     }
     List<Address> silent =
         listed.stream().filter(each -> each.silence(nowNanos).isPresent()).toList();
     if (!silent.isEmpty()) {
-      return Optional.of("for a reply from " + Silences.describe(silent, nowNanos));
+      return Optional.of(Silences.waitingFor(silent, listed.size(), settings, nowNanos));
     }
     return listed.stream()
         .flatMap(address -> obstacleAt(address).stream())
@@ -113,38 +110,41 @@ final class ReplicaBootstrap {
             () ->
                 listed.stream().allMatch(Address::isEmpty)
                     ? Optional.empty()
-                    : Optional.of(
-                        "until every listed process has run for %d s"
+                    : waiting(
+                        "until every listed replica has run for %d s"
                             .formatted(settings.bootstrapWaitSeconds())))
         .or(
             () ->
                 book.mayHaveMissedLease(nowNanos)
-                    ? Optional.of("until any lease from before its first lookup has expired")
+                    ? waiting("until the lease of any earlier leader has expired")
                     : Optional.empty())
         .or(
             () ->
                 listed.stream().anyMatch(ReplicaBootstrap::isEligible)
                     ? Optional.empty()
-                    : Optional.of("until a listed process is eligible"));
+                    : waiting("until a replica is ready to lead"));
   }
 
-  private String untilListed() {
+  private static Optional<Explanation> waiting(String forWhat) {
+    return Optional.of(new Explanation("Waiting " + forWhat + "."));
+  }
+
+  private Explanation untilListed() {
     String address = book.self().member.address();
     if (settings.pod().isEmpty()) {
-      return "until the list names its own address, " + address;
+      return new Explanation(
+          "Waiting until %s includes this replica's address, %s."
+              .formatted(settings.listName(), address));
     }
     if (book.latestLookup().isEmpty()) {
-      return "for the first answer of the API server";
+      return new Explanation("Waiting for the first answer of the API server.");
     }
-    String until =
-        "until the list shows its own pod, %s, at %s"
-            .formatted(settings.pod().get().name(), address);
-    return until
-        + book.podAddress()
-            .map(". It shows that pod at %s, so correct or remove replicaAddress"::formatted)
-            .orElse(
-                ". For that the pod must match the selector, and all its containers must have"
-                    + " started");
+    return new Explanation(
+        "Waiting until the list includes this replica's pod, %s, at %s."
+            .formatted(settings.pod().get().name(), address),
+        book.podAddress()
+            .map("The list has that pod at %s, so correct or remove replicaAddress."::formatted)
+            .orElse("The pod must match the selector, and all its containers must have started."));
   }
 
   /** The time until the bootstrap wait of every process is over, as far as they have reported. */
@@ -157,34 +157,31 @@ final class ReplicaBootstrap {
         .orElse(0);
   }
 
-  private Optional<String> obstacleAt(Address address) {
+  private Optional<Explanation> obstacleAt(Address address) {
     String name = address.member.address();
     Optional<Report> report = address.report();
     // Safety: another application may have taken an address that only earlier answers have named.
     if (!address.isInLatestList() && !book.showsAsOwn(address)) {
-      return Optional.of(
-          "until the list has omitted %s for %d s".formatted(name, settings.leaseWaitSeconds()));
+      return waiting(
+          "until %s has been off the list for %d s".formatted(name, settings.leaseWaitSeconds()));
     }
     if (address.isInLatestList() && !book.namesProcess(address)) {
-      return Optional.of(
-          "until the list has the pod that now answers at %s, or drops the one that had this address"
-              .formatted(name));
+      return waiting("until the list has the pod that now answers at %s".formatted(name));
     }
     if (report.flatMap(Report::leader).isPresent()) {
       return Optional.of(
-          "for %s, which has a leader, until the list shows whether that is this application's"
-              .formatted(name));
+          new Explanation(
+              "Found a cluster at %s; waiting for discovery to confirm that it belongs to this application."
+                  .formatted(name)));
     }
     if (report
         .filter(each -> each.hasCluster() || each.state() == Report.State.LEAVING)
         .isPresent()) {
-      return Optional.of(
-          "for %s, which has a cluster without a leader, or is closing".formatted(name));
+      return waiting("for %s, which is stopping or has a cluster without a leader".formatted(name));
     }
     if (address.lacksOwnPod(settings.bootstrapWaitNanos())) {
-      return Optional.of(
-          "for %s, whose own list has not shown its pod. That replica's log says why"
-              .formatted(name));
+      return waiting("for %s to find its own pod in the list".formatted(name))
+          .map(wait -> wait.withMoreDetails("That replica's log says why it has not."));
     }
     return Optional.empty();
   }

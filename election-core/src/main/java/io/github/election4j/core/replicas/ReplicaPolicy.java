@@ -54,6 +54,11 @@ public final class ReplicaPolicy {
     clocks = new WallClocks(book);
   }
 
+  /** How long a new cluster has no leader after the start of its last replica. */
+  public long bootstrapWaitNanos() {
+    return settings.bootstrapWaitNanos();
+  }
+
   // ---- inputs
 
   /** The lookup in flight has returned. */
@@ -314,15 +319,19 @@ public final class ReplicaPolicy {
             .noneMatch(Inquiry::wantsMembership);
   }
 
-  private String progress(Review review) {
+  private Explanation progress(Review review) {
     if (state.isLeaving()) {
-      return "";
+      return Explanation.NONE;
     }
     if (review.status.isMember() && review.status.hasCluster()) {
       restartedBecause = Optional.empty();
       return search.obstacleToElection(review);
     }
-    return search.progress(review)
-        + restartedBecause.map(" It has started again, because %s."::formatted).orElse("");
+    return search
+        .progress(review)
+        .withMoreDetails(
+            restartedBecause
+                .map("This replica has started again, because %s."::formatted)
+                .orElse(""));
   }
 }

@@ -106,15 +106,6 @@ final class Search {
         && review.nowNanos - state.originSinceNanos() > MAX_PROPOSAL_NANOS) {
       review.submit(new Input.FoundersChosen(List.of()));
     }
-    if (founders.size() == 1
-        && !review.status.isBootstrapping()
-        && settings.source() == ReplicaSettings.Source.DNS_NAME) {
-      review.add(
-          new Decision.Warn(
-              "cluster of one",
-              "This replica bootstraps a cluster of one, because %s has no other address. If other replicas run, the name hides them, and each will lead. Set minimumFounders (--minimum-founders) to 2 unless one replica is intended."
-                  .formatted(settings.listName())));
-    }
   }
 
   /**
@@ -135,65 +126,67 @@ final class Search {
   }
 
   /** What a replica that is no member waits for. */
-  String progress(Review review) {
+  Explanation progress(Review review) {
     Optional<Address> leader = clusters.leader(review);
     if (leader.isPresent()) {
       return obstacleToAdmission(leader.get(), review);
     }
     if (lookups.failure().isPresent()) {
-      return "This replica has found no cluster, and cannot use %s: %s."
-          .formatted(settings.listName(), lookups.failure().get());
+      return new Explanation(
+          "Waiting for a successful lookup of %s: %s."
+              .formatted(settings.listName(), lookups.failure().get()));
     }
-    return "This replica has found no leader among the addresses of %s. To bootstrap a cluster it waits %s.%s%s"
-        .formatted(
-            settings.listName(),
-            bootstrap.obstacle(review.nowNanos).orElse("for the first election"),
-            book.neededForBootstrap(review.nowNanos).stream()
-                    .anyMatch(each -> each.silence(review.nowNanos).isPresent())
-                ? " " + Silences.wayOut(settings)
-                : "",
-            remainingWait(review));
+    return withRemainingWait(
+        bootstrap
+            .obstacle(review.nowNanos)
+            .orElseGet(() -> new Explanation("Waiting for the first election.")),
+        review);
   }
 
   /** Each change of the text is logged, so the time is rounded up to {@link #COUNTDOWN_SECONDS}. */
-  private String remainingWait(Review review) {
+  private Explanation withRemainingWait(Explanation obstacle, Review review) {
     long steps =
         Math.ceilDiv(
             bootstrap.remainingWaitNanos(review.nowNanos), COUNTDOWN_SECONDS * 1_000_000_000L);
     if (steps <= 0 || settings.bootstrapWaitSeconds() <= COUNTDOWN_SECONDS) {
-      return "";
+      return obstacle;
     }
-    return " The bootstrap wait ends within %d s. %s"
-        .formatted(
-            Math.min(steps * COUNTDOWN_SECONDS, settings.bootstrapWaitSeconds()),
+    String summary =
+        "%s The bootstrap wait ends within %d s."
+            .formatted(
+                obstacle.summary(),
+                Math.min(steps * COUNTDOWN_SECONDS, settings.bootstrapWaitSeconds()));
+    return new Explanation(summary, obstacle.details())
+        .withMoreDetails(
             settings.source() == ReplicaSettings.Source.DNS_NAME
-                ? "To avoid it, use a list that cannot lag: kubernetes:SELECTOR:PORT, or fixed"
-                    + " addresses. With Docker Compose on one engine, set replica-staleness to"
-                    + " 2s, and start the JVM with -Dsun.net.inetaddr.ttl=1."
-                : "To shorten it, lower replica-staleness to the longest lag of the list.");
+                ? "To avoid the wait, use a list that cannot lag: kubernetes:SELECTOR:PORT, or"
+                    + " fixed addresses. With Docker Compose on one engine, set replica-staleness"
+                    + " to 2s, and start the JVM with -Dsun.net.inetaddr.ttl=1."
+                : "To shorten the wait, lower replica-staleness to the longest lag of the list.");
   }
 
-  private String obstacleToAdmission(Address leader, Review review) {
+  private Explanation obstacleToAdmission(Address leader, Review review) {
     String name = leader.member.address();
     if (isFull(leader)) {
-      return "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
-          .formatted(name, MemberChoice.MAX_MEMBERS);
+      return new Explanation(
+          "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
+              .formatted(name, MemberChoice.MAX_MEMBERS));
     }
     String obstacle;
     if (leader.silence(review.nowNanos).isPresent()) {
-      obstacle = "which it does not reach (%s)".formatted(leader.silence(review.nowNanos).get());
+      obstacle = "The leader is unreachable: %s.".formatted(leader.silence(review.nowNanos).get());
     } else if (leader.freshInquiry(review.nowNanos).isEmpty()) {
-      obstacle = "which has not called it back";
+      obstacle = "The leader has not called this replica back.";
     } else if (leader.freshInquiry(review.nowNanos).get().saysUnlisted()) {
-      obstacle = "whose list must name " + book.self().member.address();
+      obstacle = "The leader's list must include %s.".formatted(book.self().member.address());
     } else {
-      obstacle = "which is handing over, or changing the members";
+      obstacle = "The leader is handing over, or changing the members.";
     }
-    return "This replica waits to be admitted by the leader at %s, %s.".formatted(name, obstacle);
+    return new Explanation("Waiting to be admitted by the leader at %s.".formatted(name), obstacle);
   }
 
-  /** Why a member's cluster cannot elect, if too few voters answer; otherwise empty text. */
-  String obstacleToElection(Review review) {
+  /** Why a member's cluster cannot elect, if too few voters answer. */
+  Explanation obstacleToElection(Review review) {
     Configuration current = review.status.configuration();
     List<Address> silent =
         LostMajority.needed(review.status).stream()
@@ -202,9 +195,8 @@ final class Search {
             .toList();
     return state.isLeaderlessForLong(review)
             && current.voterCount() - silent.size() < current.quorum()
-        ? "This replica's cluster cannot elect, and no new one can be bootstrapped, while no replica answers at %s. %s"
-            .formatted(Silences.describe(silent, review.nowNanos), Silences.wayOut(settings))
-        : "";
+        ? Silences.waitingFor(silent, current.members().size(), settings, review.nowNanos)
+        : Explanation.NONE;
   }
 
   /**

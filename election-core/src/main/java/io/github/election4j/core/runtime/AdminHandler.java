@@ -74,7 +74,8 @@ final class AdminHandler {
     NodeView view = parts.view().current();
     long remainingNanos = parts.view().remainingNanos(view.term());
     boolean showAddresses = origin.loopback() || isOperator(origin);
-    StatusFlags flags = new StatusFlags(parts.monitor().isStalled());
+    StatusFlags flags =
+        new StatusFlags(parts.monitor().isStalled(), parts.monitor().isHandingOver());
     return new StatusReply(
         new Sender(parts.self(), flags.encode(), ConfigurationMember.UNKNOWN_IDENTITY),
         MemberRole.valueOf(view.role().name()),

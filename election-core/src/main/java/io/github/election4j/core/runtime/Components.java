@@ -87,7 +87,7 @@ record Components(
             });
     GroupDriver driver = new GroupDriver(host.environment(), machine, settings, view, outputs, log);
     monitor.sendWarningsTo(driver::warn);
-    monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort);
+    monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort, driver::awaitedByHandOver);
     users.listeners().forEach(events::addListener);
     BlockingDriver blocking = new BlockingDriver(() -> monitor.self().id(), driver, view, platform);
     return new Components(

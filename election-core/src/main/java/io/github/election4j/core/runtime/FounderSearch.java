@@ -10,6 +10,7 @@ import io.github.election4j.MembershipRules;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.spi.ElectionPlan.ExpectedMembers;
@@ -26,7 +27,6 @@ final class FounderSearch implements Discovery.Purpose {
   private static final int INTERVAL_TIMEOUTS = 3;
 
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(1);
-  private static final Duration WARNING_INTERVAL = Duration.ofSeconds(30);
 
   private static final String TOPIC = "search for founders";
 
@@ -44,7 +44,7 @@ final class FounderSearch implements Discovery.Purpose {
     this.self = self;
     this.expected = expected;
     siblings = SiblingGroups.join(parts.settings().group(), self.id(), self.address());
-    nextWarning = parts.deadline(WARNING_INTERVAL);
+    nextWarning = parts.deadline(SlowRestart.DURATION);
     progress = OperatorMessages.founders(self, expected.count());
   }
 
@@ -104,7 +104,7 @@ final class FounderSearch implements Discovery.Purpose {
       parts.log().info(TOPIC, latest);
     }
     if (nextWarning.hasPassed()) {
-      nextWarning = parts.deadline(WARNING_INTERVAL);
+      nextWarning = parts.deadline(SlowRestart.DURATION);
       parts.driver().warn(TOPIC, progress);
     }
   }

@@ -9,6 +9,8 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.machine.SlowRestart;
+import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.wire.ConfigurationId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,6 +39,9 @@ final class MemberSync implements Discovery.Purpose {
   /** Empty until a configuration names this member's address. Used by the polling thread only. */
   private Optional<SiblingGroups> siblings = Optional.empty();
 
+  /** When a change that keeps failing causes a warning. Used by the polling thread only. */
+  private Optional<Deadline> overdue = Optional.empty();
+
   MemberSync(
       Components parts, MembersCommand command, Supplier<List<Member>> supplier, Duration timeout) {
     this.parts = parts;
@@ -63,6 +68,7 @@ final class MemberSync implements Discovery.Purpose {
               .map(self -> SiblingGroups.join(parts.settings().group(), self.id(), self.address()));
     }
     if (parts.view().current().role() != Role.LEADER) {
+      overdue = Optional.empty();
       return List.of();
     }
     try {
@@ -85,6 +91,7 @@ final class MemberSync implements Discovery.Purpose {
             ? ranked(parts.settings().group(), members, inForce)
             : members;
     if (inForce.size() == wanted.size() && inForce.containsAll(wanted)) {
+      overdue = Optional.empty();
       return;
     }
     try {
@@ -138,18 +145,29 @@ final class MemberSync implements Discovery.Purpose {
   private void change(List<Member> wanted, Duration limit) throws InterruptedException {
     try {
       List<Member> changed = command.run(wanted, ConfigurationId.NONE, parts.deadline(limit));
+      overdue = Optional.empty();
       parts
           .log()
           .info("discovery changed the members", "Discovery changed the members to " + changed);
     } catch (ElectionException | TimeoutException later) {
+      onChangeFailed(later);
+    } catch (IllegalStateException ended) {
+      parts.log().debug(ended::getMessage);
+    }
+  }
+
+  /** A member is usually discovered before its process has started. */
+  private void onChangeFailed(Exception failure) {
+    if (overdue.isEmpty()) {
+      overdue = Optional.of(parts.deadline(SlowRestart.DURATION));
+      parts.log().info("Waiting to apply the discovered members.");
+    } else if (overdue.get().hasPassed()) {
       parts
           .log()
           .warning(
               "discovery failed",
               "The discovered members are not in force yet, and the change will be retried: "
-                  + later.getMessage());
-    } catch (IllegalStateException ended) {
-      parts.log().debug(ended::getMessage);
+                  + failure.getMessage());
     }
   }
 }

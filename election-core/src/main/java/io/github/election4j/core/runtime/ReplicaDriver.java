@@ -15,12 +15,14 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.monitor.PeerTroubles;
 import io.github.election4j.core.monitor.ReplicaCondition;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.core.replicas.Caution;
 import io.github.election4j.core.replicas.Decision;
+import io.github.election4j.core.replicas.Explanation;
 import io.github.election4j.core.replicas.Inquiry;
 import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
@@ -33,9 +35,13 @@ import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -65,6 +71,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   private final GroupDriver driver;
   private final Platform platform;
   private final Scheduler scheduler;
+  private final long bootstrapWaitNanos;
   private final CompletableFuture<Void> left = new CompletableFuture<>();
 
   private ReplicaPolicy policy;
@@ -90,7 +97,12 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   private long progressSinceNanos;
   private String logged = "";
 
-  private volatile String progress = "This replica looks for the others.";
+  private volatile Explanation progress = new Explanation("Looking for the other replicas.");
+
+  /** When each of the {@link #cautions} began, and those that have caused a warning. */
+  private final Map<Caution.Kind, Long> cautionSinceNanos = new EnumMap<>(Caution.Kind.class);
+
+  private final Set<Caution.Kind> warned = EnumSet.noneOf(Caution.Kind.class);
 
   private volatile List<Caution> cautions = List.of();
   private volatile boolean stalled;
@@ -99,6 +111,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   public ReplicaDriver(ReplicaPolicy policy, Environment environment, Parts parts) {
     this.policy = policy;
     this.parts = parts;
+    bootstrapWaitNanos = policy.bootstrapWaitNanos();
     driver = parts.driver();
     platform = environment.platform();
     scheduler = environment.scheduler();
@@ -140,7 +153,12 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
   @Override
   public String progress() {
-    return progress;
+    return progress.text();
+  }
+
+  @Override
+  public long bootstrapWaitNanos() {
+    return bootstrapWaitNanos;
   }
 
   @Override
@@ -245,7 +263,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
       decision.actions().forEach(this::execute);
       decision.delayNanos().ifPresent(delay -> schedule(delay, now));
       report(decision.progress(), now);
-      report(decision.cautions());
+      report(decision.cautions(), now);
       stalled = decision.stalled();
       if (decision.left()) {
         left.complete(null);
@@ -343,28 +361,40 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   }
 
   /**
-   * Logs a progress message that has not changed for LOG_AFTER_NANOS, because each reply changes it
-   * during a start.
+   * Logs a summary that has not changed for LOG_AFTER_NANOS, because each reply changes it during a
+   * start. The monitor warns if the wait lasts.
    */
-  private void report(String latest, long nowNanos) {
-    if (latest.isEmpty()) {
-      progress = "";
+  private void report(Explanation latest, long nowNanos) {
+    String summary = latest.summary();
+    if (summary.isEmpty()) {
       logged = "";
+    } else if (!summary.equals(progress.summary())) {
       progressSinceNanos = nowNanos;
-    } else if (!latest.equals(progress)) {
-      progress = latest;
-      progressSinceNanos = nowNanos;
-    } else if (!latest.equals(logged) && nowNanos - progressSinceNanos >= LOG_AFTER_NANOS) {
-      logged = latest;
-      parts.log().info("progress of replicas", latest);
+    } else if (!summary.equals(logged) && nowNanos - progressSinceNanos >= LOG_AFTER_NANOS) {
+      logged = summary;
+      parts.log().info("progress of replicas", summary);
     }
+    progress = latest;
   }
 
-  /** Warns of each kind when it begins. Its message may change with each report. */
-  private void report(List<Caution> latest) {
+  /**
+   * Warns once of each kind, whose message may change with each report. A kind that deployments
+   * cause is only logged at first, and causes the warning if it outlasts a slow restart.
+   */
+  private void report(List<Caution> latest, long nowNanos) {
+    List<Caution.Kind> kinds = latest.stream().map(Caution::kind).toList();
+    cautionSinceNanos.keySet().retainAll(kinds);
+    warned.retainAll(kinds);
     for (Caution caution : latest) {
-      if (cautions.stream().noneMatch(known -> known.kind() == caution.kind())) {
-        driver.warn(caution.kind().key(), caution.message());
+      Caution.Kind kind = caution.kind();
+      Long sinceNanos = cautionSinceNanos.putIfAbsent(kind, nowNanos);
+      if (!kind.occursInDeployments()
+          || (sinceNanos != null && nowNanos - sinceNanos >= SlowRestart.NANOS)) {
+        if (warned.add(kind)) {
+          driver.warn(kind.key(), caution.message());
+        }
+      } else if (sinceNanos == null) {
+        parts.log().info("start of " + kind.key(), caution.explanation().summary());
       }
     }
     cautions = latest;

@@ -57,7 +57,8 @@ class EligibilityReportTest {
     health.setIneligible(Set.of(Reason.TASK_FAILED, Reason.APPLICATION));
     assertEquals(
         "No leader: 1 of 1 voters reachable, 1 needed. This member is not eligible to lead, because"
-            + " the application has set it ineligible, and a task has failed.",
+            + " its application is starting or stopping, or has called eligible(false), and a task"
+            + " has failed.",
         health.describe(view(Optional.empty(), A)));
   }
 
@@ -77,8 +78,8 @@ class EligibilityReportTest {
     health.setIneligible(Set.of(Reason.APPLICATION));
     assertTrue(health.health(led).ready());
     assertEquals(
-        "'b' leads term 1. This member is not eligible to lead, because the application has set it"
-            + " ineligible.",
+        "'b' leads term 1. This member is not eligible to lead, because its application is starting"
+            + " or stopping, or has called eligible(false).",
         health.health(led).detail());
     health.setIneligible(Set.of());
     assertEquals("'b' leads term 1", health.health(led).detail());

@@ -245,20 +245,16 @@ class MonitorTest {
             Delay.Kind.TIMER, "a timer woke up 85 ms late",
             Delay.Kind.QUORUM, "a quorum replied 85 ms late",
             Delay.Kind.EXPIRY, "a lease expired after a delay of more than 85 ms",
-            Delay.Kind.LEADER, "the previous leader was silent for 85 ms, and was alive",
+            Delay.Kind.LEADER, "the previous leader paused for 85 ms",
             Delay.Kind.ELECTIONS, "this process runs many elections")
         .forEach(
             (kind, reason) ->
                 assertEquals(
-                    "Stretched the lease promise from 150 ms to 600 ms (election timeout 600 to"
-                        + " 1200 ms): "
-                        + reason
-                        + ".",
+                    "Lease duration is raised to 600 ms, because " + reason + ".",
                     OperatorMessages.timesChanged(
                         shorter, STRETCHED, new Delay(kind, 85_000_000))));
     assertEquals(
-        "Shortened the lease promise from 600 ms to 150 ms (election timeout 150 to 300 ms): no"
-            + " recent delay needs the longer promise.",
+        "Lease duration is back to 150 ms.",
         OperatorMessages.timesChanged(STRETCHED, shorter, Delay.NONE));
   }
 

@@ -4,17 +4,20 @@
  */
 package io.github.election4j.core.monitor;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-@DisplayName("A suggested command")
+@DisplayName("A message for operators")
 class OperatorMessagesTest {
 
   @Test
@@ -26,5 +29,25 @@ class OperatorMessagesTest {
     assertTrue(recover.contains("--state 'my state/a;b' --members 'a=[::1]:7400' --"), recover);
     String join = OperatorMessages.joiner(self);
     assertTrue(join.contains("members add 'a=[::1]:7400' --member"), join);
+  }
+
+  @Test
+  @DisplayName("names the jobs of a hand-over in bounded plain text")
+  void handOver() {
+    assertEquals(
+        "Handing over the leadership: waiting for a task to end.",
+        OperatorMessages.handOver(List.of(Optional.empty())));
+    assertEquals(
+        "Handing over the leadership: waiting for jobs 'a??[2J', 'b' to finish.",
+        OperatorMessages.handOver(
+            List.of(
+                Optional.of("a\n\u001b[2J"),
+                Optional.empty(),
+                Optional.of("b"),
+                Optional.of("b"))));
+    String many =
+        OperatorMessages.handOver(
+            IntStream.range(0, 50).mapToObj(job -> Optional.of(job + "x".repeat(9_000))).toList());
+    assertTrue(many.length() < 600 && many.endsWith(" and 45 more to finish."), many);
   }
 }

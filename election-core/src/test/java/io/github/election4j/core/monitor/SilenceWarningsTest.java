@@ -5,6 +5,7 @@
 package io.github.election4j.core.monitor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
@@ -13,6 +14,7 @@ import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.machine.SlowRestart;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -36,6 +38,9 @@ import org.junit.jupiter.api.Test;
 class SilenceWarningsTest {
 
   private static final long LONG_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final int SLOW = (int) SlowRestart.DURATION.toSeconds();
+  private static final Optional<Leader> LED_BY_B =
+      Optional.of(new Leader("b", "127.0.0.1:7402", 1));
   private static final Member SELF = Member.of("a", "127.0.0.1:7401");
   private static final Configuration MEMBERS =
       Configurations.bootstrap(List.of(SELF, Member.of("b", "127.0.0.1:7402")))
@@ -46,7 +51,7 @@ class SilenceWarningsTest {
   private final PeerTable peers = new PeerTable();
   private final LeaderSilence leader = new LeaderSilence(50, () -> LONG_NANOS, clock.nanoTime());
   private final List<String> warnings = new ArrayList<>();
-  private final List<String> recoveries = new ArrayList<>();
+  private final List<String> infos = new ArrayList<>();
   private final HealthCheck health = new HealthCheck(() -> SELF, 77, 1, clock, peers, leader);
   private final SilenceWarnings silence =
       new SilenceWarnings(
@@ -56,7 +61,9 @@ class SilenceWarningsTest {
           leader,
           health,
           (topic, message) -> warnings.add(message),
-          (topic, message) -> recoveries.add(message));
+          (topic, message) -> infos.add(message));
+
+  private Role role = Role.FOLLOWER;
 
   @BeforeEach
   void addPeer() {
@@ -66,12 +73,12 @@ class SilenceWarningsTest {
   private void tick(Optional<Leader> known) {
     clock.pause(Duration.ofSeconds(1));
     NodeView.Cluster cluster = new NodeView.Cluster(MEMBERS, Optional.empty());
-    silence.check(new NodeView(Role.FOLLOWER, 1, known, Lease.NONE, cluster), clock.nanoTime());
+    silence.check(new NodeView(role, 1, known, Lease.NONE, cluster), clock.nanoTime());
   }
 
-  private void refuseForFiveSeconds() {
+  private void refuseFor(int seconds) {
     IOException failure = new ConnectException("Connection refused");
-    for (int second = 0; second < 5; second++) {
+    for (int second = 0; second < seconds; second++) {
       peers.find("b").orElseThrow().onCallFailed(failure, clock.nanoTime(), LONG_NANOS);
       tick(Optional.empty());
     }
@@ -84,46 +91,78 @@ class SilenceWarningsTest {
     tick(Optional.empty());
   }
 
+  private void lead() {
+    role = Role.LEADER;
+    leader.onRole(role, clock.nanoTime());
+  }
+
   @Test
-  @DisplayName("is reported with each fact once")
+  @DisplayName("is one short line during a start, and a warning with each fact once if it lasts")
   void warns() {
-    refuseForFiveSeconds();
+    refuseFor(SLOW - 1);
+    assertEquals(List.of("Waiting for 1 of 2 members to start: b."), infos);
+    assertEquals(List.of(), warnings);
+    refuseFor(2 * SLOW);
     assertEquals(
         List.of(
-            "No reply from b (127.0.0.1:7402) for 4 s: connection refused.",
-            "No leader for 5 s: 1 of 2 voters reachable, 2 needed. b (127.0.0.1:7402): connection"
+            "No reply from b (127.0.0.1:7402) for 120 s: connection refused.",
+            "No leader for 121 s: 1 of 2 voters reachable, 2 needed. b (127.0.0.1:7402): connection"
                 + " refused."),
         warnings);
   }
 
   @Test
-  @DisplayName("of a peer ends without a warning, and with 'again' only if it had replied before")
+  @DisplayName("of a peer begins anew with each restart, and ends with 'again' if it had replied")
   void peerReturns() {
-    refuseForFiveSeconds();
-    reply();
-    assertEquals(2, warnings.size());
-    refuseForFiveSeconds();
-    reply();
-    assertEquals(3, warnings.size());
+    lead();
+    for (int restart = 0; restart < 2; restart++) {
+      refuseFor(SLOW - 1);
+      reply();
+    }
+    assertEquals(List.of(), warnings);
     assertEquals(
         List.of(
+            "Waiting for member b (127.0.0.1:7402): connection refused.",
             "Member b (127.0.0.1:7402) is reachable now.",
+            "Waiting for member b (127.0.0.1:7402): connection refused.",
             "Member b (127.0.0.1:7402) is reachable again."),
-        recoveries);
+        infos);
+    for (int outage = 1; outage <= 2; outage++) {
+      refuseFor(SLOW + 5);
+      reply();
+      assertEquals(outage, warnings.size());
+    }
   }
 
   @Test
-  @DisplayName("of a known leader ends without a warning")
+  @DisplayName("of a peer whose requests still arrive causes the advice to move it")
+  void peerHasMoved() {
+    lead();
+    refuseFor(SLOW - 1);
+    peers
+        .find("b")
+        .orElseThrow()
+        .onRequest(new Sender("b", 1, 77), "elsewhere", Verdict.GRANTED, clock.nanoTime());
+    refuseFor(2);
+    assertTrue(
+        warnings.getFirst().matches(".*still arrive, from elsewhere.*members move b=HOST:PORT.*"),
+        warnings::toString);
+  }
+
+  @Test
+  @DisplayName("of a known leader causes a warning if it lasts, and ends without one")
   void leaderReturns() {
-    Optional<Leader> known = Optional.of(new Leader("b", "127.0.0.1:7402", 1));
-    for (int second = 0; second < 5; second++) {
-      tick(known);
+    for (int second = 0; second < SLOW + 5; second++) {
+      assertEquals(second > SLOW ? 1 : 0, warnings.size());
+      tick(LED_BY_B);
     }
     leader.onHeard(1, clock.nanoTime());
-    tick(known);
-    tick(known);
+    tick(LED_BY_B);
+    tick(LED_BY_B);
     assertEquals(1, warnings.size());
-    assertEquals(List.of("Heartbeats of leader 'b' arrive now."), recoveries);
+    assertEquals(
+        List.of("Waiting for heartbeats of leader 'b'.", "Heartbeats of leader 'b' arrive now."),
+        infos);
   }
 
   private void replyFor(int seconds) {
@@ -133,29 +172,13 @@ class SilenceWarningsTest {
   }
 
   @Test
-  @DisplayName("is expected for two minutes while the application has not made its member eligible")
+  @DisplayName("is expected for a slow restart while the application is not ready")
   void applicationStarts() {
     health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
-    replyFor(119);
+    replyFor(SLOW - 1);
+    assertEquals(List.of("Waiting until a member is ready to lead."), infos);
     assertEquals(List.of(), warnings);
     replyFor(2);
-    assertEquals(1, warnings.size());
-  }
-
-  @Test
-  @DisplayName("is reported by a starting member that lacks a quorum")
-  void startsWithoutQuorum() {
-    health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
-    refuseForFiveSeconds();
-    assertEquals(2, warnings.size());
-  }
-
-  @Test
-  @DisplayName("is reported by an ineligible member that has had a leader")
-  void ineligibleLater() {
-    leader.onHeard(1, clock.nanoTime());
-    health.setIneligible(Set.of(Eligibility.Reason.APPLICATION));
-    replyFor(5);
     assertEquals(1, warnings.size());
   }
 }

@@ -115,6 +115,19 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @ParameterizedTest
+  @CsvSource({"ab, Run at least three replicas.", "abc, Start the missing replicas."})
+  @DisplayName("advises more replicas only if fewer than three are listed")
+  void advisesMoreReplicas(String list, String advice) {
+    listed = list;
+    pass(5, time -> leading("aB", "b", time));
+    assertEquals(
+        new Explanation(
+            "Only 2 replicas are reachable.",
+            "Another crash can leave the cluster without a leader. " + advice),
+        cautions.getFirst().explanation());
+  }
+
+  @ParameterizedTest
   @CsvSource({"1, 2, false", "1, 1, true"})
   @DisplayName("warns as the leader if one zone has the majority")
   void warnsOfZone(int ofB, int ofC, boolean warns) {

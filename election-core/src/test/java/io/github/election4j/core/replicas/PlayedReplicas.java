@@ -209,7 +209,7 @@ abstract class PlayedReplicas {
     Decision decision = policy.review(status, false, wallMillis(), now);
     cautions = decision.cautions();
     stalled = decision.stalled();
-    progress = decision.progress();
+    progress = decision.progress().text();
     actions.addAll(decision.actions());
     for (Decision.Action action : decision.actions()) {
       if (action instanceof Decision.LookUp) {

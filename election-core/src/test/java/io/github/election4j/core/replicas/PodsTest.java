@@ -91,7 +91,8 @@ class PodsTest extends PlayedReplicas {
     runs("b1", Optional.empty());
     search(20);
     assertEquals("", wanted());
-    assertTrue(progress.contains("until the list shows its own pod, pod-a1, at a."), progress);
+    assertTrue(
+        progress.contains("until the list includes this replica's pod, pod-a1, at a."), progress);
   }
 
   @ParameterizedTest
@@ -187,15 +188,17 @@ class PodsTest extends PlayedReplicas {
     policy.onListed(
         Listing.ofPods(List.of(new ListedPod("a1", "pod-a1", "node", member('z')))), now + 1);
     String text =
-        policy.review(without(Configuration.NONE), false, wallMillis(), now + 2).progress();
-    assertTrue(text.contains("It shows that pod at z, so correct or remove replicaAddress"), text);
+        policy.review(without(Configuration.NONE), false, wallMillis(), now + 2).progress().text();
+    assertTrue(
+        text.contains("The list has that pod at z, so correct or remove replicaAddress"), text);
   }
 
   @Test
   @DisplayName("blames no selector before the first answer")
   void waitsForFirstAnswer() {
-    String text = policy.review(without(Configuration.NONE), false, wallMillis(), now).progress();
-    assertTrue(text.endsWith("it waits for the first answer of the API server."), text);
+    String text =
+        policy.review(without(Configuration.NONE), false, wallMillis(), now).progress().text();
+    assertTrue(text.endsWith("Waiting for the first answer of the API server."), text);
   }
 
   @Test
@@ -211,7 +214,7 @@ class PodsTest extends PlayedReplicas {
             Optional.of(
                 new ReportDetails(HOUR, HOUR, wallMillis(), false, false, 0, Optional.of("b1"))));
     search(5);
-    assertTrue(progress.contains("for b, whose own list has not shown its pod"), progress);
+    assertTrue(progress.contains("for b to find its own pod"), progress);
   }
 
   @Test
@@ -228,7 +231,7 @@ class PodsTest extends PlayedReplicas {
     assertEquals(0, count(Decision.SetUnconfirmed.class));
     assertFalse(asksToJoin('b'));
     assertEquals(1, count(Decision.Warn.class));
-    assertTrue(progress.contains("cannot use the list: the API server refuses"), progress);
+    assertTrue(progress.contains("lookup of the list: the API server refuses"), progress);
   }
 
   @Test

@@ -56,8 +56,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
 
   @ParameterizedTest
   @CsvSource({
-    "b, until the list names its own address",
-    "abc, for a reply from c (connection refused)",
+    "b, until the list includes this replica",
+    "abc, Waiting for 1 of 3 replicas to start: c. No reply from c (connection refused).",
     "'', it is empty"
   })
   @DisplayName("bootstraps none unless it is listed and all answer, and says what it waits for")
@@ -130,7 +130,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
     reports('b', Report.State.EMPTY, Optional.empty());
     search(13);
     assertEquals(list.length(), wanted().length());
-    assertEquals(warns, count(Decision.Warn.class) > 0);
+    pass(2, time -> leading(wanted(), list.substring(1), time));
+    assertEquals(
+        warns, cautions.stream().anyMatch(each -> each.message().contains("a cluster of one")));
   }
 
   @ParameterizedTest
@@ -307,7 +309,8 @@ class ReplicaPolicyTest extends PlayedReplicas {
     listed = "a";
     review(without(Configuration.NONE));
     review(without(Configuration.NONE));
-    assertTrue(progress.contains("The bootstrap wait ends within 11 s. To avoid it, "), progress);
+    assertTrue(
+        progress.contains("The bootstrap wait ends within 11 s. To avoid the wait, "), progress);
     search(2);
     assertTrue(progress.contains("The bootstrap wait ends within 10 s."), progress);
     assertTrue(progress.contains("kubernetes:SELECTOR:PORT"), progress);

@@ -96,12 +96,10 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("warns once of no leader, and of each peer that is silent, but not when it is back")
+  @DisplayName("has no diagnosis once a quorum has started, and has not warned of the wait")
   void silentPeers() throws Exception {
-    start("a");
-    awaitWarning("a", "^No leader for [0-9.]+ m?s: 1 of 3 voters reachable, 2 needed. b \\(b\\): ");
-    awaitWarning("a", "^No reply from b \\(b\\) for [0-9.]+ m?s: ");
-    awaitWarning("a", "^No reply from c \\(c\\) for [0-9.]+ m?s: ");
+    Election first = start("a");
+    Await.until("it misses a voter", () -> first.status().missingVoters() == 1, first::status);
     start("b");
     Await.until(
         "who leads misses nobody, and is well",
@@ -111,14 +109,10 @@ class DiagnosisTest {
                 .map(Election::status)
                 .anyMatch(leading -> leading.missingVoters() == 0 && leading.diagnosis().isEmpty()),
         told::toString);
-    Await.holdsFor(
-        Duration.ofMillis(200),
-        "one warning for each",
-        () -> count("a", "No reply from ") == 2 && count("a", "is reachable") == 0,
-        () -> told.get("a"));
+    assertFalse(anyWarning(told.get("a"), "^No "), told::toString);
   }
 
-  /** On a busy machine a leader must stay one for as long as the warnings need. */
+  /** On a busy machine a leader must stay one for as long as the diagnosis needs. */
   private ElectionBuilder steady(String id, String address) {
     return member(id, address)
         .stateDirectory(directory.resolve(id))
@@ -127,7 +121,7 @@ class DiagnosisTest {
   }
 
   @Test
-  @DisplayName("helps a member that has moved: it, and the leader, say where it is and what to do")
+  @DisplayName("tells a member that has moved why it hears no leader")
   void movedMember() throws Exception {
     for (String id : List.of("a", "b", "c")) {
       start(id, steady(id, id));
@@ -145,35 +139,26 @@ class DiagnosisTest {
           if (members.get(moved).isLeader()) {
             members.get(moved).reset();
           }
-          return anyWarning(
-              told.get(moved), "Heartbeats do not reach member '%s'".formatted(moved));
+          return members
+              .get(moved)
+              .health()
+              .detail()
+              .contains("Heartbeats do not reach member '%s'".formatted(moved));
         },
-        () -> told.get(moved));
-    String calls =
-        "requests still arrive, from .*elsewhere.*election members move %s=HOST:PORT --member"
-            .formatted(moved);
-    Await.until(
-        "others say that it calls from elsewhere",
-        () -> told.values().stream().anyMatch(each -> anyWarning(each, calls)),
-        told::toString);
+        members.get(moved)::health);
   }
 
   @Test
   @DisplayName("tells a member that joins alone that nobody has bootstrapped or added it")
   void loneJoiner() {
-    Recorder recorder = new Recorder();
     try (Election joiner =
         Election.builder("d")
             .settings(Clusters.QUICK)
             .transport(network.transport())
             .volatileVotes()
             .joining("d")
-            .listener(recorder)
             .start()) {
-      Await.until(
-          "it says so",
-          () -> anyWarning(recorder, "To bootstrap a new cluster"),
-          recorder::toString);
+      assertContains(joiner.health().detail(), "To bootstrap a new cluster");
       TimeoutException why =
           assertThrows(TimeoutException.class, () -> joiner.awaitLeader(Duration.ofMillis(1)));
       assertContains(why.getMessage(), "election members add d=d --member LEADER=HOST:PORT");
@@ -285,19 +270,9 @@ class DiagnosisTest {
         .findFirst();
   }
 
-  private void awaitWarning(String id, String text) {
-    Await.until(id + " warns: " + text, () -> anyWarning(told.get(id), text), () -> told.get(id));
-  }
-
   private static boolean anyWarning(Recorder recorder, String text) {
     return recorder.events(Warning.class).stream()
         .anyMatch(warning -> Pattern.compile(text).matcher(warning.message()).find());
-  }
-
-  private long count(String id, String text) {
-    return told.get(id).events(Warning.class).stream()
-        .filter(warning -> warning.message().contains(text))
-        .count();
   }
 
   private static void assertContains(String text, String... parts) {

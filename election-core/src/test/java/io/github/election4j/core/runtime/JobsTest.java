@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionHealth;
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
@@ -54,6 +55,25 @@ class JobsTest {
               .start();
       closeables.add(cluster);
       return cluster.member(Clusters.agreed(cluster).id());
+    }
+
+    @Test
+    @DisplayName("is named by health and status while a hand-over waits for it")
+    void isNamedInHandOver() throws Exception {
+      Election leader = leaderWith(Contract.LONG);
+      FutureTask<Boolean> call = super.start(leader, super::work);
+      assertEquals(Optional.empty(), leader.status().diagnosis());
+      leader.eligible(false);
+      Await.until("the hand-over has begun", () -> !leader.isLeader());
+
+      String waits = "Handing over the leadership: waiting for job 'report' to finish.";
+      assertEquals(
+          new ElectionHealth(ElectionHealth.Condition.LEADER_NOT_ACTIVE, waits), leader.health());
+      assertEquals(Optional.of(waits), leader.status().diagnosis());
+      super.finish.release();
+      assertTrue(Contract.resultOf(call));
+      Await.until("it follows", () -> leader.health().ready(), leader::health);
+      assertEquals(Optional.empty(), leader.status().diagnosis());
     }
   }
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a lease lives on goes on, whatever else hangs. */
@@ -74,6 +75,7 @@ class LifeLineTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("from its start on, it starts all the same, is warned, and ends")
   void hangsFromTheStart() {
     TestStore store = new TestStore();

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
@@ -19,8 +18,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.DisplayName;
@@ -34,7 +31,7 @@ class ManyGroupsLogTest {
   private static final int GROUPS = 100;
 
   @Test
-  @DisplayName("has a few lines for the start, dead peers and the close; listeners get all events")
+  @DisplayName("has a few lines for the start, dead peers and the close")
   void deadPeer() throws Exception {
     Process process =
         OtherJvm.start(
@@ -48,7 +45,7 @@ class ManyGroupsLogTest {
       assertEquals(0, process.waitFor(), all);
       // Without the counts each election logs at least one line.
       assertTrue(lines.size() < GROUPS, all);
-      for (String line : List.of("No leader for", "'a' is the leader")) {
+      for (String line : List.of("Waiting for 2 of 3 members", "'a' is the leader")) {
         assertTrue(all.contains("more in other groups (listed at DEBUG), like: " + line), all);
       }
     } finally {
@@ -110,8 +107,8 @@ class ManyGroupsLogTest {
   }
 
   /**
-   * Starts groups that lead alone and groups whose peers are dead, and closes them when the
-   * listener of each of the latter has got its warning.
+   * Starts groups that lead alone and groups whose peers are dead, and closes them when the latter
+   * have logged what they wait for.
    */
   static final class ManyGroups {
 
@@ -119,25 +116,17 @@ class ManyGroupsLogTest {
 
     public static void main(String[] arguments) {
       List<Election> elections = new ArrayList<>();
-      Set<String> warnings = ConcurrentHashMap.newKeySet();
       try (InMemoryNetwork network = new InMemoryNetwork()) {
         for (int index = 0; index < GROUPS; index++) {
           String group = "g" + index;
           elections.add(member(network, "alone-" + group).start());
-          elections.add(
-              member(network, group)
-                  .member("b", "b")
-                  .member("c", "c")
-                  .listener(
-                      (at, event) -> {
-                        if (event instanceof ElectionEvent.Warning warning
-                            && warning.message().startsWith("No leader")) {
-                          warnings.add(group);
-                        }
-                      })
-                  .start());
+          elections.add(member(network, group).member("b", "b").member("c", "c").start());
         }
-        Await.until("all are warned", () -> warnings.size() == GROUPS, warnings::size);
+        Await.until(
+            "the last group has reported its wait",
+            () ->
+                elections.getLast().status().counters().leaderships().absence().now().toSeconds()
+                    >= 5);
         elections.forEach(Election::close);
       }
     }

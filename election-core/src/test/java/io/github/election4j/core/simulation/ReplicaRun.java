@@ -6,6 +6,7 @@ package io.github.election4j.core.simulation;
 
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
+import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.spi.ReplicaList;
@@ -35,6 +36,9 @@ final class ReplicaRun implements Run, ReplicaHosts {
 
   /** One for each application. */
   final List<Exclusivity> exclusivities;
+
+  /** The messages of all warning events so far. */
+  final List<String> warnings = new ArrayList<>();
 
   private final Timeline timeline = new Timeline();
   private final Roster roster;
@@ -140,6 +144,9 @@ final class ReplicaRun implements Run, ReplicaHosts {
 
   @Override
   public void trace(String subject, Object event) {
+    if (event instanceof ElectionEvent.Warning warning) {
+      warnings.add(warning.message());
+    }
     long now = timeline.now();
     linesAtInstant = now == lastLineNanos ? linesAtInstant + 1 : 0;
     lastLineNanos = now;

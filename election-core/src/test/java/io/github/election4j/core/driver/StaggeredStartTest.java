@@ -1,0 +1,58 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.SlowRestart;
+import io.github.election4j.spi.StartOptions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("Three members with disks")
+class StaggeredStartTest {
+
+  private static final List<String> IDS = List.of("a", "b", "c");
+  private static final Duration START = Duration.ofSeconds(30);
+
+  private final VirtualCluster cluster =
+      VirtualCluster.of(IDS.stream().map(id -> Member.of(id, id)).toList(), StartOptions.DEFAULTS);
+  private final List<String> warnings = new ArrayList<>();
+
+  private void start(String id) {
+    cluster.member(id).restart();
+    cluster.member(id).monitor.sendWarningsTo((topic, message) -> warnings.add(topic));
+    cluster.pass(START);
+  }
+
+  private void stop(String id) {
+    cluster.crash(id);
+    cluster.pass(START);
+  }
+
+  @Test
+  @DisplayName("start, restart and stop one after another, and warn only of a silence that lasts")
+  void warnOnlyIfItLasts() {
+    IDS.forEach(cluster::crash);
+    IDS.forEach(this::start);
+    for (String id : IDS) {
+      stop(id);
+      start(id);
+    }
+    assertEquals(1, cluster.active().size());
+    stop("a");
+    stop("b");
+    assertEquals(List.of(), warnings);
+
+    cluster.pass(SlowRestart.DURATION);
+    assertEquals(
+        List.of("no leader for long", "no reply from a", "no reply from b"),
+        warnings.stream().sorted().toList());
+  }
+}
