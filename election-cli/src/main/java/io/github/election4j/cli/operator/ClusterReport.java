@@ -308,9 +308,23 @@ record ClusterReport(List<MemberAnswer> answers, Map<String, String> podNames) {
       return "Leader unknown: no member is reachable";
     }
     String claims = String.join("; ", claims().stream().map(this::describe).toList());
-    return claims.isEmpty()
-        ? "No leader: no reachable member is an active leader"
-        : "No leader confirmed by a majority: " + claims;
+    if (!claims.isEmpty()) {
+      return "No leader confirmed by a majority: " + claims;
+    }
+    return answers.stream()
+        .filter(MemberAnswer::isHandingOver)
+        .findFirst()
+        .map(this::describeHandOver)
+        .orElse("No leader: no reachable member is an active leader");
+  }
+
+  private String describeHandOver(MemberAnswer leader) {
+    String id = leader.member().id();
+    return "%s%s is handing over the leadership of term %d"
+        .formatted(
+            podOf(id).map(pod -> pod + "/").orElse(""),
+            leader.nameOf(id),
+            leader.status().orElseThrow().term());
   }
 
   String toJson() {

@@ -217,7 +217,9 @@ public final class HealthSubcommand extends Subcommand {
     String role =
         status.role() != MemberRole.LEADER
             ? Values.word(status.role())
-            : status.active() ? "leader (active)" : "leader (not active)";
+            : status.active()
+                ? "leader (active)"
+                : answer.isHandingOver() ? "leader (handing over)" : "leader (not active)";
     String leader = status.leader().map("leader '%s'"::formatted).orElse("no leader");
     return "'%s' is %s in term %d, and knows %s".formatted(id, role, status.term(), leader);
   }

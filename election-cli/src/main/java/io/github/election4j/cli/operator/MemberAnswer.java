@@ -8,6 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.report.MemberReport;
+import io.github.election4j.report.StatusFlags;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.PeersReply;
@@ -186,7 +187,8 @@ record MemberAnswer(
 
   List<String> remarks() {
     List<String> remarks = new ArrayList<>();
-    if (isIneligible()) {
+    // An application that stops starts the hand-over by becoming ineligible, which is no fault.
+    if (isIneligible() && !(isHandingOver() && ineligible().equals(List.of("application")))) {
       List<String> reasons = ineligible().stream().map(MemberAnswer::explain).toList();
       remarks.add(member.id() + ": not eligible to lead: " + String.join("; ", reasons));
     }
@@ -207,6 +209,11 @@ record MemberAnswer(
       remarks.add(member.id() + ": its certificate expires at " + Instant.ofEpochSecond(end));
     }
     return remarks;
+  }
+
+  /** Whether it is a leader whose hand-over waits for jobs or tasks. Its diagnosis names them. */
+  boolean isHandingOver() {
+    return status.filter(reply -> StatusFlags.decode(reply).handingOver()).isPresent();
   }
 
   boolean isIneligible() {
@@ -231,7 +238,8 @@ record MemberAnswer(
   private static String explain(String reason) {
     return switch (reason) {
       case "application" ->
-          "the application has set it ineligible, as election run does after its program fails";
+          "its application is starting or stopping, or has called eligible(false), as election run"
+              + " does after its program fails";
       case "unconfirmed" -> "it has joined while its list could not be looked up";
       case "task-failed" -> "a task has failed";
       case "task-hangs" -> "a task of an earlier leadership has not ended";
@@ -258,10 +266,11 @@ record MemberAnswer(
           "lists a replica of another cluster, so two leaders may be active; give all replicas the"
               + " same list";
       case "no-spare-voter" ->
-          "leads a cluster that the next crash can end; run at least three replicas";
+          "leads a cluster that another crash can leave without a leader; keep at least three"
+              + " replicas running";
       case "one-failure-domain" ->
-          "leads a cluster that the loss of one zone or range of addresses would end; spread the"
-              + " replicas over three";
+          "leads a cluster that the loss of one zone or range of addresses would leave without a"
+              + " leader; spread the replicas over three";
       case "silent-address" ->
           "has a listed address that does not answer, and would block a bootstrap; its log names"
               + " it";
@@ -313,7 +322,7 @@ record MemberAnswer(
     }
     StatusReply reply = status.get();
     if (reply.role() == MemberRole.LEADER) {
-      return reply.active() ? "leader" : "elected, not active";
+      return reply.active() ? "leader" : isHandingOver() ? "handing over" : "elected, not active";
     }
     return Values.word(reply.role())
         + reply.leader().map(" of "::concat).orElse("")
@@ -346,7 +355,8 @@ record MemberAnswer(
     return new Object[] {
       member.id(),
       member.address(),
-      Values.word(reply.role()) + (reply.active() ? " (active)" : eligibility()),
+      Values.word(reply.role())
+          + (reply.active() ? " (active)" : isHandingOver() ? " (handing over)" : eligibility()),
       reply.term(),
       reply.leader().map(this::nameOf).orElse("-"),
       reply.configuration().id(),

@@ -147,7 +147,7 @@ final class VoterCheck {
                       && answer.status().filter(StatusReply::active).isPresent())) {
         // The leader says so itself to a caller that may have its report.
         cautions.add(
-            "with fewer than %d voters, the next crash can end the cluster"
+            "with fewer than %d voters, another crash can leave the cluster without a leader"
                 .formatted(REDUNDANT_VOTERS));
       }
     } else if (candidates.size() == 1) {

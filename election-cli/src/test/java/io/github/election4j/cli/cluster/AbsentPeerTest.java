@@ -4,10 +4,7 @@
  */
 package io.github.election4j.cli.cluster;
 
-import static io.github.election4j.cli.testkit.Golden.awaitWording;
-
 import io.github.election4j.Election;
-import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.cli.testkit.CapturedLog;
@@ -15,11 +12,8 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,11 +28,9 @@ class AbsentPeerTest {
 
   @TempDir private Path folder;
 
-  private final Queue<String> warnings = new ConcurrentLinkedQueue<>();
-
   @Test
-  @DisplayName("warns of a member that stays away")
-  void warns() throws Exception {
+  @DisplayName("reports a member that stays away")
+  void reportsAbsence() throws Exception {
     try (ThreeMembers cluster =
         ThreeMembers.start(
             folder,
@@ -47,30 +39,22 @@ class AbsentPeerTest {
                     .transport(new SocketTransport())
                     .heartbeatInterval(Duration.ofMillis(50))
                     .electionTimeout(Duration.ofMillis(300), Duration.ofMillis(400))
-                    .lease(Duration.ofMillis(300))
-                    .listener(this::note))) {
+                    .lease(Duration.ofMillis(300)))) {
       String absent = cluster.leader().equals("a") ? "b" : "a";
 
       cluster.get(absent).close();
 
-      Member member = cluster.members().get(ThreeMembers.IDS.indexOf(absent));
-      awaitWording("cluster: absent member", () -> firstWarningOf(member));
-    }
-  }
-
-  /** Up to the member's address, after which the text has times and the system's reason. */
-  private String firstWarningOf(Member member) {
-    return warnings.stream()
-        .filter(line -> line.contains(member.address()))
-        .map(line -> line.substring(0, line.indexOf(member.address())))
-        .map(start -> start.replaceAll("\\b" + member.id() + "\\b", "ID"))
-        .findFirst()
-        .orElse("");
-  }
-
-  private void note(Instant at, ElectionEvent event) {
-    if (event instanceof ElectionEvent.Warning warning) {
-      warnings.add(warning.message());
+      Await.until(
+          "the leader has noticed",
+          () ->
+              cluster.get(cluster.leader()).status().peers().stream()
+                  .anyMatch(
+                      peer -> peer.member().id().equals(absent) && peer.trouble().isPresent()));
+      long failed = cluster.get(cluster.leader()).status().counters().heartbeats().failed();
+      Await.until(
+          "further calls fail",
+          () ->
+              cluster.get(cluster.leader()).status().counters().heartbeats().failed() > failed + 3);
     }
   }
 

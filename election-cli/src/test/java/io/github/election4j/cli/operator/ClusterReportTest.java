@@ -9,9 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.report.MemberReport;
+import io.github.election4j.report.StatusFlags;
 import io.github.election4j.wire.ControlReply.PeersReply;
+import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.MemberRole;
 import io.github.election4j.wire.PeerReport;
+import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
 import java.util.List;
@@ -84,6 +87,33 @@ class ClusterReportTest {
                 Answers.unreachable("c")));
     assertEquals(Optional.empty(), leaderOf(report));
     assertWording("status: no active leader", remarks(report));
+  }
+
+  @Test
+  @DisplayName("says which job a hand-over waits for, and does not blame the application")
+  void handOver() {
+    MemberAnswer plain = Answers.answer("a", MemberRole.LEADER, 4, "a", 0);
+    StatusReply status =
+        new StatusReply(
+            new Sender("a", new StatusFlags(false, true).encode(), 0),
+            MemberRole.LEADER,
+            4,
+            Optional.of("a"),
+            false,
+            0,
+            plain.status().orElseThrow().configuration());
+    MemberAnswer leader =
+        MemberAnswer.reached(plain.member(), status, plain.roundTrip())
+            .with(
+                new PeersReply(
+                    "a",
+                    Optional.of("waiting for job 'report'"),
+                    List.of(),
+                    Map.of("not-eligible-application", 1L)));
+    ClusterReport report =
+        new ClusterReport(List.of(leader, Answers.answer("b", MemberRole.FOLLOWER, 4, "a", 0)));
+    assertEquals(Optional.empty(), leaderOf(report));
+    assertWording("status: a hand-over", report.toText());
   }
 
   @Test

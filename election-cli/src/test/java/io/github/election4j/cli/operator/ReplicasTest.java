@@ -113,7 +113,7 @@ class ReplicasTest {
     return printed()
         .replace(list, "LIST")
         .replace(addresses.getLast(), "LAST")
-        .replaceFirst(".* %s: (.*?LAST[^.]*).*".formatted(addresses.getFirst()), "$1")
+        .replaceFirst(".* %s: (.*?LAST [^.]*).*".formatted(addresses.getFirst()), "$1")
         .replaceAll("\\d+", "N");
   }
 
