@@ -37,7 +37,7 @@ final class ReplicaRun implements Run, ReplicaHosts {
   /** One for each application. */
   final List<Exclusivity> exclusivities;
 
-  /** The messages of all warning events so far. */
+  /** The messages of all warnings so far. */
   final List<String> warnings = new ArrayList<>();
 
   private final Timeline timeline = new Timeline();

@@ -83,6 +83,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
                     (at, event, beforeListener) -> onEvent(event, launch.events()),
                     monitor,
                     () -> {}));
+    wired.monitor().sendWarningsTo((topic, message) -> run.warnings.add(message));
     replica =
         wired.steer(
             new ReplicaPolicy(
