@@ -5,6 +5,7 @@
 package io.github.election4j.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import java.io.IOException;
