@@ -36,6 +36,12 @@ final class PeerClient {
    */
   private static final double GONE_RETRY_TIMEOUTS = 10.0 / 3;
 
+  /**
+   * Shorter than the default contact wait, so a founder that has lost its disk is called in time
+   * even if the transport does not report the new connection.
+   */
+  private static final long MAX_GONE_RETRY_NANOS = Duration.ofSeconds(2).toNanos();
+
   private final DriverContext context;
   private final Clock clock;
   private final NonBlockingTransport transport;
@@ -64,7 +70,8 @@ final class PeerClient {
     this.campaigns = campaigns;
     this.repeater = repeater;
     long maxElectionNanos = context.settings().timing().maxElectionTimeout().toNanos();
-    goneRetryNanos = (long) (GONE_RETRY_TIMEOUTS * maxElectionNanos);
+    goneRetryNanos =
+        Math.min((long) (GONE_RETRY_TIMEOUTS * maxElectionNanos), MAX_GONE_RETRY_NANOS);
   }
 
   /** Executes {@link Effect.Call}. */

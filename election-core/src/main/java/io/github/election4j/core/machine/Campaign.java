@@ -28,7 +28,7 @@ import java.util.Set;
  */
 final class Campaign {
 
-  /** The head start of a founder over the next in rank, which lets it win even in a cold JVM. */
+  /** The head start of a member over the next in rank, which lets it win even in a cold JVM. */
   private static final long HEARTBEATS_PER_RANK = 3;
 
   private final RaftState state;
@@ -171,10 +171,28 @@ final class Campaign {
     if (position == 0) {
       beginPreVote(nowNanos, Cause.NO_LEADER, "all initial members are reachable");
     } else {
-      long waitNanos = position * HEARTBEATS_PER_RANK * state.settings.timing().heartbeatNanos();
-      state.updateRoleState(
-          new Follower(NanoTime.earlier(follower.deadlineNanos(), nowNanos + waitNanos)));
+      campaignAfter(position, follower, nowNanos);
     }
+  }
+
+  /**
+   * A follower without a leader has just become able to campaign, so it does not wait for the rest
+   * of its election timeout. With other voters it first leaves time for an election under way.
+   */
+  void campaignSoon(long nowNanos) {
+    if (state.role() instanceof Follower follower
+        && state.leader().isEmpty()
+        && state.mayCampaign()
+        && !state.holds().isBackingOff(nowNanos)) {
+      campaignAfter(
+          state.isSoleVoter() ? 0 : 1 + Rank.position(state, state.self), follower, nowNanos);
+    }
+  }
+
+  private void campaignAfter(int ranks, Follower follower, long nowNanos) {
+    long waitNanos = ranks * HEARTBEATS_PER_RANK * state.settings.timing().heartbeatNanos();
+    state.updateRoleState(
+        new Follower(NanoTime.earlier(follower.deadlineNanos(), nowNanos + waitNanos)));
   }
 
   // ---- evidence
@@ -313,7 +331,10 @@ final class Campaign {
   }
 
   private void defer(long nowNanos) {
-    long until = nowNanos + state.timing().minElectionNanos() / 2;
+    // Two heartbeat intervals are enough for an election, however long the timeouts are.
+    MachineSettings.Timing configured = state.settings.timing();
+    long holdNanos = Math.min(configured.minElectionNanos() / 2, 2 * configured.heartbeatNanos());
+    long until = nowNanos + state.settings.stretched(holdNanos, state.promiseInForceNanos());
     if (state.role() instanceof PreCandidate pre && !state.holds().deferred()) {
       state.updateRoleState(
           new PreCandidate(pre.round(), pre.deadlineNanos(), OptionalLong.of(until)));

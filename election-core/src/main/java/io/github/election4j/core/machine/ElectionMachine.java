@@ -224,6 +224,7 @@ public final class ElectionMachine {
   private void onFoundersChosen(Input.FoundersChosen chosen, long nowNanos) {
     if (replicas.onFoundersChosen(chosen.founders(), nowNanos)) {
       campaign.pollForLeader(nowNanos);
+      campaign.campaignSoon(nowNanos);
     }
   }
 
@@ -234,7 +235,11 @@ public final class ElectionMachine {
   }
 
   private void setEligible(boolean eligible, long nowNanos) {
+    boolean becomesEligible = eligible && !state.isEligible();
     state.setEligible(eligible);
+    if (becomesEligible) {
+      campaign.campaignSoon(nowNanos);
+    }
     // A replica that has begun a term goes on as a caretaker, or all would wait for a timeout.
     if (!eligible
         && (state.role() instanceof PreCandidate

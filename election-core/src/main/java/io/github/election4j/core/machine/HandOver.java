@@ -329,7 +329,8 @@ final class HandOver {
 
   /**
    * Higher for a member that has joined later. A rolling update has already replaced that member,
-   * so the leadership need not move again. It is 0 for a member that might not take over at once.
+   * so the leadership need not move again. It is 0 or less for a member that might not take over at
+   * once.
    *
    * <p>A replica's incarnation is its wall clock at its start, so it also orders the replicas that
    * joined before this leader's election. Other members count their own starts, so only an arrival
@@ -348,7 +349,7 @@ final class HandOver {
     boolean wasPresent = afterElectionNanos < state.settings.timing().minElectionNanos();
     // A restarted member waits for the promise that it assumes, which no release voids.
     boolean mayOwePromise = nowNanos - arrival.firstReplyNanos() < state.settings.maxPromiseNanos();
-    return wasPresent || mayOwePromise ? 0 : afterElectionNanos;
+    return wasPresent ? 0 : mayOwePromise ? -1 : afterElectionNanos;
   }
 
   /**

@@ -365,6 +365,22 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @DisplayName("waits for no election timeout when a member becomes eligible without a leader")
+  void becomesEligible(long seed) {
+    DefaultCluster cluster = new DefaultCluster(seed % 2 == 0 ? 1 : 3, seed);
+    cluster.start();
+    cluster.nodes().forEach(node -> node.setEligible(false));
+    cluster.pass(10 * SECOND + cluster.random.nextLong(SECOND));
+
+    cluster.nodes().getLast().setEligible(true);
+
+    assertEquals(
+        cluster.nodes().getLast(),
+        cluster.awaitLeader("after the change", SETTINGS.timing().minElectionNanos() / 2));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
   @DisplayName("waits for no election timeout if its highest founder is not eligible")
   void firstElectionWithoutTheHighest(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);
