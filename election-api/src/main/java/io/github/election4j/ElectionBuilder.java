@@ -373,8 +373,8 @@ public final class ElectionBuilder {
    * <p>By default the lease and the shortest election timeout begin at 1 s, and stretch up to 2 s.
    * Under a ceiling below 1 s they begin at {@link ElectionSettings.Timing#LOCAL}. If you set a
    * preset or any time, all times are fixed, unless you also call this method. {@code
-   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.15 s, but
-   * a pause of 0.1 s can then interrupt the leader.
+   * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a
+   * pause of 0.1 s can then interrupt the leader.
    *
    * @param ceiling the most that the shortest election timeout may become; at least its configured
    *     value, which fixes the times
