@@ -31,16 +31,11 @@ import java.util.OptionalLong;
 final class PeerClient {
 
   /**
-   * A peer that is gone gets a heartbeat once in this many longest election timeouts. That is three
-   * before the monitor warns of its silence, which needs failed calls to go by.
+   * A peer whose process is gone is called once in so many longest election timeouts. By default
+   * that is within the contact wait, so a founder that has lost its disk is called in time even if
+   * the transport does not report the new connection.
    */
-  private static final double GONE_RETRY_TIMEOUTS = 10.0 / 3;
-
-  /**
-   * Shorter than the default contact wait, so a founder that has lost its disk is called in time
-   * even if the transport does not report the new connection.
-   */
-  private static final long MAX_GONE_RETRY_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long GONE_RETRY_TIMEOUTS = 2;
 
   private final DriverContext context;
   private final Clock clock;
@@ -70,8 +65,7 @@ final class PeerClient {
     this.campaigns = campaigns;
     this.repeater = repeater;
     long maxElectionNanos = context.settings().timing().maxElectionTimeout().toNanos();
-    goneRetryNanos =
-        Math.min((long) (GONE_RETRY_TIMEOUTS * maxElectionNanos), MAX_GONE_RETRY_NANOS);
+    goneRetryNanos = GONE_RETRY_TIMEOUTS * maxElectionNanos;
   }
 
   /** Executes {@link Effect.Call}. */
