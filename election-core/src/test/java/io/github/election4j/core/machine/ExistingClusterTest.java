@@ -228,7 +228,7 @@ class ExistingClusterTest {
     MachineDriver a = discovering();
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
 
-    lookUp(a.pass(60_000), "x", "y");
+    lookUp(a.pass(SlowRestart.NANOS / MachineDriver.MILLISECOND + 1), "x", "y");
 
     assertEquals(Configuration.NONE, a.configuration());
     assertEquals(1, warnings(a).size());
