@@ -63,6 +63,9 @@ module io.github.election4j {
   exports io.github.election4j.report to
       io.github.election4j.cli,
       io.github.election4j.core;
+  exports io.github.election4j.schedule to
+      io.github.election4j.core,
+      io.github.election4j.transport.inmemory;
   exports io.github.election4j.settings to
       io.github.election4j.cli,
       io.github.election4j.core,

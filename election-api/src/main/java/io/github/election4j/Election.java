@@ -367,6 +367,44 @@ public interface Election extends AutoCloseable {
   }
 
   /**
+   * Runs a job on a schedule, on whichever member is the active leader. Register the same jobs on
+   * all members.
+   *
+   * {@snippet :
+   * election.schedule("cleanup", Schedule.every(Duration.ofMinutes(10)), run -> cleanUp(run.term()));
+   * }
+   *
+   * <ul>
+   *   <li>Jobs do not wait for each other, and a job never overlaps itself.
+   *   <li>A tick that passes while no leader is active, or while the job still runs, runs late.
+   *       Several missed ticks become one run. Ticks before this call are not caught up.
+   *   <li>A hand-over waits for the runs under way, and the other jobs continue meanwhile. Runs are
+   *       interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace},
+   *       which is 15 s for them unless you set it.
+   *   <li>If the lease is lost, the run is interrupted at once. A run that was interrupted, or
+   *       whose process has crashed, is not repeated.
+   *   <li>An exception is logged and counted in {@link #tasks()}, and the schedule continues.
+   * </ul>
+   *
+   * <p>The members store and exchange nothing about their jobs, so a tick can be lost or repeated
+   * around a partition, or if their clocks differ. Use {@link ScheduledRun#scheduledTime()} as an
+   * idempotency key where a repetition would do harm.
+   *
+   * @param name names the job in the log and in {@link #health()}; 1 to 256 characters, and unique
+   *     among the scheduled jobs of this election, of which there may be 10,000
+   * @param schedule when the job runs
+   * @param job the work of one run
+   * @return closing it ends the schedule, and interrupts a run that is under way
+   * @throws IllegalArgumentException if the name is invalid or in use, or the schedule is invalid
+   * @throws IllegalStateException if this member is closed or has failed
+   * @throws UnsupportedOperationException from an engine that does not support this method
+   */
+  default Registration schedule(String name, Schedule schedule, ScheduledJob job) {
+    throw new UnsupportedOperationException(
+        "this engine does not support schedule; use the current version of election-core");
+  }
+
+  /**
    * Runs a job on the calling thread if this member is the active leader, and otherwise returns
    * false at once. A job that has started may finish during a hand-over. Call this method from a
    * scheduler on every member, or in the loop of a {@linkplain #whileLeader task}:

@@ -512,7 +512,8 @@ public final class ElectionBuilder {
    * interrupted after nine tenths of this time, and any other task at once.
    *
    * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. A close timeout that
-   *     is not set grows if necessary. Default 1 s
+   *     is not set grows if necessary. Default 1 s, and 15 s for {@linkplain Election#schedule
+   *     scheduled jobs}
    * @return this builder
    */
   public ElectionBuilder taskGrace(Duration grace) {
@@ -525,7 +526,8 @@ public final class ElectionBuilder {
    * need stays for up to one failover longer, which is 7 s with the default times.
    *
    * @param timeout at least one and a half times the task grace, and at most 90 minutes. A task
-   *     grace that is not set shrinks if necessary. Default 2 s
+   *     grace that is not set shrinks if necessary. Default 2 s, and 22.5 s while {@linkplain
+   *     Election#schedule jobs are scheduled}
    * @return this builder
    */
   public ElectionBuilder closeTimeout(Duration timeout) {
@@ -748,6 +750,7 @@ public final class ElectionBuilder {
         StartOptions.DEFAULTS
             .withYieldAfter(yieldAfter)
             .withStretchUpTo(stretchUpTo())
+            .withJobGrace(times.jobGrace())
             .withEligible(eligible)
             .withFirstTermFromClock(firstTermFromClock);
     Optional<ReplicaChoice.Checked> replica = described.orElseThrow().replica();

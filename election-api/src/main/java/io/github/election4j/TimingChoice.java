@@ -35,12 +35,18 @@ final class TimingChoice {
           Duration.ofMillis(1_250),
           Duration.ofSeconds(1));
 
+  /**
+   * With the close timeout that follows, a replica stops within the 30 s that Kubernetes allows.
+   */
+  private static final Duration JOB_GRACE = Duration.ofSeconds(15);
+
   /** The values to scale, if the user sets a single time. */
   private Timing base;
 
   private Duration baseLease;
   private boolean baseIsGiven;
   private final HandOver baseHandOver;
+  private final boolean handOverIsGiven;
 
   Optional<Duration> heartbeatInterval = Optional.empty();
   Optional<Duration> minElectionTimeout = Optional.empty();
@@ -58,6 +64,7 @@ final class TimingChoice {
     this.base = base.timing();
     baseLease = base.lease().promise();
     baseHandOver = base.handOver();
+    handOverIsGiven = isGiven;
   }
 
   /** Replaces the values to scale. The promise becomes the shortest election timeout. */
@@ -123,7 +130,15 @@ final class TimingChoice {
 
   /** The resulting grace: shorter than the default if the close timeout is too short for it. */
   Duration taskGrace() {
-    Duration usual = baseHandOver.taskGrace();
+    return graceOr(baseHandOver.taskGrace());
+  }
+
+  /** The same for scheduled jobs, whose default is longer. */
+  Duration jobGrace() {
+    return handOverIsGiven ? taskGrace() : graceOr(JOB_GRACE);
+  }
+
+  private Duration graceOr(Duration usual) {
     return taskGrace.orElseGet(
         () ->
             closeTimeout

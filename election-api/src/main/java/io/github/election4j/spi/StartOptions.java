@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The settings of a member that an {@link ElectionPlan} does not contain. Immutable. Later releases
@@ -20,36 +21,40 @@ import java.util.Optional;
 public final class StartOptions {
 
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */
-  public static final StartOptions DEFAULTS =
-      new StartOptions(
-          Duration.ZERO, Duration.ZERO, true, Optional.empty(), false, 1, Optional.empty(), false);
+  public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
-  private final Duration yieldAfter;
-  private final Duration stretchUpTo;
-  private final boolean eligible;
-  private final Optional<ReplicaList> replicas;
-  private final boolean firstTermFromClock;
-  private final int minimumFounders;
-  private final Optional<String> replicaZone;
-  private final boolean choosesAddress;
+  /** Changed only by {@link #with}, before the final field that publishes them is set. */
+  private static final class Values {
+    Duration yieldAfter = Duration.ZERO;
+    Duration stretchUpTo = Duration.ZERO;
+    Duration jobGrace = Duration.ZERO;
+    boolean eligible = true;
+    Optional<ReplicaList> replicas = Optional.empty();
+    boolean firstTermFromClock;
+    int minimumFounders = 1;
+    Optional<String> replicaZone = Optional.empty();
+    boolean choosesAddress;
+  }
 
-  private StartOptions(
-      Duration yieldAfter,
-      Duration stretchUpTo,
-      boolean eligible,
-      Optional<ReplicaList> replicas,
-      boolean firstTermFromClock,
-      int minimumFounders,
-      Optional<String> replicaZone,
-      boolean choosesAddress) {
-    this.choosesAddress = choosesAddress;
-    this.replicaZone = replicaZone;
-    this.minimumFounders = minimumFounders;
-    this.replicas = replicas;
-    this.firstTermFromClock = firstTermFromClock;
-    this.eligible = eligible;
-    this.yieldAfter = requireNonNull(yieldAfter, "yieldAfter");
-    this.stretchUpTo = requireNonNull(stretchUpTo, "stretchUpTo");
+  private final Values values;
+
+  private StartOptions(Values values) {
+    this.values = values;
+  }
+
+  private StartOptions with(Consumer<Values> change) {
+    Values copy = new Values();
+    copy.yieldAfter = values.yieldAfter;
+    copy.stretchUpTo = values.stretchUpTo;
+    copy.eligible = values.eligible;
+    copy.replicas = values.replicas;
+    copy.firstTermFromClock = values.firstTermFromClock;
+    copy.minimumFounders = values.minimumFounders;
+    copy.replicaZone = values.replicaZone;
+    copy.choosesAddress = values.choosesAddress;
+    copy.jobGrace = values.jobGrace;
+    change.accept(copy);
+    return new StartOptions(copy);
   }
 
   /**
@@ -58,7 +63,7 @@ public final class StartOptions {
    * @return for how long a voter of higher priority must reply without a gap; 0 for never
    */
   public Duration yieldAfter() {
-    return yieldAfter;
+    return values.yieldAfter;
   }
 
   /**
@@ -68,7 +73,7 @@ public final class StartOptions {
    *     the timeout of the plan
    */
   public Duration stretchUpTo() {
-    return stretchUpTo;
+    return values.stretchUpTo;
   }
 
   /**
@@ -77,7 +82,7 @@ public final class StartOptions {
    * @return whether the member may lead from its start
    */
   public boolean eligible() {
-    return eligible;
+    return values.eligible;
   }
 
   /**
@@ -87,15 +92,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withEligible(boolean atStart) {
-    return new StartOptions(
-        yieldAfter,
-        stretchUpTo,
-        atStart,
-        replicas,
-        firstTermFromClock,
-        minimumFounders,
-        replicaZone,
-        choosesAddress);
+    return with(copy -> copy.eligible = atStart);
   }
 
   /**
@@ -105,15 +102,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withYieldAfter(Duration steady) {
-    return new StartOptions(
-        steady,
-        stretchUpTo,
-        eligible,
-        replicas,
-        firstTermFromClock,
-        minimumFounders,
-        replicaZone,
-        choosesAddress);
+    return with(copy -> copy.yieldAfter = requireNonNull(steady, "yieldAfter"));
   }
 
   /**
@@ -123,15 +112,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withStretchUpTo(Duration ceiling) {
-    return new StartOptions(
-        yieldAfter,
-        ceiling,
-        eligible,
-        replicas,
-        firstTermFromClock,
-        minimumFounders,
-        replicaZone,
-        choosesAddress);
+    return with(copy -> copy.stretchUpTo = requireNonNull(ceiling, "stretchUpTo"));
   }
 
   /**
@@ -141,7 +122,7 @@ public final class StartOptions {
    * @return empty unless the member is a replica
    */
   public Optional<ReplicaList> replicas() {
-    return replicas;
+    return values.replicas;
   }
 
   /**
@@ -151,15 +132,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withReplicas(ReplicaList list) {
-    return new StartOptions(
-        yieldAfter,
-        stretchUpTo,
-        eligible,
-        Optional.of(list),
-        firstTermFromClock,
-        minimumFounders,
-        replicaZone,
-        choosesAddress);
+    return with(copy -> copy.replicas = Optional.of(list));
   }
 
   /**
@@ -169,7 +142,7 @@ public final class StartOptions {
    *     does
    */
   public boolean firstTermFromClock() {
-    return firstTermFromClock;
+    return values.firstTermFromClock;
   }
 
   /**
@@ -179,15 +152,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withFirstTermFromClock(boolean enabled) {
-    return new StartOptions(
-        yieldAfter,
-        stretchUpTo,
-        eligible,
-        replicas,
-        enabled,
-        minimumFounders,
-        replicaZone,
-        choosesAddress);
+    return with(copy -> copy.firstTermFromClock = enabled);
   }
 
   /**
@@ -196,7 +161,7 @@ public final class StartOptions {
    * @return the fewest replicas that may bootstrap a cluster; 1 by default
    */
   public int minimumFounders() {
-    return minimumFounders;
+    return values.minimumFounders;
   }
 
   /**
@@ -206,15 +171,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withMinimumFounders(int count) {
-    return new StartOptions(
-        yieldAfter,
-        stretchUpTo,
-        eligible,
-        replicas,
-        firstTermFromClock,
-        count,
-        replicaZone,
-        choosesAddress);
+    return with(copy -> copy.minimumFounders = count);
   }
 
   /**
@@ -223,7 +180,7 @@ public final class StartOptions {
    * @return the failure domain of this replica; empty by default
    */
   public Optional<String> replicaZone() {
-    return replicaZone;
+    return values.replicaZone;
   }
 
   /**
@@ -233,15 +190,7 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withReplicaZone(String zone) {
-    return new StartOptions(
-        yieldAfter,
-        stretchUpTo,
-        eligible,
-        replicas,
-        firstTermFromClock,
-        minimumFounders,
-        Optional.of(zone),
-        choosesAddress);
+    return with(copy -> copy.replicaZone = Optional.of(zone));
   }
 
   /**
@@ -252,7 +201,7 @@ public final class StartOptions {
    *     set
    */
   public boolean choosesAddress() {
-    return choosesAddress;
+    return values.choosesAddress;
   }
 
   /**
@@ -262,20 +211,32 @@ public final class StartOptions {
    * @return changed options
    */
   public StartOptions withChoosesAddress(boolean enabled) {
-    return new StartOptions(
-        yieldAfter,
-        stretchUpTo,
-        eligible,
-        replicas,
-        firstTermFromClock,
-        minimumFounders,
-        replicaZone,
-        enabled);
+    return with(copy -> copy.choosesAddress = enabled);
+  }
+
+  /**
+   * Returns how long a hand-over waits for {@linkplain io.github.election4j.Election#schedule
+   * scheduled jobs}.
+   *
+   * @return their grace, which counts only if it is longer than the task grace of the plan
+   */
+  public Duration jobGrace() {
+    return values.jobGrace;
+  }
+
+  /**
+   * Returns a copy of these options with another {@link #jobGrace()}.
+   *
+   * @param grace not null
+   * @return changed options
+   */
+  public StartOptions withJobGrace(Duration grace) {
+    return with(copy -> copy.jobGrace = requireNonNull(grace, "grace"));
   }
 
   @Override
   public String toString() {
     return "StartOptions[yieldAfter=%s, stretchUpTo=%s, eligible=%s]"
-        .formatted(yieldAfter, stretchUpTo, eligible);
+        .formatted(yieldAfter(), stretchUpTo(), eligible());
   }
 }

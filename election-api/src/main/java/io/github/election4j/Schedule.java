@@ -1,0 +1,212 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j;
+
+import static java.util.Objects.requireNonNull;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Says when a {@linkplain Election#schedule scheduled job} runs: at times of the wall clock, which
+ * are called <em>ticks</em>, or with a fixed delay between its runs. Immutable. Null is rejected
+ * immediately; all other errors are reported when the job is registered, with the job's name.
+ *
+ * @since 0.1
+ */
+public final class Schedule {
+
+  private static final Duration MAX_TIME = Duration.ofDays(36_525);
+
+  private final String description;
+  private final Function<Instant, Optional<Instant>> ticks;
+  private final Optional<Duration> delay;
+  private final Duration initialDelay;
+
+  private Schedule(
+      String description,
+      Function<Instant, Optional<Instant>> ticks,
+      Optional<Duration> delay,
+      Duration initialDelay) {
+    this.description = description;
+    this.ticks = ticks;
+    this.delay = delay;
+    this.initialDelay = initialDelay;
+  }
+
+  private static Schedule ofTicks(String description, Function<Instant, Optional<Instant>> ticks) {
+    return new Schedule(description, ticks, Optional.empty(), Duration.ZERO);
+  }
+
+  /**
+   * Returns a schedule with a tick at each multiple of a period, counted from 1970 in UTC. So all
+   * members have the same ticks, and a restart does not shift them. A period of ten minutes gives
+   * 12:00, 12:10, and so on.
+   *
+   * @param period 1 ms to 100 years, in whole milliseconds
+   * @return the schedule
+   */
+  public static Schedule every(Duration period) {
+    requireNonNull(period, "period");
+    return ofTicks("every " + period, after -> Optional.of(nextMultiple(period, after)));
+  }
+
+  private static Instant nextMultiple(Duration period, Instant after) {
+    if (!period.isPositive()
+        || period.compareTo(MAX_TIME) > 0
+        || period.toNanosPart() % 1_000_000 != 0) {
+      throw new IllegalArgumentException(
+          "the period is " + period + "; expected 1 ms to 100 years, in whole milliseconds");
+    }
+    long millis = period.toMillis();
+    return Instant.ofEpochMilli((Math.floorDiv(after.toEpochMilli(), millis) + 1) * millis);
+  }
+
+  /**
+   * Returns a schedule with one tick on each day. If summer time skips that time of day, the tick
+   * is later by the length of the gap. If the time of day occurs twice, the tick is the first one.
+   *
+   * @param time the local time of the tick
+   * @param zone the time zone, which must be the same on all members
+   * @return the schedule
+   */
+  public static Schedule daily(LocalTime time, ZoneId zone) {
+    requireNonNull(time, "time");
+    requireNonNull(zone, "zone");
+    return ofTicks(
+        "daily at " + time + " " + zone, after -> Optional.of(nextDaily(time, zone, after)));
+  }
+
+  private static Instant nextDaily(LocalTime time, ZoneId zone, Instant after) {
+    // A gap at the end of a day moves that day's tick into the next day.
+    for (LocalDate day = LocalDate.ofInstant(after, zone).minusDays(1); ; day = day.plusDays(1)) {
+      Instant tick = ZonedDateTime.of(day, time, zone).toInstant();
+      if (tick.isAfter(after)) {
+        return tick;
+      }
+    }
+  }
+
+  /**
+   * Returns a schedule whose ticks a function computes. Spring's {@code CronExpression} is such a
+   * function:
+   *
+   * {@snippet :
+   * Schedule.of(CronExpression.parse("0 0 2 * * MON-FRI")::next, ZoneId.of("Europe/Berlin"))
+   * }
+   *
+   * <p>At the end of summer time, a tick at a fixed time of day runs once, even if the function
+   * returns both occurrences of that time. Hourly and more frequent ticks continue through both.
+   *
+   * @param next returns the first tick after its argument, or null if there is none. It must return
+   *     quickly, and give the same result for the same argument on all members
+   * @param zone the time zone of the function's argument
+   * @return the schedule
+   */
+  public static Schedule of(UnaryOperator<ZonedDateTime> next, ZoneId zone) {
+    requireNonNull(next, "next");
+    requireNonNull(zone, "zone");
+    return ofTicks(
+        "by a function in " + zone,
+        after ->
+            apply(next, after.atZone(zone))
+                .flatMap(tick -> isRepeatedTime(next, tick) ? apply(next, tick) : Optional.of(tick))
+                .map(ZonedDateTime::toInstant));
+  }
+
+  private static Optional<ZonedDateTime> apply(
+      UnaryOperator<ZonedDateTime> next, ZonedDateTime after) {
+    Optional<ZonedDateTime> tick = Optional.ofNullable(next.apply(after));
+    if (tick.isPresent() && !tick.get().isAfter(after)) {
+      throw new IllegalArgumentException(
+          "the function returned %s for %s; expected a later time".formatted(tick.get(), after));
+    }
+    return tick;
+  }
+
+  /** Whether a tick only repeats the local time of the tick before, because summer time ends. */
+  private static boolean isRepeatedTime(UnaryOperator<ZonedDateTime> next, ZonedDateTime tick) {
+    ZonedDateTime first = tick.withEarlierOffsetAtOverlap();
+    ZonedDateTime oneShiftLater = tick.plus(Duration.between(first, tick));
+    return !first.isEqual(tick)
+        && apply(next, first.minusNanos(1)).filter(first::isEqual).isPresent()
+        && apply(next, tick).filter(following -> !following.isAfter(oneShiftLater)).isEmpty();
+  }
+
+  /**
+   * Returns a schedule with a delay from the end of each run to the start of the next, as for a
+   * poller. Each leadership begins with a run, so frequent deployments cannot starve the job.
+   *
+   * @param delay 0 to 100 years
+   * @return the schedule
+   */
+  public static Schedule fixedDelay(Duration delay) {
+    requireNonNull(delay, "delay");
+    return new Schedule(
+        "with a delay of " + delay, after -> Optional.empty(), Optional.of(delay), Duration.ZERO);
+  }
+
+  /**
+   * Returns a copy of this schedule under which a member starts no run until a time after it has
+   * registered the job. A tick within that time runs late.
+   *
+   * @param time 0 to 100 years; by default 0
+   * @return the changed schedule
+   */
+  public Schedule withInitialDelay(Duration time) {
+    return new Schedule(description, ticks, delay, requireNonNull(time, "time"));
+  }
+
+  /**
+   * Returns the first tick after a time.
+   *
+   * @param after any time
+   * @return empty if there is no further tick, or if this schedule has a fixed delay
+   * @throws IllegalArgumentException if this schedule is invalid
+   */
+  public Optional<Instant> next(Instant after) {
+    delay.ifPresent(time -> requireValid("delay", time));
+    requireValid("initial delay", initialDelay);
+    return ticks.apply(requireNonNull(after, "after"));
+  }
+
+  private static void requireValid(String name, Duration time) {
+    if (time.isNegative() || time.compareTo(MAX_TIME) > 0) {
+      throw new IllegalArgumentException(
+          "the %s is %s; expected 0 to 100 years".formatted(name, time));
+    }
+  }
+
+  /**
+   * Returns the delay between two runs.
+   *
+   * @return empty if this schedule has ticks
+   */
+  public Optional<Duration> delay() {
+    return delay;
+  }
+
+  /**
+   * Returns the value of {@link #withInitialDelay}.
+   *
+   * @return the time after the job's registration in which no run starts
+   */
+  public Duration initialDelay() {
+    return initialDelay;
+  }
+
+  /** Returns a description for people, whose form may change. */
+  @Override
+  public String toString() {
+    return initialDelay.isZero() ? description : description + ", after " + initialDelay;
+  }
+}

@@ -1,0 +1,25 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j;
+
+/**
+ * Work that the leader does on a schedule: see {@link Election#schedule}.
+ *
+ * @since 0.1
+ */
+@FunctionalInterface
+public interface ScheduledJob {
+
+  /**
+   * Does the work once. Each run has its own thread, which is a virtual thread unless {@link
+   * ElectionBuilder#platformThreads()} is set. Begin and commit a transaction inside this method,
+   * because a hand-over does not wait for work on other threads.
+   *
+   * @param run the term and the scheduled time of this run; never null
+   * @throws Exception is logged as a warning and counted in {@link Election#tasks()}; the schedule
+   *     continues
+   */
+  void run(ScheduledRun run) throws Exception;
+}

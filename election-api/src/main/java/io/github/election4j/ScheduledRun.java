@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j;
+
+import java.time.Instant;
+
+/**
+ * One run of a {@linkplain Election#schedule scheduled job}. Thread-safe.
+ *
+ * @since 0.1
+ */
+public interface ScheduledRun {
+
+  /**
+   * Returns the term of the leadership, which is a fencing token: see {@link Leadership#term()}.
+   *
+   * @return the term, at least 1
+   */
+  long term();
+
+  /**
+   * Returns the time at which this run was due. For a schedule with ticks it is the same on all
+   * members, even if the run is late, so it can serve as an idempotency key. If several ticks were
+   * missed, it is the latest of them.
+   *
+   * @return the tick, or for a schedule with a fixed delay the start of the run
+   */
+  Instant scheduledTime();
+
+  /**
+   * Returns whether this run may continue. Unlike {@link Leadership#isValid()}, the result stays
+   * true during a hand-over, because the next leader waits for this run.
+   *
+   * @return false if the lease is lost, or if the library has interrupted this run
+   */
+  boolean isValid();
+
+  /**
+   * Returns whether the next leader is waiting for this run. A long run that can stop early should
+   * then do so.
+   *
+   * @return true during a hand-over: see {@link Leadership#isHandingOver()}
+   */
+  boolean isHandingOver();
+}
