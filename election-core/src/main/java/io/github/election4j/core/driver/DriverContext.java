@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 /**
  * What every part of one driver may use, in place of the driver itself.
  *
+ * @param jobGraceNanos how long a hand-over waits for scheduled jobs
  * @param inputs steps the machine at once. The caller must be a task of {@code executor}, and must
  *     not be executing an effect: that one would be overtaken by the effects of the new step
  */
@@ -22,6 +23,7 @@ record DriverContext(
     Scheduler scheduler,
     SerialExecutor executor,
     ElectionSettings settings,
+    long jobGraceNanos,
     MemberLog log,
     GroupListener listener,
     Consumer<Input> inputs) {

@@ -10,6 +10,8 @@ import io.github.election4j.LeadershipTask;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
@@ -134,7 +136,15 @@ public final class GroupDriver {
     RepetitionRules rules = machine.repetition();
     executor = new SerialExecutor(scheduler, log);
     context =
-        new DriverContext(platform, scheduler, executor, settings, log, listener, this::process);
+        new DriverContext(
+            platform,
+            scheduler,
+            executor,
+            settings,
+            machineSettings.longestGraceNanos(),
+            log,
+            listener,
+            this::process);
     // A shorter suspension ends within the lease.
     suspensions = new SuspensionDetector(platform, machineSettings.leaseNanos() / 2);
 
@@ -185,7 +195,7 @@ public final class GroupDriver {
             timing.minElectionTimeout(),
             timing.maxElectionTimeout(),
             timing.rpcTimeout());
-    return MachineSettings.of(settings.withTiming(early), options.yieldAfter())
+    return MachineSettings.of(settings.withTiming(early), options.yieldAfter(), options.jobGrace())
         .stretchingUpTo(options.stretchUpTo().toNanos());
   }
 
@@ -342,6 +352,18 @@ public final class GroupDriver {
   /** Runs a task whenever this member leads, with a policy for its failures. */
   public Registration addTask(LeadershipTask task, OnFailure policy) {
     return tasks.add(task, policy);
+  }
+
+  /** Implements {@code Election.schedule}. */
+  public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
+    return tasks.scheduled().add(name, schedule, job);
+  }
+
+  /** The configured close timeout, or with scheduled jobs at least 1.5 times their grace. */
+  public Duration closeTimeout() {
+    long leastNanos = tasks.scheduled().isEmpty() ? 0 : context.jobGraceNanos() * 3 / 2;
+    return Duration.ofNanos(
+        Math.max(leastNanos, context.settings().handOver().closeTimeout().toNanos()));
   }
 
   /** Runs tasks and jobs on the threads of their callers. */
@@ -502,6 +524,7 @@ public final class GroupDriver {
   private void step(Input input) {
     long now = platform.nanoTime();
     Lease before = view.current().lease();
+    tasks.scheduled().onInput(input, view.current(), now);
     List<Effect> effects = machine.step(input, now);
     if (effects.stream().anyMatch(GroupDriver::isExpiry)) {
       stretcher.onLeaseExpired(now);

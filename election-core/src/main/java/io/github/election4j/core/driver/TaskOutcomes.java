@@ -82,6 +82,23 @@ final class TaskOutcomes {
     return cut;
   }
 
+  /** Takes the end of a scheduled run. */
+  void onJobEnded(TaskRun run, String name, Optional<Throwable> thrown) {
+    Optional<String> job = Optional.of(name);
+    boolean failed = thrown.filter(run::isFailure).isPresent();
+    if (!failed && (thrown.isPresent() || run.isCutShort())) {
+      onCutShort(run, job, thrown);
+    } else {
+      thrown.ifPresent(failure -> onFailure(run, job, failure));
+      setFailing(job, run.term(), failed);
+    }
+  }
+
+  /** A job that will not run again no longer counts as failing. */
+  void forgetJob(String name) {
+    failedJobs.remove(Optional.of(name));
+  }
+
   private static String subject(Optional<String> job) {
     return job.map(name -> "Job '" + name + "'").orElse("A task");
   }

@@ -134,8 +134,9 @@ final class TaskRun implements Leadership {
       return "the lease was lost";
     }
     return interrupted
-        ? "a hand-over interrupted it. To let it finish, use runJobIfLeader with a taskGrace that"
-            + " is longer than the job"
+        ? "a hand-over interrupted it. To let it finish, "
+            + (isInJob() ? "set" : "use runJobIfLeader with")
+            + " a taskGrace that is longer than the job"
         : "it found isValid() false during a hand-over. A job that may finish asks isHandingOver()"
             + " instead";
   }

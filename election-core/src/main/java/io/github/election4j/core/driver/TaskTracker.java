@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /**
  * Decides when the tasks of the application run, and tells the machine when they have ended. Each
  * registration has one run at a time, which starts when a leadership is gained and is interrupted
- * when it is lost. The runs of {@link TaskCalls} have no registration, and end in the same way.
+ * when it is lost. The runs of {@link TaskCalls} and of {@link ScheduledJobs} have no registration,
+ * and end in the same way.
  *
  * <p>A hand-over delays the interrupt of a run for as long as it is in a job, until its grace is
  * nearly over. A lost lease ends that delay (design, section 4 rule 17, Grace).
@@ -62,6 +63,7 @@ final class TaskTracker {
 
   private final TaskOutcomes outcomes;
   private final TaskCalls calls;
+  private final ScheduledJobs scheduled;
 
   private Optional<Leadership> leadership = Optional.empty();
   private boolean closed;
@@ -85,6 +87,7 @@ final class TaskTracker {
     this.onRunEnded = onRunEnded;
     outcomes = new TaskOutcomes(context.log());
     calls = new TaskCalls(this::registeredRuns, outcomes, this::onCallEndedInGrace);
+    scheduled = new ScheduledJobs(context, launcher, outcomes, this::onCallEndedInGrace);
   }
 
   /** Registers a task, which starts at once if this member leads. For any thread. */
@@ -129,6 +132,11 @@ final class TaskTracker {
     return calls;
   }
 
+  /** For any thread. */
+  ScheduledJobs scheduled() {
+    return scheduled;
+  }
+
   private void onCallEndedInGrace() {
     context.executor().executeAsync(this::onRunsChanged);
     onRunEnded.run();
@@ -162,7 +170,7 @@ final class TaskTracker {
         return true;
       }
     }
-    return calls.isAnyRunning();
+    return calls.isAnyRunning() || scheduled.isAnyRunning();
   }
 
   private boolean isAnyHanging() {
@@ -182,6 +190,10 @@ final class TaskTracker {
   }
 
   private Stream<TaskRun> registeredRuns() {
+    return Stream.concat(taskRuns(), scheduled.running());
+  }
+
+  private Stream<TaskRun> taskRuns() {
     return registrations.stream().flatMap(registered -> registered.running().stream());
   }
 
@@ -189,6 +201,7 @@ final class TaskTracker {
     if (!closed) {
       leadership = Optional.of(gained);
       registrations.forEach(registered -> registered.start(gained));
+      scheduled.onLeadershipGained(gained);
     }
   }
 
@@ -197,8 +210,34 @@ final class TaskTracker {
     if (leadership.isPresent()) {
       long term = leadership.get().term();
       leadership = Optional.empty();
-      beginGrace(running().filter(run -> run.term() == term));
+      beginScheduledGrace(term);
+      beginGrace(Stream.concat(taskRuns(), calls.running()).filter(run -> run.term() == term));
     }
+  }
+
+  /**
+   * Scheduled runs have a grace of their own. It ends at the same time for all, also for the runs
+   * that start during the hand-over.
+   */
+  private void beginScheduledGrace(long term) {
+    long now = context.clock().nanoTime();
+    long interruptNanos = (long) (context.jobGraceNanos() * INTERRUPT_FRACTION);
+    if (!scheduled.onLeadershipEnded(now + interruptNanos)) {
+      return;
+    }
+    scheduledRuns(term).forEach(TaskRun::markInGrace);
+    executeAfter(
+        interruptNanos,
+        () -> {
+          scheduled.release(term);
+          interrupt(scheduledRuns(term));
+          onRunsChanged();
+        });
+    executeAfter(context.jobGraceNanos(), () -> onGraceOver(scheduledRuns(term).toList(), now));
+  }
+
+  private Stream<TaskRun> scheduledRuns(long term) {
+    return scheduled.running().filter(run -> run.term() == term);
   }
 
   /**
@@ -207,6 +246,7 @@ final class TaskTracker {
    */
   void onPublished(NodeView view) {
     if (isAnyRunning()) {
+      scheduled.running().filter(run -> !view.holdsLease(run.term())).forEach(TaskRun::markInGrace);
       beginGrace(calls.running().filter(run -> !view.holdsLease(run.term())));
     }
   }
@@ -270,6 +310,10 @@ final class TaskTracker {
       return;
     }
     long term = awaitedTerm.getAsLong();
+    // Safety: read before the runs, because a further run may start for as long as this is true.
+    if (scheduled.holds(term)) {
+      return;
+    }
     List<TaskRun> left = running().filter(run -> run.term() <= term).toList();
     if (left.isEmpty()) {
       awaitedTerm = OptionalLong.empty();

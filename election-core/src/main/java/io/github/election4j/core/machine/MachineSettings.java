@@ -56,17 +56,22 @@ public record MachineSettings(
 
   /** For a leader that never yields. */
   public static MachineSettings of(ElectionSettings settings) {
-    return of(settings, Duration.ZERO);
+    return of(settings, Duration.ZERO, Duration.ZERO);
   }
 
-  /** For a leader that yields to a voter of higher priority after it has answered for so long. */
-  public static MachineSettings of(ElectionSettings settings, Duration yieldAfter) {
+  /**
+   * For a leader that yields to a voter of higher priority after it has answered for {@code
+   * yieldAfter}, and whose hand-over may wait for {@code jobGrace} instead of the task grace.
+   */
+  public static MachineSettings of(
+      ElectionSettings settings, Duration yieldAfter, Duration jobGrace) {
+    long graceNanos = Math.max(settings.handOver().taskGrace().toNanos(), jobGrace.toNanos());
     return new MachineSettings(
         new Timing(
             settings.timing().heartbeatInterval().toNanos(),
             settings.timing().minElectionTimeout().toNanos(),
             settings.timing().maxElectionTimeout().toNanos(),
-            settings.handOver().taskGrace().plus(settings.timing().maxElectionTimeout()).toNanos(),
+            graceNanos + settings.timing().maxElectionTimeout().toNanos(),
             yieldAfter.toNanos()),
         settings.lease().promise().toNanos(),
         settings.lease().maxClockDrift(),
@@ -84,6 +89,11 @@ public record MachineSettings(
         minimumQuorum,
         activation,
         Math.max(promiseNanos, longest));
+  }
+
+  /** The longest grace of any run. A hand-over waits one election timeout longer for a report. */
+  public long longestGraceNanos() {
+    return timing.handOverNanos - timing.maxElectionNanos;
   }
 
   /** The length of the lease that the configured promise gives. */

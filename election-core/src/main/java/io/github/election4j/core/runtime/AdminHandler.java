@@ -184,8 +184,7 @@ final class AdminHandler {
 
   private OrderReply execute(ControlRequest command) throws RequestRefusedException {
     // A resignation without a successor is followed by an ordinary election.
-    Duration timeout =
-        parts.settings().handOver().closeTimeout().plus(parts.driver().longestFailover());
+    Duration timeout = parts.driver().closeTimeout().plus(parts.driver().longestFailover());
     try {
       return switch (command) {
         case ControlRequest.StatusRequest ignored ->

@@ -19,6 +19,8 @@ import io.github.election4j.NamedCounters;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.app.CallerThread;
 import io.github.election4j.core.driver.PublishedView;
@@ -144,6 +146,15 @@ final class DefaultElection implements Election {
     requireNonNull(name, "name");
     requireNonNull(job, "job");
     return parts.driver().calls().runJob(name, job, view.currentLeadership(), this::callerThread);
+  }
+
+  @Override
+  public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
+    requireNonNull(name, "name");
+    requireNonNull(schedule, "schedule");
+    requireNonNull(job, "job");
+    blocking.requireRunning();
+    return parts.driver().schedule(name, schedule, job);
   }
 
   private CallerThread callerThread() {

@@ -32,10 +32,11 @@ final class Shutdown {
   private final Components parts;
   private final GroupDriver driver;
   private final MemberLog log;
-  private final Duration closeTimeout;
 
-  /** Completed by the first call, with the deadline of the close. */
-  private final CompletableFuture<Deadline> begun = new CompletableFuture<>();
+  private record Limit(Duration timeout, Deadline deadline) {}
+
+  /** Completed by the first call. */
+  private final CompletableFuture<Limit> begun = new CompletableFuture<>();
 
   private final CompletableFuture<Void> finished = new CompletableFuture<>();
   private volatile Optional<Thread> hook = Optional.empty();
@@ -50,7 +51,7 @@ final class Shutdown {
     this.parts = parts;
     driver = parts.driver();
     log = parts.log();
-    closeTimeout = parts.settings().handOver().closeTimeout();
+
     parts.host().closePool().onOpened();
   }
 
@@ -73,11 +74,12 @@ final class Shutdown {
 
   /** Begins the close, unless it has begun, and returns at once. */
   void begin() {
+    Duration closeTimeout = driver.closeTimeout();
     Deadline deadline = parts.deadline(closeTimeout);
-    if (begun.complete(deadline)) {
+    if (begun.complete(new Limit(closeTimeout, deadline))) {
       // Not on the pool's thread: the tasks of all elections must get their grace at the same time.
       CloseSequence sequence = CloseSequence.begin(driver, parts.view(), parts.platform(), log);
-      parts.host().closePool().submit(() -> run(sequence, deadline));
+      parts.host().closePool().submit(() -> run(sequence, closeTimeout, deadline));
     }
   }
 
@@ -91,7 +93,7 @@ final class Shutdown {
     if (driver.isCurrentThreadTask()) {
       return;
     }
-    Deadline deadline = begun.join().plus(driver.closeExtension());
+    Deadline deadline = begun.join().deadline().plus(driver.closeExtension());
     if (BlockingDriver.awaitUninterruptibly(finished, deadline)) {
       return;
     }
@@ -109,7 +111,7 @@ final class Shutdown {
     }
   }
 
-  private void run(CloseSequence sequence, Deadline deadline) {
+  private void run(CloseSequence sequence, Duration closeTimeout, Deadline deadline) {
     queued = deadline.remainingNanos() < closeTimeout.toNanos() / 2;
     try {
       sequence.finish(closeTimeout, Shutdown::blockThenRun, parts.transport()::close);
@@ -173,7 +175,7 @@ final class Shutdown {
           "threads left behind",
           "Closed, but these still run after the closeTimeout of %d ms: %s. %s"
               .formatted(
-                  closeTimeout.toMillis(),
+                  begun.join().timeout().toMillis(),
                   String.join(", ", left),
                   queued
                       ? "The close waited for the closes of other elections. Raise closeTimeout."

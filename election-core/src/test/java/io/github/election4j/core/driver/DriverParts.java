@@ -57,6 +57,13 @@ public final class DriverParts {
             new ElectionSettings.HandOver(
                 taskGrace, defaults.closeTimeout(), defaults.onShutdown(), defaults.allowAdmin()));
     return new DriverContext(
-        clock, threads.scheduler(), executor, settings, threads.log(), ignoringListener(), inputs);
+        clock,
+        threads.scheduler(),
+        executor,
+        settings,
+        settings.handOver().taskGrace().toNanos(),
+        threads.log(),
+        ignoringListener(),
+        inputs);
   }
 }

@@ -95,7 +95,8 @@ class EndedTest {
   @Test
   @DisplayName("was started with the times that its program has set")
   void settings() {
-    MachineSettings settings = MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ofNanos(7));
+    MachineSettings settings =
+        MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ofNanos(7), Duration.ZERO);
     assertEquals(7, settings.timing().yieldNanos());
     assertEquals(
         ElectionSettings.DEFAULTS.timing().heartbeatInterval().toNanos(),
