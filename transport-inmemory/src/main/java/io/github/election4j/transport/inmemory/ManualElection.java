@@ -22,6 +22,8 @@ import io.github.election4j.NotLeaderException;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.wire.ConfigurationId;
 import java.time.Duration;
@@ -62,6 +64,9 @@ import java.util.function.Supplier;
  *   <li>The delays of {@link OnFailure} do not apply: a failed task runs again at the next {@link
  *       #grant()}. Likewise {@link #syncMembers} calls its supplier once in each leadership.
  *   <li>{@link #resign} hands over to an imaginary member, {@code other}.
+ *   <li>{@linkplain #schedule Scheduled jobs} follow the real clocks, and have the task grace. The
+ *       ticks while {@code other} leads count as done. A tick after {@link #lose()} runs at the
+ *       next {@link #grant()}.
  * </ul>
  *
  * <p>Thread-safe.
@@ -101,6 +106,7 @@ public final class ManualElection implements Election {
 
   private final Condition changed = lock.newCondition();
   private final ManualTasks tasks;
+  private final ManualJobs jobs;
   private List<Member> members;
   private Optional<Term> active = Optional.empty();
 
@@ -159,7 +165,10 @@ public final class ManualElection implements Election {
           "taskGrace is %s; expected 0 to 1 hour".formatted(taskGrace));
     }
     this.id = requireNonNull(id, "id");
-    tasks = new ManualTasks(lock, taskGrace, this::resignAfterFailure);
+    tasks =
+        new ManualTasks(
+            lock, taskGrace, this::resignAfterFailure, () -> change(this::leadIfPossible));
+    jobs = new ManualJobs(lock, tasks);
     members = List.of(Member.of(id, id));
   }
 
@@ -250,21 +259,27 @@ public final class ManualElection implements Election {
 
   private void leadIfPossible() {
     if (granted && eligible && !closed && active.isEmpty() && !tasks.isAnyJobFinishing()) {
+      leader.ifPresent(other -> jobs.onOtherLeaderEnded());
       term++;
       active = Optional.of(new Term());
       announce(Optional.of(new Leader(id, id, term)));
       events.add(new ElectionEvent.LeadershipGained(term));
       tasks.start(active.get(), false);
+      jobs.start(active.get());
     }
   }
 
   private void end(boolean orderly, String reason) {
+    if (active.isEmpty() && leader.isPresent()) {
+      jobs.onOtherLeaderEnded();
+    }
     Optional<Term> ending = active;
     active = Optional.empty();
     ending.ifPresent(last -> events.add(new ElectionEvent.LeadershipLost(last.number, reason)));
     announce(Optional.empty());
     if (ending.isPresent()) {
       handedOver = ending.filter(last -> orderly);
+      jobs.stop(tasks.timeUntilInterrupt().toNanos());
       if (!tasks.stop(this::deliverUnlocked)) {
         events.add(new ElectionEvent.TaskOverrun(ending.get().number, tasks.grace()));
       }
@@ -429,6 +444,20 @@ public final class ManualElection implements Election {
       // A grant during a hand-over has waited for the job.
       change(this::leadIfPossible);
     }
+  }
+
+  @Override
+  public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
+    requireNonNull(name, "name");
+    requireNonNull(schedule, "schedule");
+    requireNonNull(job, "job");
+    return locked(
+        () -> {
+          requireOpen();
+          Registration registration = jobs.add(name, schedule, job);
+          active.ifPresent(jobs::start);
+          return registration;
+        });
   }
 
   @Override

@@ -30,6 +30,7 @@ final class ManualTasks {
   private final Condition runEnded;
   private final Duration grace;
   private final Consumer<Leadership> resign;
+  private final Runnable onJobEnded;
   private final List<Task> tasks = new ArrayList<>();
   private final List<ManualRun> runs = new ArrayList<>();
 
@@ -60,7 +61,10 @@ final class ManualTasks {
     }
   }
 
-  ManualTasks(ReentrantLock lock, Duration grace, Consumer<Leadership> resign) {
+  /** {@code onJobEnded} is called without the lock, after each run of {@link #startRun}. */
+  ManualTasks(
+      ReentrantLock lock, Duration grace, Consumer<Leadership> resign, Runnable onJobEnded) {
+    this.onJobEnded = onJobEnded;
     this.lock = lock;
     this.runEnded = lock.newCondition();
     this.grace = grace;
@@ -120,6 +124,45 @@ final class ManualTasks {
     if (failed && task.resigns()) {
       resign.accept(run.leadership);
     }
+  }
+
+  /**
+   * Starts a job on a thread of its own, even during a hand-over. {@code body} is called with the
+   * lock held.
+   */
+  ManualRun startRun(Leadership leadership, Consumer<ManualRun> body) {
+    ManualRun run = new ManualRun(leadership);
+    run.jobs = 1;
+    Runnable locked =
+        () -> {
+          lock.lock();
+          try {
+            body.accept(run);
+          } finally {
+            remove(run);
+            lock.unlock();
+          }
+          onJobEnded.run();
+        };
+    run.thread =
+        Thread.ofVirtual().name("election-manual-job-of-term-" + run.term()).unstarted(locked);
+    runs.add(run);
+    run.thread.start();
+    return run;
+  }
+
+  /** Runs a scheduled job within {@link #startRun}, and releases the lock meanwhile. */
+  void runScheduled(ManualRun run, String name, LeadershipTask work) {
+    try {
+      runCall(run, Optional.of(name), work, true);
+    } catch (Exception | Error reported) {
+      // runCall has logged and counted it, and the schedule continues.
+    }
+  }
+
+  /** A job that will not run again no longer counts as failing. */
+  void forgetJob(String name) {
+    failedJobs.remove(Optional.of(name));
   }
 
   /** Implements {@code runJobIfLeader}, and without a {@code job} name {@code runIfLeader}. */
@@ -278,42 +321,53 @@ final class ManualTasks {
   boolean stop(Runnable beforeJobsFinish) {
     failedJobs.clear();
     tasks.forEach(task -> task.failed &= task.resigns());
-    List<ManualRun> stopping = runs.stream().filter(run -> !run.overdue).toList();
+    long term = latest.orElseThrow().term();
+    List<ManualRun> stopping = stopping(term);
     stopping.forEach(ManualRun::stop);
     if (stopping.stream().noneMatch(ManualRun::isOnCurrentThread)) {
       if (isAnyJobFinishing()) {
         beforeJobsFinish.run();
       }
-      return awaitGrace(stopping);
+      return awaitGrace(term);
     }
-    Thread.ofVirtual().name("election-manual-grace").start(() -> lockAndAwaitGrace(stopping));
+    Thread.ofVirtual().name("election-manual-grace").start(() -> lockAndAwaitGrace(term));
     return true;
   }
 
-  private void lockAndAwaitGrace(List<ManualRun> stopping) {
+  private void lockAndAwaitGrace(long term) {
     lock.lock();
     try {
-      awaitGrace(stopping);
+      awaitGrace(term);
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean awaitGrace(List<ManualRun> stopping) {
-    Duration lastTenth = grace.dividedBy(10);
-    awaitEnd(stopping, grace.minus(lastTenth));
-    stopping.stream().filter(runs::contains).forEach(ManualRun::interrupt);
-    awaitEnd(stopping, lastTenth);
-    stopping.forEach(run -> run.overdue = true);
-    runEnded.signalAll();
-    return stopping.stream().noneMatch(runs::contains);
+  /** How long after the end of a leadership its jobs are interrupted. */
+  Duration timeUntilInterrupt() {
+    return grace.minus(grace.dividedBy(10));
   }
 
-  private void awaitEnd(List<ManualRun> stopping, Duration timeout) {
+  /** Waits for the runs of this term and earlier ones, also for those that start meanwhile. */
+  private boolean awaitGrace(long term) {
+    awaitEnd(term, timeUntilInterrupt());
+    stopping(term).forEach(ManualRun::interrupt);
+    awaitEnd(term, grace.minus(timeUntilInterrupt()));
+    List<ManualRun> left = stopping(term);
+    left.forEach(run -> run.overdue = true);
+    runEnded.signalAll();
+    return left.isEmpty();
+  }
+
+  private List<ManualRun> stopping(long term) {
+    return runs.stream().filter(run -> !run.overdue && run.term() <= term).toList();
+  }
+
+  private void awaitEnd(long term, Duration timeout) {
     boolean interrupted = false;
     long end = System.nanoTime() + timeout.toNanos();
     for (long left = timeout.toNanos();
-        left > 0 && stopping.stream().anyMatch(runs::contains);
+        left > 0 && !stopping(term).isEmpty();
         left = end - System.nanoTime()) {
       try {
         runEnded.awaitNanos(left);
