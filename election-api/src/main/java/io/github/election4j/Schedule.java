@@ -98,11 +98,7 @@ public final class Schedule {
 
   /**
    * Returns a schedule whose ticks a function computes. Spring's {@code CronExpression} is such a
-   * function:
-   *
-   * {@snippet :
-   * Schedule.of(CronExpression.parse("0 0 2 * * MON-FRI")::next, ZoneId.of("Europe/Berlin"))
-   * }
+   * function: {@code Schedule.of(CronExpression.parse("0 0 2 * * MON-FRI")::next, zone)}.
    *
    * <p>At the end of summer time, a tick at a fixed time of day runs once, even if the function
    * returns both occurrences of that time. Hourly and more frequent ticks continue through both.

@@ -28,6 +28,7 @@ final class JobState {
   private boolean running;
   private boolean ranInThisLeadership;
   private long startedNanos;
+  private long lastDurationNanos;
   private OptionalLong endedNanos = OptionalLong.empty();
 
   JobState(Schedule schedule, long addedNanos) {
@@ -44,7 +45,14 @@ final class JobState {
   }
 
   void onClockSetBack(Now now) {
-    ticks.planAfter(now.wall(), now);
+    if (overdueTick(now).isEmpty()) {
+      ticks.planAfter(now.wall(), now);
+    }
+  }
+
+  /** Zero or less if the initial delay is over. */
+  long nanosUntilReady(Now now) {
+    return schedule.initialDelay().toNanos() - (now.nanos() - addedNanos);
   }
 
   /** Zero or less if a run is due. A job never overlaps itself. */
@@ -52,7 +60,7 @@ final class JobState {
     if (running) {
       return NEVER;
     }
-    long untilReady = schedule.initialDelay().toNanos() - (now.nanos() - addedNanos);
+    long untilReady = nanosUntilReady(now);
     Optional<Duration> delay = schedule.delay();
     if (delay.isEmpty()) {
       return Math.max(untilReady, ticks.next().map(now::nanosUntil).orElse(NEVER));
@@ -72,6 +80,7 @@ final class JobState {
   }
 
   void onRunEnded(long nowNanos) {
+    lastDurationNanos = running ? nowNanos - startedNanos : 0;
     running = false;
     endedNanos = OptionalLong.of(nowNanos);
   }
@@ -80,9 +89,14 @@ final class JobState {
     return startedNanos;
   }
 
-  /** For a job that is not running; 0 before its first run. */
+  /** Of the latest run that has ended; 0 before that. */
   long lastDurationNanos() {
-    return endedNanos.orElse(startedNanos) - startedNanos;
+    return lastDurationNanos;
+  }
+
+  /** For a job that is running. */
+  long expectedEndNanos() {
+    return startedNanos + lastDurationNanos;
   }
 
   /** Whether the next run is for a tick that did not fall into the last run. */

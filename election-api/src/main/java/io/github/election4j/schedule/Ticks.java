@@ -62,9 +62,13 @@ final class Ticks {
   void planAfter(Instant covered, Now now) {
     // Empty first, so that a function that throws leaves no tick that would be tried for ever.
     next = Optional.empty();
-    Instant after =
-        last().filter(tick -> tick.isAfter(covered) && !tick.isAfter(now.wall())).orElse(covered);
-    next = firstAfter(after);
+    Instant own = covered;
+    if (!done.isEmpty()) {
+      // A last tick in the future means that the clock was set back since its run.
+      Span span = done.getLast();
+      own = span.last().isAfter(now.wall()) ? now.wallAt(span.ranAt().nanos()) : span.last();
+    }
+    next = firstAfter(own.isAfter(covered) ? own : covered);
   }
 
   /** Returns the latest tick that is due, and skips the earlier ones. {@link #next} must be due. */

@@ -143,6 +143,16 @@ public final class Timetable<J> {
     drain = Optional.of(new Drain(running, nowNanos, deadlineNanos));
   }
 
+  /**
+   * Notes that the hand-over waits for nothing but the runs of this leadership. Until then the jobs
+   * continue, because the successor could not run their ticks.
+   *
+   * @param nowNanos the present time
+   */
+  public void onTasksEnded(long nowNanos) {
+    drain.ifPresent(handOver -> handOver.onTasksEnded(nowNanos));
+  }
+
   /** Ends the leadership. No run starts until the next call of {@link #lead}. */
   public void stop() {
     leading = false;
@@ -178,7 +188,7 @@ public final class Timetable<J> {
       }
       latestWall = now.wall();
       long waitNanos = startDueJobs(now);
-      if (drain.isPresent() && running.isEmpty()) {
+      if (drain.isPresent() && drain.get().haveTasksEnded() && running.isEmpty()) {
         waitNanos = Math.min(waitNanos, releaseIfComplete(drain.get(), now));
       }
       if (leading) {
@@ -237,7 +247,7 @@ public final class Timetable<J> {
   private void callSchedule(J job, Runnable call) {
     try {
       call.run();
-    } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError failure) {
+    } catch (Throwable failure) {
       actions.add(
           new Action.Warn<>(
               job,

@@ -17,7 +17,7 @@ final class Predecessor {
 
   private final long heartbeatNanos;
 
-  /** The leader whose connections have not closed since its last message; or else empty. */
+  /** The sender of the latest heartbeat, until it is gone; or else empty. */
   private String connected = "";
 
   private boolean known;
@@ -30,12 +30,8 @@ final class Predecessor {
   /** {@code view} is the one before the step. */
   void onInput(Input input, NodeView view, long nowNanos) {
     switch (input) {
-      case Input.RequestReceived received
-          when isOfLeader(received.request())
-              && received.request().header().term() >= view.term() -> {
-        connected = received.request().header().sender().id();
-        onAlive(nowNanos);
-      }
+      case Input.RequestReceived received when received.request().header().term() >= view.term() ->
+          onRequest(received.request(), nowNanos);
       case Input.LeaderHeard beat -> onAlive(beat.heardNanos());
       case Input.PeerSuspected suspected -> onGone(suspected.peer(), nowNanos);
       case Input.ProcessDead dead -> onGone(dead.peer(), nowNanos);
@@ -43,12 +39,18 @@ final class Predecessor {
     }
   }
 
-  private static boolean isOfLeader(PeerRequest request) {
-    return request instanceof PeerRequest.Heartbeat || request instanceof PeerRequest.TimeoutNow;
+  private void onRequest(PeerRequest request, long nowNanos) {
+    String sender = request.header().sender().id();
+    if (request instanceof PeerRequest.Heartbeat) {
+      connected = sender;
+      onAlive(nowNanos);
+    } else if (request instanceof PeerRequest.TimeoutNow) {
+      onGone(sender, nowNanos);
+    }
   }
 
   /**
-   * A leader whose connections close between two heartbeats has run until then. Without this rule,
+   * A leader that releases its lease, or whose connections close, between two heartbeats has run its jobs until then. Without this rule,
    * a run that began after the last heartbeat would be repeated after a crash.
    */
   private void onGone(String peer, long nowNanos) {

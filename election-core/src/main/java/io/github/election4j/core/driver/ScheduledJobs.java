@@ -143,6 +143,11 @@ final class ScheduledJobs {
     return holdOf(term).filter(found -> !found.released).isPresent();
   }
 
+  /** The hand-over now waits for nothing but the scheduled runs of its term. */
+  void onTasksEnded() {
+    worker.submit(() -> timetable.onTasksEnded(context.clock().nanoTime()));
+  }
+
   /** No further run of this term starts. */
   void release(long term) {
     holdOf(term).ifPresent(found -> found.released = true);

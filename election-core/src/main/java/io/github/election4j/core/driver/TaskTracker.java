@@ -193,6 +193,10 @@ final class TaskTracker {
     return Stream.concat(taskRuns(), scheduled.running());
   }
 
+  private Stream<TaskRun> taskRunsAndCalls() {
+    return Stream.concat(taskRuns(), calls.running());
+  }
+
   private Stream<TaskRun> taskRuns() {
     return registrations.stream().flatMap(registered -> registered.running().stream());
   }
@@ -211,7 +215,7 @@ final class TaskTracker {
       long term = leadership.get().term();
       leadership = Optional.empty();
       beginScheduledGrace(term);
-      beginGrace(Stream.concat(taskRuns(), calls.running()).filter(run -> run.term() == term));
+      beginGrace(taskRunsAndCalls().filter(run -> run.term() == term));
     }
   }
 
@@ -312,6 +316,11 @@ final class TaskTracker {
     long term = awaitedTerm.getAsLong();
     // Safety: read before the runs, because a further run may start for as long as this is true.
     if (scheduled.holds(term)) {
+      Stream<TaskRun> others =
+          Stream.concat(taskRunsAndCalls(), scheduled.running().filter(run -> run.term() < term));
+      if (others.allMatch(TaskRun::hasOverrun)) {
+        scheduled.onTasksEnded();
+      }
       return;
     }
     List<TaskRun> left = running().filter(run -> run.term() <= term).toList();

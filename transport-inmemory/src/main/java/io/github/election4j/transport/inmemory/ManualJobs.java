@@ -79,6 +79,7 @@ final class ManualJobs {
   void stop(long graceNanos) {
     long now = System.nanoTime();
     timetable.beginHandOver(now, now + graceNanos);
+    timetable.onTasksEnded(now);
     changed.signalAll();
   }
 
@@ -132,7 +133,10 @@ final class ManualJobs {
 
     private void execute(ManualRun run, Instant scheduledTime) {
       try {
-        tasks.runScheduled(run, name, ignored -> work.run(new Run(run, scheduledTime)));
+        Run scheduled = new Run(run, scheduledTime);
+        if (scheduled.isValid()) {
+          tasks.runScheduled(run, name, ignored -> work.run(scheduled));
+        }
       } finally {
         running = Optional.empty();
         timetable.onRunEnded(this, System.nanoTime());
