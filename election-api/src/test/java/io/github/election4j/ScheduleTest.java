@@ -1,0 +1,96 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A schedule")
+class ScheduleTest {
+
+  private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+  private static final LocalTime HALF_PAST_TWO = LocalTime.of(2, 30);
+
+  private static List<String> ticks(Schedule schedule, String after, int count) {
+    return Stream.iterate(Instant.parse(after), time -> schedule.next(time).orElseThrow())
+        .skip(1)
+        .limit(count)
+        .map(Instant::toString)
+        .toList();
+  }
+
+  /** Like a cron expression, it matches both occurrences of a local time. */
+  private static Schedule matching(Predicate<ZonedDateTime> minute) {
+    return Schedule.of(
+        after ->
+            Stream.iterate(after.truncatedTo(ChronoUnit.MINUTES), time -> time.plusMinutes(1))
+                .skip(1)
+                .filter(minute)
+                .findFirst()
+                .orElseThrow(),
+        BERLIN);
+  }
+
+  @Test
+  @DisplayName("with a period has the same ticks whenever a process starts")
+  void every() {
+    Schedule schedule = Schedule.every(Duration.ofMinutes(10));
+    List<String> expected = List.of("2026-01-01T12:10:00Z", "2026-01-01T12:20:00Z");
+
+    assertEquals(expected, ticks(schedule, "2026-01-01T12:00:00Z", 2));
+    assertEquals(expected, ticks(schedule, "2026-01-01T12:09:59.999999Z", 2));
+  }
+
+  @Test
+  @DisplayName("at a time of day has one tick on the day on which summer time begins")
+  void dailyInAGap() {
+    assertEquals(
+        List.of("2026-03-28T01:30:00Z", "2026-03-29T01:30:00Z", "2026-03-30T00:30:00Z"),
+        ticks(Schedule.daily(HALF_PAST_TWO, BERLIN), "2026-03-28T00:00:00Z", 3));
+  }
+
+  @Test
+  @DisplayName("at a time of day has one tick on the day on which summer time ends")
+  void dailyInAnOverlap() {
+    List<String> expected =
+        List.of("2026-10-24T00:30:00Z", "2026-10-25T00:30:00Z", "2026-10-26T01:30:00Z");
+    Schedule function = matching(time -> time.toLocalTime().equals(HALF_PAST_TWO));
+
+    assertEquals(expected, ticks(Schedule.daily(HALF_PAST_TWO, BERLIN), "2026-10-24T00:00:00Z", 3));
+    assertEquals(expected, ticks(function, "2026-10-24T00:00:00Z", 3));
+    assertEquals(expected.subList(2, 3), ticks(function, "2026-10-25T01:10:00Z", 1));
+  }
+
+  @Test
+  @DisplayName("with hourly ticks continues through the hour that occurs twice")
+  void hourlyInAnOverlap() {
+    assertEquals(
+        List.of("2026-10-25T00:30:00Z", "2026-10-25T01:30:00Z", "2026-10-25T02:30:00Z"),
+        ticks(matching(time -> time.getMinute() == 30), "2026-10-25T00:00:00Z", 3));
+  }
+
+  @Test
+  @DisplayName("with a fixed delay has no ticks")
+  void fixedDelay() {
+    Schedule schedule =
+        Schedule.fixedDelay(Duration.ofSeconds(2)).withInitialDelay(Duration.ofSeconds(3));
+
+    assertEquals(Optional.empty(), schedule.next(Instant.EPOCH));
+    assertEquals(Optional.of(Duration.ofSeconds(2)), schedule.delay());
+    assertEquals(Duration.ofSeconds(3), schedule.initialDelay());
+  }
+}

@@ -1,0 +1,318 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.Registration;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledRun;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.InMemoryCluster;
+import io.github.election4j.transport.inmemory.ManualElection;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** The same tests, on real threads, for a real member and for a {@link ManualElection}. */
+@DisplayName("A scheduled job")
+class ScheduledJobsTest {
+
+  private static final Duration LONG = Duration.ofMinutes(5);
+  private static final Schedule ONCE = Schedule.fixedDelay(Duration.ofDays(1));
+  private static final Schedule OFTEN = Schedule.fixedDelay(Duration.ofMillis(1));
+
+  @Nested
+  @DisplayName("on a real member")
+  class Real extends Contract {
+
+    private Election leader(Consumer<ElectionBuilder> settings) {
+      InMemoryCluster cluster =
+          InMemoryCluster.builder()
+              .members(3)
+              .each((id, member) -> settings.accept(member.timing(Clusters.CALM.timing())))
+              .start();
+      closeables.add(cluster);
+      return cluster.member(Clusters.agreed(cluster).id());
+    }
+
+    @Override
+    Election leaderWith(Duration grace) {
+      return leader(member -> member.taskGrace(grace));
+    }
+
+    @Test
+    @DisplayName("has a longer default grace than a task, and so has the close")
+    void defaultGrace() throws Exception {
+      Election leader = leader(member -> {});
+      DefaultElection member = (DefaultElection) leader;
+      assertEquals(Duration.ofSeconds(2), member.parts().driver().closeTimeout());
+      ScheduledRun run = startReport(leader);
+      assertEquals(Duration.ofMillis(22_500), member.parts().driver().closeTimeout());
+      CountDownLatch started = new CountDownLatch(1);
+      leader.whileLeader(
+          leadership -> {
+            started.countDown();
+            finish.acquireUninterruptibly();
+          });
+      started.await();
+
+      leader.eligible(false);
+
+      Await.until("the task has overrun its grace", () -> leader.tasks().hanging());
+      assertTrue(run.isValid());
+      assertTrue(leader.health().detail().contains("job 'report'"), leader.health()::detail);
+    }
+
+    @Test
+    @DisplayName("gets no more grace than the settings allow")
+    void givenGrace() {
+      for (Consumer<ElectionBuilder> settings :
+          List.<Consumer<ElectionBuilder>>of(
+              member -> member.taskGrace(Duration.ofSeconds(2)),
+              member -> member.closeTimeout(Duration.ofSeconds(3)))) {
+        DefaultElection leader = (DefaultElection) leader(settings);
+        leader.schedule("job", ONCE, run -> {});
+        assertEquals(Duration.ofSeconds(3), leader.parts().driver().closeTimeout());
+      }
+    }
+
+    @Test
+    @DisplayName("whose function blocks does not stop the steps of its member")
+    void blockingFunction() throws Exception {
+      Election leader = leaderWith(Duration.ZERO);
+      AtomicInteger calls = new AtomicInteger();
+      Schedule blocking =
+          Schedule.of(
+              after -> {
+                if (calls.incrementAndGet() == 2) {
+                  finish.acquireUninterruptibly();
+                }
+                return after.plusDays(1);
+              },
+              ZoneOffset.UTC);
+      leader.schedule("job", blocking, run -> {});
+      Await.until("the function blocks", finish::hasQueuedThreads);
+
+      assertFalse(leader.resign(Await.TIMEOUT).id().equals(leader.status().memberId()));
+    }
+  }
+
+  @Nested
+  @DisplayName("on a manual election")
+  class Manual extends Contract {
+
+    @Override
+    ManualElection leaderWith(Duration grace) {
+      ManualElection election = new ManualElection("a", grace).grant();
+      closeables.add(election);
+      return election;
+    }
+
+    @Test
+    @DisplayName("with a fixed delay runs at the start of each leadership")
+    void eachLeadership() {
+      ManualElection election = leaderWith(LONG);
+      List<Long> terms = new CopyOnWriteArrayList<>();
+      election.schedule("job", ONCE, run -> terms.add(run.term()));
+      Await.until("the first run", () -> terms.size() == 1);
+
+      election.handOver();
+      election.grant();
+
+      Await.until("the second run", () -> terms.size() == 2);
+      assertEquals(List.of(1L, 3L), terms);
+    }
+  }
+
+  abstract static class Contract {
+
+    final List<AutoCloseable> closeables = new ArrayList<>();
+    final Semaphore finish = new Semaphore(0);
+    private final CompletableFuture<String> outcome = new CompletableFuture<>();
+
+    abstract Election leaderWith(Duration grace);
+
+    @AfterEach
+    void close() throws Exception {
+      finish.release(100);
+      for (AutoCloseable closeable : closeables) {
+        closeable.close();
+      }
+    }
+
+    private void report(ScheduledRun run, CompletableFuture<ScheduledRun> started)
+        throws InterruptedException {
+      started.complete(run);
+      try {
+        finish.acquire();
+        outcome.complete("finished");
+      } finally {
+        outcome.complete("interrupted");
+      }
+    }
+
+    ScheduledRun startReport(Election leader) {
+      CompletableFuture<ScheduledRun> started = new CompletableFuture<>();
+      leader.schedule("report", ONCE, run -> report(run, started));
+      Await.until("the report runs", started::isDone);
+      return started.join();
+    }
+
+    private String outcome() {
+      Await.until("the report has ended", outcome::isDone);
+      return outcome.join();
+    }
+
+    @Test
+    @DisplayName("knows its term and its tick, and runs no tick twice")
+    void ticks() {
+      Election leader = leaderWith(LONG);
+      List<ScheduledRun> runs = new CopyOnWriteArrayList<>();
+      leader.schedule("job", Schedule.every(Duration.ofMillis(20)), runs::add);
+
+      Await.until("five runs", () -> runs.size() >= 5);
+
+      List<Instant> ticks = runs.stream().map(ScheduledRun::scheduledTime).toList();
+      assertEquals(ticks.stream().distinct().sorted().toList(), ticks);
+      ticks.forEach(tick -> assertEquals(0, tick.toEpochMilli() % 20));
+      assertEquals(leader.status().term(), runs.getFirst().term());
+    }
+
+    @Test
+    @DisplayName("finishes in a hand-over, while a poller continues")
+    void handOver() throws Exception {
+      Election leader = leaderWith(LONG);
+      AtomicInteger polls = new AtomicInteger();
+      leader.schedule(
+          "poller", OFTEN, run -> polls.addAndGet(run.isHandingOver() && run.isValid() ? 1 : 0));
+      ScheduledRun report = startReport(leader);
+
+      Thread closer = Thread.ofPlatform().start(leader::close);
+      Await.until("the poller continues", () -> polls.get() >= 20);
+
+      assertTrue(report.isValid() && report.isHandingOver());
+      finish.release();
+      assertTrue(closer.join(Await.TIMEOUT));
+      assertEquals("finished", outcome());
+      assertEquals(0, leader.runsCutShort());
+    }
+
+    @Test
+    @DisplayName("is interrupted near the end of the grace, and counted once")
+    void overrunsTheGrace() {
+      Election leader = leaderWith(Duration.ofMillis(100));
+      ScheduledRun report = startReport(leader);
+
+      leader.eligible(false);
+
+      assertEquals("interrupted", outcome());
+      assertFalse(report.isValid());
+      Await.until("it is counted", () -> leader.runsCutShort() == 1);
+      assertEquals(0, leader.tasks().failures());
+    }
+
+    @Test
+    @DisplayName("is interrupted at once if the lease is lost")
+    void lostLease() {
+      Election leader = leaderWith(LONG);
+      ScheduledRun report = startReport(leader);
+
+      leader.reset();
+
+      assertEquals("interrupted", outcome());
+      assertFalse(report.isValid() || report.isHandingOver());
+      Await.until("it is counted", () -> leader.runsCutShort() == 1);
+    }
+
+    @Test
+    @DisplayName("continues after an exception, which is counted")
+    void fails() {
+      Election leader = leaderWith(LONG);
+      AtomicInteger runs = new AtomicInteger();
+      leader.schedule(
+          "job",
+          OFTEN,
+          run -> {
+            if (runs.incrementAndGet() <= 2) {
+              throw new IOException("the database is down");
+            }
+          });
+
+      Await.until("it has recovered", () -> runs.get() > 3);
+
+      assertEquals(2, leader.tasks().failures());
+      assertFalse(leader.tasks().failing());
+    }
+
+    @Test
+    @DisplayName("is interrupted when its registration is closed, which frees its name")
+    void closesItsRegistration() {
+      Election leader = leaderWith(LONG);
+      CompletableFuture<ScheduledRun> started = new CompletableFuture<>();
+      Registration registration = leader.schedule("report", ONCE, run -> report(run, started));
+      Await.until("the report runs", started::isDone);
+      assertThrows(
+          IllegalArgumentException.class, () -> leader.schedule("report", ONCE, run -> {}));
+
+      registration.close();
+
+      assertEquals("interrupted", outcome());
+      assertTrue(startReport(leader).isValid());
+    }
+
+    @Test
+    @DisplayName("may close its own election")
+    void closesItsElection() {
+      Election leader = leaderWith(LONG);
+      leader.schedule("job", ONCE, run -> leader.close());
+
+      Await.until("it is closed", () -> !leader.isLeader() && !leader.health().live());
+      assertThrows(IllegalStateException.class, () -> leader.schedule("more", ONCE, run -> {}));
+    }
+
+    @Test
+    @DisplayName("waits for none of a thousand other jobs")
+    void manyJobs() {
+      Election leader = leaderWith(LONG);
+      Set<Integer> running = ConcurrentHashMap.newKeySet();
+      CountDownLatch all = new CountDownLatch(1_000);
+      for (int job = 0; job < 1_000; job++) {
+        int number = job;
+        leader.schedule(
+            "job-" + job,
+            ONCE,
+            run -> {
+              all.countDown();
+              all.await();
+              running.add(number);
+            });
+      }
+
+      Await.until("all have run side by side", () -> running.size() == 1_000, running::size);
+      assertEquals(0, leader.tasks().failures());
+    }
+  }
+}
