@@ -35,5 +35,7 @@ abstract class Surroundings {
   /** What kept two processes from acting at once before there was an election. */
   Lock oldLock;
 
+  abstract void cleanUp(long term);
+
   abstract String nextBatch() throws InterruptedException;
 }

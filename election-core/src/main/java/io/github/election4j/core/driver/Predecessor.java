@@ -50,8 +50,9 @@ final class Predecessor {
   }
 
   /**
-   * A leader that releases its lease, or whose connections close, between two heartbeats has run its jobs until then. Without this rule,
-   * a run that began after the last heartbeat would be repeated after a crash.
+   * A leader that releases its lease, or whose connections close, between two heartbeats has run
+   * its jobs until then. Without this rule, a run that began after the last heartbeat would be
+   * repeated after a crash.
    */
   private void onGone(String peer, long nowNanos) {
     if (peer.equals(connected)) {
