@@ -12,7 +12,7 @@
 
   <artifactId>election-spring-boot-starter</artifactId>
   <name>election4j for Spring Boot</name>
-  <description>Starts a member in a Spring Boot 3.5 or 4 application, with its life cycle, health and meters.</description>
+  <description>Starts a member in a Spring Boot 3.5 or 4 application, with its life cycle, scheduled jobs, health and meters.</description>
 
   <properties>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>

@@ -18,8 +18,8 @@ import org.springframework.context.annotation.Configuration;
 class Boot4Health {
 
   @Bean
-  HealthIndicator electionHealthIndicator(Election election) {
-    return indicator(HealthCheck.liveness(election));
+  HealthIndicator electionHealthIndicator(Election election, LeaderScheduledProcessor jobs) {
+    return indicator(HealthCheck.liveness(election, jobs::jobNames));
   }
 
   @Bean

@@ -23,13 +23,19 @@ import org.springframework.core.env.ConfigurableEnvironment;
  * With Actuator it has the health indicators {@code election} and {@code electionVote}, and with
  * Micrometer the meters {@code election.*}.
  *
- * <p>If the application defines an {@link Election} bean, none of this applies.
+ * <p>If the application defines an {@link Election} bean, none of this applies, but {@link
+ * LeaderScheduled} works with that bean.
  *
  * @since 0.1
  */
 @AutoConfiguration
 @ConditionalOnMissingBean(Election.class)
-@Import({Boot3Health.class, Boot4Health.class, ElectionAutoConfiguration.Meters.class})
+@Import({
+  LeaderScheduledAutoConfiguration.class,
+  Boot3Health.class,
+  Boot4Health.class,
+  ElectionAutoConfiguration.Meters.class
+})
 public final class ElectionAutoConfiguration {
 
   private final ElectionEnvironment settings;

@@ -20,6 +20,9 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
  */
 final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, SmartLifecycle {
 
+  /** This phase stops after the web server, and before the scheduler. */
+  static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE + 1;
+
   private final Election election;
   private final ApplicationContext context;
   private final ReentrantLock lock = new ReentrantLock();
@@ -57,10 +60,9 @@ final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, 
     }
   }
 
-  /** This phase stops after the web server, and before the scheduler. */
   @Override
   public int getPhase() {
-    return ExecutorConfigurationSupport.DEFAULT_PHASE + 1;
+    return PHASE;
   }
 
   @Override
@@ -68,6 +70,7 @@ final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, 
     // The member was started with its bean.
   }
 
+  /** Blocks on Spring's thread, so the timeout of the phase cannot cut a run short. */
   @Override
   public void stop() {
     election.close();

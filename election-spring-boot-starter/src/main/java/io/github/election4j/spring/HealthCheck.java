@@ -9,6 +9,7 @@ import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Role;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -17,10 +18,15 @@ import java.util.function.Supplier;
 record HealthCheck(boolean isUp, Map<String, Object> details) {
 
   /** Down only if the member must be restarted. A missing leader is no reason for that. */
-  static Supplier<HealthCheck> liveness(Election election) {
+  static Supplier<HealthCheck> liveness(Election election, Supplier<List<String>> jobNames) {
     return () -> {
       ElectionHealth health = election.health();
-      return of(health.live(), health, election.status());
+      HealthCheck check = of(health.live(), health, election.status());
+      List<String> jobs = jobNames.get();
+      if (!jobs.isEmpty()) {
+        check.details().put("jobs", jobs);
+      }
+      return check;
     };
   }
 

@@ -36,7 +36,7 @@ class HealthCheckTest {
   @Test
   @DisplayName("of liveness shows leader, term and reason, and is down only after the end")
   void liveness() {
-    Supplier<HealthCheck> liveness = HealthCheck.liveness(manual);
+    Supplier<HealthCheck> liveness = HealthCheck.liveness(manual, List::of);
     assertEquals(
         new HealthCheck(
             true,

@@ -1,0 +1,139 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import io.github.election4j.Election;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledRun;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.concurrent.TimeUnit;
+import org.springframework.aot.hint.annotation.Reflective;
+
+/**
+ * Runs a method of a singleton bean on a schedule, on the leader only. It replaces Spring's {@code
+ * Scheduled}, and has the same attributes. {@link Election#schedule} has the rules.
+ *
+ * {@snippet :
+ * @LeaderScheduled(cron = "0 0 2 * * *", zone = "UTC")
+ * void report(ScheduledRun run) {
+ *   reports.write(run.term());
+ * }
+ * }
+ *
+ * <p>Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. With only an {@link
+ * #initialDelay}, the method runs once in each leadership. Texts may contain placeholders and SpEL
+ * expressions, and {@code "-"} as the cron expression, rate or delay disables the job.
+ *
+ * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
+ * proxy, so a transaction commits inside the run. It must do its work before it returns: the start
+ * of the application is refused if the method is {@code Async} or has an asynchronous result.
+ *
+ * <p>The job's name is {@code beanName.methodName}. Each further annotation of a method is a job of
+ * its own, with the suffix {@code #2}, {@code #3} and so on. An overriding method without the
+ * annotation inherits it. It can also be used as a meta-annotation.
+ *
+ * @since 0.1
+ */
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@Repeatable(LeaderScheduled.List.class)
+@Reflective
+public @interface LeaderScheduled {
+
+  /**
+   * A cron expression of Spring with six fields, or a macro such as {@code "@daily"}.
+   *
+   * @return the expression
+   */
+  String cron() default "";
+
+  /**
+   * The time zone of {@link #cron}. It must be the same on all members.
+   *
+   * @return the id of a zone; by default the zone of the JVM
+   */
+  String zone() default "";
+
+  /**
+   * The period between ticks, which are aligned to the wall clock: see {@link Schedule#every}.
+   *
+   * @return the period in {@link #timeUnit}
+   */
+  long fixedRate() default -1;
+
+  /**
+   * {@link #fixedRate} as text.
+   *
+   * @return a number in {@link #timeUnit}, or a duration such as {@code 10m} or {@code PT10M}
+   */
+  String fixedRateString() default "";
+
+  /**
+   * The delay from the end of a run to the start of the next. Each leadership begins with a run.
+   *
+   * @return the delay in {@link #timeUnit}
+   */
+  long fixedDelay() default -1;
+
+  /**
+   * {@link #fixedDelay} as text.
+   *
+   * @return a number in {@link #timeUnit}, or a duration such as {@code 10m} or {@code PT10M}
+   */
+  String fixedDelayString() default "";
+
+  /**
+   * The time after the start of the application context in which this process starts no run.
+   *
+   * @return the time in {@link #timeUnit}
+   */
+  long initialDelay() default -1;
+
+  /**
+   * {@link #initialDelay} as text.
+   *
+   * @return a number in {@link #timeUnit}, or a duration such as {@code 10m} or {@code PT10M}
+   */
+  String initialDelayString() default "";
+
+  /**
+   * The unit of the times that are given as plain numbers.
+   *
+   * @return the unit
+   */
+  TimeUnit timeUnit() default TimeUnit.MILLISECONDS;
+
+  /**
+   * Must be empty, because each run has its own thread and uses no scheduler of Spring.
+   *
+   * @return the empty text
+   */
+  String scheduler() default "";
+
+  /**
+   * Holds the repeated annotations of one method.
+   *
+   * @since 0.1
+   */
+  @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+  @Retention(RetentionPolicy.RUNTIME)
+  @Documented
+  @Reflective
+  @interface List {
+
+    /**
+     * The annotations.
+     *
+     * @return one annotation for each job
+     */
+    LeaderScheduled[] value();
+  }
+}

@@ -1,0 +1,23 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
+
+/** Enables {@link LeaderScheduled}, also if the application defines its own election. */
+@AutoConfiguration
+class LeaderScheduledAutoConfiguration {
+
+  /** A start that fails late may destroy the beans without stopping them first. */
+  @Bean(destroyMethod = "stop")
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static LeaderScheduledProcessor electionJobs(ConfigurableListableBeanFactory beans) {
+    return new LeaderScheduledProcessor(beans);
+  }
+}
