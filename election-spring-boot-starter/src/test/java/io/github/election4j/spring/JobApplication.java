@@ -1,0 +1,83 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import io.github.election4j.Election;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** Starts a standalone application without a web server, with the beans that a test adds. */
+final class JobApplication {
+
+  /** Starts several times faster than {@link Complete}. */
+  @ImportAutoConfiguration({
+    ElectionAutoConfiguration.class,
+    PropertyPlaceholderAutoConfiguration.class
+  })
+  static class Small {}
+
+  @EnableAutoConfiguration
+  static class Complete {}
+
+  private final List<Consumer<GenericApplicationContext>> steps = new ArrayList<>();
+  private Class<?> source = Small.class;
+
+  /** The bean of that class has the name {@code jobs}. */
+  JobApplication(Class<?> jobs, BeanDefinitionCustomizer... customizers) {
+    with(context -> context.registerBean("jobs", jobs, customizers));
+  }
+
+  JobApplication with(Consumer<GenericApplicationContext> step) {
+    steps.add(step);
+    return this;
+  }
+
+  JobApplication complete() {
+    source = Complete.class;
+    return this;
+  }
+
+  /** The bean has no destroy method, so only the starter can close it. */
+  JobApplication withElection(Election own) {
+    return complete().with(context -> context.getBeanFactory().registerSingleton("own", own));
+  }
+
+  ConfigurableApplicationContext run(String... arguments) {
+    SpringApplication application = new SpringApplication(source);
+    application.setWebApplicationType(WebApplicationType.NONE);
+    application.addInitializers(
+        context -> steps.forEach(step -> step.accept((GenericApplicationContext) context)));
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.add("--spring.main.banner-mode=off");
+    all.add("--logging.level.root=off");
+    if (all.stream().noneMatch(argument -> argument.startsWith("--election.members"))) {
+      all.add("--election.standalone=true");
+    }
+    return application.run(all.toArray(String[]::new));
+  }
+
+  /** An election that differs from {@code rest} in one method. */
+  static Election replacing(String name, InvocationHandler replacement, Election rest) {
+    return (Election)
+        Proxy.newProxyInstance(
+            Election.class.getClassLoader(),
+            new Class<?>[] {Election.class},
+            (proxy, method, arguments) ->
+                method.getName().equals(name)
+                    ? replacement.invoke(proxy, method, arguments)
+                    : method.invoke(rest, arguments));
+  }
+}

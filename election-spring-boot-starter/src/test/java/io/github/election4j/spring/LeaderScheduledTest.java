@@ -1,0 +1,393 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionException;
+import io.github.election4j.ScheduledRun;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.ManualElection;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.context.support.SimpleThreadScope;
+
+/** {@code .ci/spring} tests transactions, AOT, signals and several processes. */
+@DisplayName("A method with @LeaderScheduled")
+class LeaderScheduledTest {
+
+  private final ManualElection manual = new ManualElection("own");
+
+  @AfterEach
+  void nothingKeepsTheJvmRunning() {
+    Await.until("the thread has ended", () -> keepAliveThreads() == 0);
+  }
+
+  private static long keepAliveThreads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().equals("election-keep-alive") && !thread.isDaemon())
+        .count();
+  }
+
+  interface Work {
+
+    void work(ScheduledRun run) throws Exception;
+
+    List<Object> seen();
+  }
+
+  /** Runs once in each leadership, and notes its term. */
+  static class Once implements Work {
+
+    private final List<Object> seen = new CopyOnWriteArrayList<>();
+
+    @Override
+    @LeaderScheduled(initialDelay = 0)
+    public void work(ScheduledRun run) throws Exception {
+      seen.add(run == null ? "direct" : run.term());
+    }
+
+    @Override
+    public List<Object> seen() {
+      return seen;
+    }
+  }
+
+  private static void awaitSeen(Work work, Object... expected) {
+    Await.until("the job has run", () -> work.seen().equals(List.of(expected)), work::seen);
+  }
+
+  @Test
+  @DisplayName("follows the application's own election, and a direct call is an ordinary call")
+  void ownElection() throws Exception {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Once.class).withElection(manual).run()) {
+      Work work = application.getBean(Work.class);
+      work.work(null);
+      manual.grant();
+      awaitSeen(work, "direct", 1L);
+      manual.lose();
+      manual.grant();
+      awaitSeen(work, "direct", 1L, 2L);
+      assertEquals(1, keepAliveThreads());
+    }
+  }
+
+  @Test
+  @DisplayName("of a lazy bean runs, and the health details list the job")
+  void lazy() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Once.class, bean -> bean.setLazyInit(true))
+            .run("--spring.main.lazy-initialization=true")) {
+      HealthIndicator health =
+          application.getBean("electionHealthIndicator", HealthIndicator.class);
+      assertEquals(List.of("jobs.work"), health.health().getDetails().get("jobs"));
+      awaitSeen(application.getBean(Work.class), 1L);
+    }
+  }
+
+  static class Hidden {
+
+    @Bean
+    @Lazy
+    Work late() {
+      return new Once();
+    }
+
+    @Bean
+    @Scope(scopeName = "thread", proxyMode = ScopedProxyMode.TARGET_CLASS)
+    Once scoped() {
+      return new Once();
+    }
+  }
+
+  @Test
+  @DisplayName("of a scoped bean is one job, and one behind a lazy interface begins with its bean")
+  void hidden() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Hidden.class)
+            .with(
+                context ->
+                    context.getBeanFactory().registerScope("thread", new SimpleThreadScope()))
+            .run()) {
+      assertEquals(List.of(), application.getBean("scoped", Work.class).seen());
+      awaitSeen(application.getBean("late", Work.class), 1L);
+      assertEquals(
+          List.of("late.work", "scoped.work"),
+          application.getBean(LeaderScheduledProcessor.class).jobNames());
+    }
+  }
+
+  static class Failing extends Once {
+
+    @Override
+    public void work(ScheduledRun run) throws Exception {
+      super.work(run);
+      throw new IOException("expected by the test");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisplayName("is called through a JDK or CGLIB proxy, and its exception is not wrapped")
+  void proxy(boolean ofClass) {
+    List<String> intercepted = new CopyOnWriteArrayList<>();
+    try (ConfigurableApplicationContext application =
+        proxied(Failing.class, ofClass, intercepted).run()) {
+      Election election = application.getBean(Election.class);
+      Await.until("the job has failed", () -> election.tasks().failures() == 1);
+      assertInstanceOf(IOException.class, election.tasks().lastFailure().orElseThrow());
+      assertEquals(List.of("work"), intercepted);
+      assertEquals(List.of(1L), application.getBean(Work.class).seen());
+    }
+  }
+
+  static class OutsideTheInterface extends Once {
+    @LeaderScheduled(fixedDelay = 1)
+    void work() {}
+  }
+
+  static class FinalMethod {
+    @LeaderScheduled(fixedDelay = 1)
+    final void work() {}
+  }
+
+  @Test
+  @DisplayName("stops the start if its proxy cannot pass the call on")
+  void unreachable() {
+    LeaderScheduledAttributesTest.assertRefused(
+        proxied(OutsideTheInterface.class, false, List.of()), "interface");
+    LeaderScheduledAttributesTest.assertRefused(
+        proxied(FinalMethod.class, true, List.of()), "is final");
+  }
+
+  private static JobApplication proxied(Class<?> jobs, boolean ofClass, List<String> intercepted) {
+    MethodInterceptor advice =
+        call -> {
+          intercepted.add(call.getMethod().getName());
+          return call.proceed();
+        };
+    BeanNameAutoProxyCreator proxies = new BeanNameAutoProxyCreator();
+    proxies.setBeanNames("jobs");
+    proxies.setInterceptorNames("advice");
+    proxies.setProxyTargetClass(ofClass);
+    return new JobApplication(jobs)
+        .with(context -> context.registerBean("advice", MethodInterceptor.class, () -> advice))
+        .with(context -> context.registerBean(BeanNameAutoProxyCreator.class, () -> proxies));
+  }
+
+  static class Outcomes extends Once {
+
+    @Override
+    public void work(ScheduledRun run) throws Exception {
+      super.work(run);
+      switch ((int) run.term()) {
+        case 1 -> throw new IOException("expected by the test");
+        case 2 -> new CountDownLatch(1).await();
+        default -> {}
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("has meters for each outcome, and for its last success")
+  void meters() {
+    MeterRegistry meters = new SimpleMeterRegistry();
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Outcomes.class)
+            .withElection(manual)
+            .with(context -> context.registerBean(MeterRegistry.class, () -> meters))
+            .run()) {
+      manual.grant();
+      Await.until("a run has failed", () -> runs(meters).equals(List.of(0L, 1L, 0L)));
+      manual.lose();
+      manual.grant();
+      awaitSeen(application.getBean(Work.class), 1L, 2L);
+      manual.lose();
+      assertEquals(List.of(0L, 1L, 1L), runs(meters));
+      assertEquals(0, meters.get("election.job.last.success").timeGauge().value());
+
+      manual.grant();
+      Await.until("a run has succeeded", () -> runs(meters).equals(List.of(1L, 1L, 1L)));
+      assertTrue(meters.get("election.job.last.success").timeGauge().value() > 0);
+      meters.forEachMeter(meter -> assertNotNull(meter.getId().getDescription()));
+    }
+  }
+
+  private static List<Long> runs(MeterRegistry meters) {
+    return Stream.of("success", "failure", "cut_short")
+        .map(each -> meters.get("election.job.runs").tags("name", "jobs.work", "outcome", each))
+        .map(found -> found.timer().count())
+        .toList();
+  }
+
+  /** Its run lasts until the hand-over begins. */
+  static class Finishing extends Once implements DisposableBean {
+
+    @Override
+    public void work(ScheduledRun run) {
+      seen().add(Thread.currentThread().isVirtual() ? "virtual" : "platform");
+      Await.until("the hand-over has begun", run::isHandingOver);
+      seen().add(run.isValid() ? "finished" : "cut short");
+    }
+
+    @Override
+    public void destroy() {
+      seen().add("destroyed");
+    }
+  }
+
+  private static void assertFinishes(ConfigurableApplicationContext application, String thread) {
+    Work work = application.getBean(Work.class);
+    try (application) {
+      awaitSeen(work, thread);
+    }
+    assertEquals(List.of(thread, "finished", "destroyed"), work.seen());
+  }
+
+  @Test
+  @DisplayName("finishes before its bean is destroyed, also with the application's own election")
+  void finishes() {
+    assertFinishes(new JobApplication(Finishing.class).run("--election.task-grace=1m"), "virtual");
+    assertFinishes(
+        new JobApplication(Finishing.class).withElection(manual.grant()).run(), "virtual");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"virtual", "platform"})
+  @DisplayName("of a real member has the kind of thread that the election's setting gives")
+  void threads(String kind, @TempDir Path folder) throws IOException {
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    assertFinishes(
+        new JobApplication(Finishing.class)
+            .run(
+                "--election.members=a=127.0.0.1:" + port,
+                "--election.id=a",
+                "--election.state=" + folder,
+                "--election.platform-threads=" + kind.equals("platform"),
+                "--spring.threads.virtual.enabled=true"),
+        kind);
+  }
+
+  @Test
+  @DisplayName("of a child context ends with that context, and the parent's election continues")
+  void childContext() {
+    try (GenericApplicationContext parent = new GenericApplicationContext()) {
+      parent.registerBean(Election.class, manual::grant);
+      parent.refresh();
+      for (int child = 0; child < 2; child++) {
+        try (ConfigurableApplicationContext application =
+            new JobApplication(Once.class)
+                .complete()
+                .with(context -> context.setParent(parent))
+                .run()) {
+          awaitSeen(application.getBean(Work.class), 1L);
+        }
+      }
+      assertTrue(manual.isLeader());
+      nothingKeepsTheJvmRunning();
+    }
+  }
+
+  @Test
+  @DisplayName("does not keep the JVM running after a failed start")
+  void failedStart() {
+    ApplicationRunner failing =
+        arguments -> {
+          throw new IllegalStateException("expected by the test");
+        };
+    JobApplication inRunner =
+        new JobApplication(Once.class)
+            .with(context -> context.registerBean(ApplicationRunner.class, () -> failing));
+    assertThrows(IllegalStateException.class, inRunner::run);
+
+    JobApplication inListener =
+        new JobApplication(Once.class)
+            .withElection(manual)
+            .with(context -> context.addApplicationListener(LeaderScheduledTest::failOnRefresh));
+    assertThrows(IllegalStateException.class, inListener::run);
+    assertFalse(manual.health().live());
+  }
+
+  private static void failOnRefresh(ApplicationEvent event) {
+    if (event instanceof ContextRefreshedEvent) {
+      throw new IllegalStateException("expected by the test");
+    }
+  }
+
+  @Test
+  @DisplayName("does not keep the JVM running after its member has failed")
+  void failedMember() {
+    CountDownLatch failure = new CountDownLatch(1);
+    Election failing =
+        JobApplication.replacing(
+            "awaitStop",
+            (proxy, method, arguments) -> {
+              failure.await();
+              throw new ElectionException("expected by the test");
+            },
+            manual);
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Once.class).withElection(failing).run()) {
+      assertEquals(1, keepAliveThreads());
+      failure.countDown();
+      nothingKeepsTheJvmRunning();
+      assertTrue(application.isActive());
+    }
+  }
+
+  static class Disabled {
+    @LeaderScheduled(cron = "-")
+    void work() {}
+  }
+
+  @Test
+  @DisplayName("that is disabled neither keeps the JVM running nor closes an election")
+  void disabled() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Disabled.class).withElection(manual).run()) {
+      assertEquals(0, keepAliveThreads());
+      assertEquals(Map.of(), application.getBeansOfType(HealthIndicator.class));
+    }
+    assertTrue(manual.health().live());
+  }
+}
