@@ -10,6 +10,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -78,6 +79,6 @@ final class JobApplication {
             (proxy, method, arguments) ->
                 method.getName().equals(name)
                     ? replacement.invoke(proxy, method, arguments)
-                    : method.invoke(rest, arguments));
+                    : AopUtils.invokeJoinpointUsingReflection(rest, method, arguments));
   }
 }

@@ -31,7 +31,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.aot.generate.ClassNameGenerator;
+import org.springframework.aot.generate.DefaultGenerationContext;
+import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.core.annotation.AliasFor;
+import org.springframework.javapoet.ClassName;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -140,6 +147,35 @@ class LeaderScheduledAttributesTest {
     String next =
         schedule.next(NOON).map(Instant::toString).orElseGet(() -> "" + schedule.delay().get());
     return next + " after " + schedule.initialDelay();
+  }
+
+  static class Annotated {
+
+    @LeaderScheduled(fixedDelay = 1)
+    void single() {}
+
+    @LeaderScheduled(fixedDelay = 1)
+    @LeaderScheduled(fixedDelay = 2)
+    void repeated() {}
+  }
+
+  @Test
+  @DisplayName("gives its methods reflection hints for a native image")
+  void hints() {
+    DefaultGenerationContext generation =
+        new DefaultGenerationContext(
+            new ClassNameGenerator(ClassName.get(Annotated.class)), new InMemoryGeneratedFiles());
+    try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+      context.register(Annotated.class);
+      new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
+    }
+    for (String method : List.of("single", "repeated")) {
+      assertTrue(
+          RuntimeHintsPredicates.reflection()
+              .onMethod(Annotated.class, method)
+              .test(generation.getRuntimeHints()),
+          method);
+    }
   }
 
   static class FromProperties {

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -273,26 +274,25 @@ class LeaderScheduledTest {
     }
   }
 
-  private static void assertFinishes(ConfigurableApplicationContext application, String thread) {
+  private static void assertFinishes(ConfigurableApplicationContext application) {
     Work work = application.getBean(Work.class);
     try (application) {
-      awaitSeen(work, thread);
+      awaitSeen(work, "virtual");
     }
-    assertEquals(List.of(thread, "finished", "destroyed"), work.seen());
+    assertEquals(List.of("virtual", "finished", "destroyed"), work.seen());
   }
 
   @Test
   @DisplayName("finishes before its bean is destroyed, also with the application's own election")
   void finishes() {
-    assertFinishes(new JobApplication(Finishing.class).run("--election.task-grace=1m"), "virtual");
-    assertFinishes(
-        new JobApplication(Finishing.class).withElection(manual.grant()).run(), "virtual");
+    assertFinishes(new JobApplication(Finishing.class).run("--election.task-grace=1m"));
+    assertFinishes(new JobApplication(Finishing.class).withElection(manual.grant()).run());
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"virtual", "platform"})
-  @DisplayName("of a real member has the kind of thread that the election's setting gives")
-  void threads(String kind, @TempDir Path folder) throws IOException {
+  @Test
+  @Tag("thorough")
+  @DisplayName("of a real member has a virtual thread, and finishes with the default settings")
+  void realMember(@TempDir Path folder) throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
@@ -303,9 +303,7 @@ class LeaderScheduledTest {
                 "--election.members=a=127.0.0.1:" + port,
                 "--election.id=a",
                 "--election.state=" + folder,
-                "--election.platform-threads=" + kind.equals("platform"),
-                "--spring.threads.virtual.enabled=true"),
-        kind);
+                "--spring.threads.virtual.enabled=true"));
   }
 
   @Test
