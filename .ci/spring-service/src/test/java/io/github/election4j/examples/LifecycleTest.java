@@ -50,7 +50,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LifecycleTest {
 
   private static final List<String> IDS = List.of("a", "b", "c");
-  private static final String WITH_VIRTUAL_THREADS = "b";
+
+  /** This member has {@link GuardedJob} on virtual threads. The others have {@link ReportJob}. */
+  private static final String WITH_SPRING_SCHEDULER = "b";
+
   private static final String VOTE = "/actuator/health/readiness/electionVote";
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final Duration PERIOD = Duration.ofMillis(200);
@@ -103,7 +106,7 @@ class LifecycleTest {
   void leadsWhenReady() throws Exception {
     List<Call> starting = List.of(next(STARTUP), next(STARTUP), next(STARTUP));
     try {
-      // Spring's scheduler already runs, so a leader would start the job.
+      // The jobs are already scheduled, so a leader would start the job.
       assertNoRunFor(ELECTION_TIME);
       for (ServiceProcess service : services.values()) {
         assertEquals(503, service.send("GET", VOTE).get().statusCode());
@@ -184,21 +187,25 @@ class LifecycleTest {
 
   @Test
   @Order(5)
-  @DisplayName("SIGTERM lets a run of 5 s finish, and the next leader's run starts after it")
+  @DisplayName("SIGTERM lets a run of 5 s finish by default, and the next run starts after it")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARun() throws Exception {
+    nextRunOn("a").succeed();
     Call run = nextRunOn("a");
     assertFalse(run.virtualThread());
+    ServiceProcess leader = services.get("a");
+    assertTrue(get(leader, "/actuator/health/election").contains("\"jobs\":[\"reportJob.run\"]"));
+    assertTrue(meter(leader, "election.job.runs?tag=name:reportJob.run&tag=outcome:success") > 0);
     assertFinishesAfterSigterm(run);
   }
 
   @Test
   @Order(6)
-  @DisplayName("SIGTERM lets a run of 5 s finish on a virtual thread too")
+  @DisplayName("SIGTERM lets a run of 5 s finish on a virtual thread of Spring too")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void shutdownDuringARunOnAVirtualThread() throws Exception {
     restartStopped();
-    Call run = nextRunOn(WITH_VIRTUAL_THREADS);
+    Call run = nextRunOn(WITH_SPRING_SCHEDULER);
     assertTrue(run.virtualThread());
     assertFinishesAfterSigterm(run);
   }
@@ -251,7 +258,7 @@ class LifecycleTest {
     assertNotEquals(run.member(), following.member());
     assertTrue(following.term() > run.term());
     leader.process().waitFor();
-    assertFalse(leader.log().contains("JobCutShortException"), leader.log());
+    assertFalse(leader.log().contains("cut short"), leader.log());
     // The JDK removes Spring's bridge from java.util.logging as soon as the signal arrives.
     String shutdown = leader.log().substring(loggedBefore);
     String handOver = ".* INFO .* term=%d This member no longer leads.*".formatted(run.term());
@@ -317,7 +324,12 @@ class LifecycleTest {
     environment.put("REPORT_PERIOD", PERIOD.toString());
     environment.put("BACKEND_PORT", Integer.toString(backend.port()));
     environment.put("SPRING_MAIN_LAZYINITIALIZATION", "true");
-    environment.put("SPRING_THREADS_VIRTUAL_ENABLED", "" + id.equals(WITH_VIRTUAL_THREADS));
+    environment.put("SPRING_THREADS_VIRTUAL_ENABLED", "" + !id.equals("a"));
+    environment.put("ELECTION_PLATFORM_THREADS", "" + id.equals("a"));
+    if (id.equals(WITH_SPRING_SCHEDULER)) {
+      environment.put("SPRING_PROFILES_ACTIVE", "guarded");
+      environment.put("ELECTION_TASK_GRACE", "10s");
+    }
     environment.put("MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE", "health,metrics");
     environment.put("MANAGEMENT_ENDPOINT_HEALTH_SHOWDETAILS", "always");
     Path log = Path.of("target", id + ".log");

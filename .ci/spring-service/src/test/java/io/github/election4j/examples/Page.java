@@ -14,10 +14,10 @@ final class Page {
 
   private Page() {}
 
-  /** Its properties for probes and for the grace, which serve both kinds of member. */
+  /** Its properties for probes, which serve both kinds of member. */
   static List<String> properties() throws IOException {
     return Files.readAllLines(Path.of(System.getProperty("page"))).stream()
-        .filter(line -> line.matches("(election\\.task-grace|management\\.\\S+) = .*"))
+        .filter(line -> line.matches("management\\.\\S+ = .*"))
         .map(line -> line.replace(" = ", "="))
         .toList();
   }

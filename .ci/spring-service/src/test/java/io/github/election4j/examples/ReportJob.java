@@ -4,18 +4,19 @@
  */
 package io.github.election4j.examples;
 
-import io.github.election4j.Election;
-import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.scheduling.annotation.Scheduled;
+import io.github.election4j.ScheduledRun;
+import io.github.election4j.spring.LeaderScheduled;
+import java.io.IOException;
+import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** A job that every process schedules and only the leader runs. */
+/** A job that only the leader runs. */
 @Component
-@EnableScheduling
-record ReportJob(Election election, Reports reports) {
+@Profile("!guarded")
+record ReportJob(Reports reports) {
 
-  @Scheduled(fixedDelayString = "${report.period}")
-  void run() throws Exception {
-    election.runJobIfLeader("report", leadership -> reports.write(leadership.term()));
+  @LeaderScheduled(fixedDelayString = "${report.period}")
+  void run(ScheduledRun run) throws IOException {
+    reports.write(run.term());
   }
 }
