@@ -14,7 +14,7 @@
   <groupId>com.example</groupId>
   <artifactId>report</artifactId>
   <version>1</version>
-  <description>A Spring Boot service whose job runs on one of its replicas. Copy this folder to begin your own.</description>
+  <description>A Spring Boot service whose jobs run on one of its replicas. Copy this folder to begin your own.</description>
 
   <properties>
     <java.version>21</java.version>

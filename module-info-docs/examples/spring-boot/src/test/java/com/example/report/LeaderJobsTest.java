@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.github.election4j.Election;
 import io.github.election4j.transport.inmemory.ManualElection;
+import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -16,31 +17,35 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
-@SpringBootTest
-class ReportJobTest {
+@SpringBootTest(properties = "report.cron = * * * * * *")
+class LeaderJobsTest {
 
   private static final ManualElection MANUAL = new ManualElection("test");
   private static final BlockingQueue<Long> TERMS = new LinkedBlockingQueue<>();
 
   // Spring replaces each bean by the result of the static method with the field's name.
   @TestBean private Election election;
-  @TestBean private Reports reports;
+  @TestBean private Store store;
 
   static Election election() {
     return MANUAL;
   }
 
-  static Reports reports() {
-    return TERMS::add;
+  static Store store() {
+    return new Store() {
+      @Override
+      void writeReport(long term, Instant scheduledTime) {
+        TERMS.add(term);
+      }
+    };
   }
 
   @Test
-  void writesOneReportWhenItBecomesTheLeader() throws InterruptedException {
+  void writesReportsOnlyAsTheLeader() throws InterruptedException {
     assertNull(TERMS.poll(1500, TimeUnit.MILLISECONDS));
 
     MANUAL.grant();
 
     assertEquals(1L, TERMS.poll(10, TimeUnit.SECONDS));
-    assertNull(TERMS.poll(1500, TimeUnit.MILLISECONDS));
   }
 }
