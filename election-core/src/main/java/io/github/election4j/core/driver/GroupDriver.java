@@ -135,16 +135,10 @@ public final class GroupDriver {
     GroupListener listener = outputs.listener();
     RepetitionRules rules = machine.repetition();
     executor = new SerialExecutor(scheduler, log);
+    long grace = machineSettings.longestGraceNanos();
     context =
         new DriverContext(
-            platform,
-            scheduler,
-            executor,
-            settings,
-            machineSettings.longestGraceNanos(),
-            log,
-            listener,
-            this::process);
+            platform, scheduler, executor, settings, grace, log, listener, this::process);
     // A shorter suspension ends within the lease.
     suspensions = new SuspensionDetector(platform, machineSettings.leaseNanos() / 2);
 
