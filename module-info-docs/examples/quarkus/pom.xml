@@ -54,10 +54,6 @@
 
     <dependency>
       <groupId>io.quarkus</groupId>
-      <artifactId>quarkus-scheduler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.quarkus</groupId>
       <artifactId>quarkus-smallrye-health</artifactId>
     </dependency>
     <dependency>
@@ -76,7 +72,7 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
-        <!-- The recipes share their job, readiness check, meters and test. -->
+        <!-- The recipes share their readiness check, meters and test. -->
         <executions>
           <execution>
             <id>default-compile</id>
@@ -90,7 +86,6 @@
                 <include>**/Console.java</include>
                 <include>**/ElectionMetrics.java</include>
                 <include>**/ElectionReadiness.java</include>
-                <include>**/PeriodicJob.java</include>
               </includes>
             </configuration>
           </execution>

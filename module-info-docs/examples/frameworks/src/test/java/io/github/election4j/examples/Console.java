@@ -11,7 +11,6 @@ import java.util.concurrent.CountDownLatch;
 /** The side of an application that faces {@link RecipeContract}: standard input and output. */
 final class Console {
 
-  static final String TICK_ENDS = "the tick ends";
   static final String JOB_BEGINS = "the job begins";
   static final String JOB_ENDS = "the job ends";
   static final String BEAN_DESTROYED = "the job's bean is destroyed";

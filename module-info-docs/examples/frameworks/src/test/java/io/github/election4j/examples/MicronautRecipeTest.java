@@ -29,7 +29,7 @@ class MicronautRecipeTest extends RecipeContract {
         "-Dmicronaut.server.host=127.0.0.1",
         "-Dmicronaut.server.port=" + httpPort,
         "-Dmicronaut.lifecycle.graceful-shutdown.enabled=true",
-        // Micronaut waits this long for its scheduler. Beyond it, only the recipe protects a run.
+        // A run must be able to finish even if it takes longer than this.
         "-Dmicronaut.lifecycle.graceful-shutdown.grace-period=1ms",
         "-Dendpoints.health.details-visible=ANONYMOUS",
         "-cp",

@@ -5,12 +5,12 @@
 package io.github.election4j.examples;
 
 import io.github.election4j.Election;
+import io.github.election4j.Schedule;
 import io.micronaut.context.annotation.Context;
 import io.micronaut.context.event.BeanCreatedEvent;
 import io.micronaut.context.event.BeanCreatedEventListener;
 import io.micronaut.runtime.Micronaut;
 import io.micronaut.runtime.server.EmbeddedServer;
-import io.micronaut.scheduling.annotation.Scheduled;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -19,21 +19,16 @@ import java.time.Duration;
 @Context
 class MicronautService {
 
-  private final PeriodicJob report;
-
   MicronautService(Election election) {
-    report = new PeriodicJob(election, "report", Duration.ofHours(1), job -> Console.runJob());
+    election.schedule("report", Schedule.fixedDelay(Duration.ofHours(1)), run -> Console.runJob());
   }
 
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws InterruptedException {
     Console.listen();
-    Console.started(Micronaut.run(MicronautService.class, arguments).getBean(Election.class));
-  }
-
-  @Scheduled(fixedDelay = "1s")
-  void tick() throws Exception {
-    report.runIfDue();
-    System.out.println(Console.TICK_ENDS);
+    Election election = Micronaut.run(MicronautService.class, arguments).getBean(Election.class);
+    Console.started(election);
+    // Without a server, nothing else keeps the JVM running.
+    election.awaitStop();
   }
 
   @PreDestroy

@@ -112,13 +112,12 @@ abstract class RecipeContract {
   }
 
   @Test
-  @DisplayName("a replica that leads only after its first tick becomes ready and runs the due job")
-  void leadsAfterTheFirstTick() throws Exception {
+  @DisplayName("a replica runs its job once it leads, and by default SIGTERM lets that finish")
+  void replicaWithoutTaskGrace() throws Exception {
     String replicas = address + "," + peerAddress;
     variables.clear();
     start("election.replicas=%s\nelection.minimum-founders=2".formatted(replicas));
     await("started: eligible=true");
-    await(Console.TICK_ENDS);
     assertFalse(log.toString().contains(Console.JOB_BEGINS), log::toString);
     assertProbe(200, livenessPath(), "election");
 
@@ -127,6 +126,7 @@ abstract class RecipeContract {
       await(Console.JOB_BEGINS);
       assertFalse(peer.isLeader());
       assertProbe(200, readinessPath(), "electionVote");
+      assertFinishesAfterSigterm();
     }
   }
 

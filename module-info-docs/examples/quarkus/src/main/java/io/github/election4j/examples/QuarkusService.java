@@ -5,12 +5,14 @@
 package io.github.election4j.examples;
 
 import io.github.election4j.Election;
+import io.github.election4j.Schedule;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
-import io.quarkus.scheduler.Scheduled;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.event.Startup;
 import java.time.Duration;
 
 /** The application around the recipe. */
@@ -19,11 +21,9 @@ import java.time.Duration;
 public class QuarkusService implements QuarkusApplication {
 
   private final Election election;
-  private final PeriodicJob report;
 
   QuarkusService(Election election) {
     this.election = election;
-    report = new PeriodicJob(election, "report", Duration.ofHours(1), job -> Console.runJob());
   }
 
   @Override
@@ -34,10 +34,8 @@ public class QuarkusService implements QuarkusApplication {
     return 0;
   }
 
-  @Scheduled(every = "1s", concurrentExecution = Scheduled.ConcurrentExecution.SKIP)
-  void tick() throws Exception {
-    report.runIfDue();
-    System.out.println(Console.TICK_ENDS);
+  void scheduleJobs(@Observes Startup event) {
+    election.schedule("report", Schedule.fixedDelay(Duration.ofHours(1)), run -> Console.runJob());
   }
 
   @PreDestroy

@@ -20,6 +20,8 @@ class QuarkusRecipeTest extends RecipeContract {
     return List.of(
         "-Dquarkus.http.host=127.0.0.1",
         "-Dquarkus.http.port=" + httpPort,
+        // A run must be able to finish even if it takes longer than this.
+        "-Dquarkus.shutdown.timeout=1s",
         "-jar",
         Path.of("target", "quarkus-app", "quarkus-run.jar").toAbsolutePath().toString());
   }
