@@ -5,7 +5,7 @@
 package io.github.election4j.examples;
 
 import io.github.election4j.Election;
-import io.github.election4j.LeadershipTask;
+import io.github.election4j.Schedule;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -26,8 +26,10 @@ final class Application {
     try (PrintWriter reports = new PrintWriter("reports", StandardCharsets.UTF_8);
         Election election = Members.member(words).stateDirectory(Path.of("state")).start();
         Health health = new Health(election, 0)) {
-      LeadershipTask report = leadership -> reports.println("report of term " + leadership.term());
-      new ScheduledJob(Duration.ofSeconds(1), report).scheduleOn(election);
+      election.schedule(
+          "report",
+          Schedule.every(Duration.ofSeconds(1)),
+          run -> reports.println("report of term " + run.term()));
       System.out.println("health: http://localhost:" + health.port() + "/alive");
       // This throws if the member fails, so the parts are closed and the process exits.
       election.awaitStop();

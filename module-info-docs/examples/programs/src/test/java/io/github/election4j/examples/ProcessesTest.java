@@ -61,10 +61,10 @@ class ProcessesTest {
   @Test
   @DisplayName("over HTTP, a module beside it, until SIGKILL")
   void http() throws Exception {
-    start(ScheduledJob.class, "examples.http", "http://localhost:%d", true);
+    start(Consumer.class, "examples.http", "http://localhost:%d", true);
     try (Election voter = voter("http")) {
       assertEquals("a", voter.awaitLeader(PATIENCE).id());
-      assertTrue(nextLine().startsWith("report of term "));
+      assertConsumes();
       assertReplaced("http", process::destroyForcibly);
     }
   }
@@ -91,15 +91,13 @@ class ProcessesTest {
     start(Consumer.class, "transport.socket", "localhost:%d", false);
     try (Election voter = voter("socket")) {
       assertEquals("a", voter.awaitLeader(PATIENCE).id());
-      process.outputWriter().write("a message" + System.lineSeparator());
-      process.outputWriter().flush();
-      assertTrue(nextLine().startsWith("a message, in term "));
+      assertConsumes();
       assertReplaced("socket", process.toHandle()::destroy);
     }
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {ScheduledJob.class, Consumer.class, Application.class})
+  @ValueSource(classes = {Consumer.class, Application.class})
   @DisplayName("it exits with status 1 if its member fails, here as the copy of a running member")
   void failure(Class<?> program) throws Exception {
     chooseAddresses("localhost:%d");
@@ -170,6 +168,12 @@ class ProcessesTest {
             .redirectError(folder.resolve("errors").toFile())
             .start();
     Thread.startVirtualThread(() -> process.inputReader().lines().forEach(lines::add));
+  }
+
+  private void assertConsumes() throws IOException, InterruptedException {
+    process.outputWriter().write("a message" + System.lineSeparator());
+    process.outputWriter().flush();
+    assertTrue(nextLine().startsWith("a message, in term "));
   }
 
   private String nextLine() throws InterruptedException {

@@ -19,14 +19,12 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -38,74 +36,6 @@ import org.junit.jupiter.api.Test;
 class ProgramsTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
-
-  @Test
-  @DisplayName("the leader alone does a scheduled job, and the next leader goes on with it")
-  void scheduledJob() throws Exception {
-    BlockingQueue<Long> terms = new LinkedBlockingQueue<>();
-    ScheduledJob job =
-        new ScheduledJob(Duration.ofMillis(1), leadership -> terms.add(leadership.term()));
-    try (InMemoryCluster cluster = calmCluster()) {
-      cluster.members().forEach(job::scheduleOn);
-      Leader first = cluster.awaitLeader(PATIENCE);
-      for (int times = 0; times < 3; times++) {
-        assertEquals(first.term(), terms.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS));
-      }
-      cluster.stop(first.id());
-      Leader second = cluster.awaitLeaderOtherThan(first.id(), PATIENCE);
-      Await.until("the next leader runs the job", () -> terms.contains(second.term()));
-      List<Long> soFar = List.copyOf(terms);
-      assertEquals(soFar.stream().sorted().toList(), soFar);
-    }
-  }
-
-  @Test
-  @DisplayName("a run of a scheduled job finishes in a hand-over, before the next leader's run")
-  void handOverDuringAJob() throws Exception {
-    BlockingQueue<String> steps = new LinkedBlockingQueue<>();
-    Semaphore mayFinish = new Semaphore(0);
-    ScheduledJob job =
-        new ScheduledJob(
-            Duration.ofDays(1),
-            leadership -> {
-              steps.add("begun");
-              mayFinish.acquire();
-              steps.add(leadership.isHandingOver() ? "finished in a hand-over" : "finished");
-            });
-    try (InMemoryCluster cluster = calmCluster()) {
-      cluster.members().forEach(job::scheduleOn);
-      Election first = cluster.member(cluster.awaitLeader(PATIENCE).id());
-      Await.until("the run has begun", mayFinish::hasQueuedThreads);
-
-      first.eligible(false);
-      Await.until("the hand-over has begun", () -> !first.isLeader());
-      mayFinish.release(2);
-
-      Await.until("the next leader has run the job", () -> steps.size() == 4, () -> steps);
-      assertEquals(
-          List.of("begun", "finished in a hand-over", "begun", "finished"), List.copyOf(steps));
-      assertEquals(0, first.runsCutShort());
-    }
-  }
-
-  @Test
-  @DisplayName("a scheduled job that throws runs again")
-  void failingJob() throws Exception {
-    CountDownLatch runs = new CountDownLatch(3);
-    ScheduledJob job =
-        new ScheduledJob(
-            Duration.ofMillis(1),
-            leadership -> {
-              runs.countDown();
-              if (runs.getCount() > 0) {
-                throw new IllegalStateException("on purpose");
-              }
-            });
-    try (InMemoryCluster cluster = calmCluster()) {
-      cluster.members().forEach(job::scheduleOn);
-      Await.until("it has run three times", () -> runs.getCount() == 0);
-    }
-  }
 
   @Test
   @DisplayName("each message is worked on once, though the leader hands over meanwhile")
