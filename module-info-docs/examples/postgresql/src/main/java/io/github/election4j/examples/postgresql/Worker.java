@@ -5,10 +5,9 @@
 package io.github.election4j.examples.postgresql;
 
 import io.github.election4j.Election;
-import io.github.election4j.Leadership;
 import io.github.election4j.OnFailure;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledRun;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -17,13 +16,8 @@ import java.util.Objects;
 /** Runs a periodic job and an outbox poller on the leader. Start three or more copies. */
 public final class Worker {
 
-  private static final Logger LOG = System.getLogger(Worker.class.getName());
-
-  private static final Duration PAUSE = Duration.ofMillis(250);
-  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-
-  /** A job that fails this long after its last success makes the leader resign. */
-  private static final Duration RETRY_LIMIT = Duration.ofSeconds(5);
+  /** The leader resigns when a job has been failing for this long. */
+  private static final int FAILING_SECONDS = 5;
 
   /**
    * Longer than the driver's connect timeout, so two members without a route to the database do not
@@ -34,59 +28,42 @@ public final class Worker {
   /** Longer than the statement timeout, so it ends only calls to a server that is unreachable. */
   private static final int NETWORK_TIMEOUT_MILLIS = 60_000;
 
-  private final Election election;
-  private final String url;
-
-  private Worker(Election election, String url) {
-    this.election = election;
-    this.url = url;
-  }
+  private Worker() {}
 
   public static void main(String[] args) throws InterruptedException {
     String url = Objects.requireNonNull(System.getenv("JDBC_URL"), "JDBC_URL is not set");
     Election election =
         Election.builderFrom(System.getProperties(), "election").handOverOnShutdown(true).start();
-    Worker worker = new Worker(election, url);
-    OnFailure resign = OnFailure.resign(INELIGIBLE, INELIGIBLE);
+    Schedule often = Schedule.fixedDelay(Duration.ofMillis(500));
+    election.schedule("report", often, run -> catchUp(run, url, Report::writeNext));
+    election.schedule("outbox", often, run -> catchUp(run, url, Outbox::sendNext));
     election.whileLeader(
-        leadership -> worker.poll(leadership, "report", Report::writeNext), resign);
-    election.whileLeader(leadership -> worker.poll(leadership, "outbox", Outbox::sendNext), resign);
+        leadership -> watchJobs(election), OnFailure.resign(INELIGIBLE, INELIGIBLE));
     // A failed member makes this call throw, so the process exits with status 1.
     election.awaitStop();
   }
 
-  /** An exception closes the connection, which rolls back. The retry opens a new one. */
-  private void poll(Leadership leadership, String name, Fence.Step step) throws Exception {
-    long lastSuccess = System.nanoTime();
-    while (leadership.isValid()) {
-      try (Connection connection = DriverManager.getConnection(url)) {
-        connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
-        // At a higher level, a job would fail whenever it has waited for the lock of the fence.
-        connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-        connection.setAutoCommit(false);
-        while (leadership.isValid()) {
-          election.runJobIfLeader(name, job -> catchUp(job, connection, step));
-          lastSuccess = System.nanoTime();
-          Thread.sleep(PAUSE);
-        }
-      } catch (InterruptedException e) {
-        throw e;
-      } catch (Exception e) {
-        if (!leadership.isValid() || System.nanoTime() - lastSuccess > RETRY_LIMIT.toNanos()) {
-          throw e;
-        }
-        LOG.log(Level.WARNING, "The job {0} has failed, and will be retried: {1}", name, e);
-        Thread.sleep(RETRY_DELAY);
-      }
+  /** An exception closes the connection, which rolls back. The next run tries again. */
+  private static void catchUp(ScheduledRun run, String url, Fence.Step step) throws Exception {
+    try (Connection connection = DriverManager.getConnection(url)) {
+      connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
+      // At a higher level, a job would fail whenever it has waited for the lock of the fence.
+      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+      connection.setAutoCommit(false);
+      boolean more;
+      do {
+        more = Fence.transact(connection, run.term(), step);
+      } while (more && run.isValid() && !run.isHandingOver());
     }
   }
 
-  /** A hand-over waits for the current transaction only. The next leader does the rest. */
-  private static void catchUp(Leadership job, Connection connection, Fence.Step step)
-      throws Exception {
-    boolean more = true;
-    while (more && !job.isHandingOver() && job.isValid()) {
-      more = Fence.transact(connection, job.term(), step);
+  /** Throws when a job keeps failing, because another member may be able to reach the database. */
+  private static void watchJobs(Election election) throws InterruptedException {
+    int seconds = 0;
+    while (seconds < FAILING_SECONDS) {
+      Thread.sleep(Duration.ofSeconds(1));
+      seconds = election.tasks().failing() ? seconds + 1 : 0;
     }
+    throw new IllegalStateException("A job has been failing for " + FAILING_SECONDS + " s");
   }
 }

@@ -59,7 +59,6 @@ final class Cluster implements AutoCloseable {
 
   void start(int worker) {
     List<String> words = java(classPath);
-    words.add("-Delection.task-grace=20s");
     if (kind == Kind.DISKS) {
       words.add("-Delection.id=" + id(worker));
       words.add("-Delection.member=" + String.join(",", members()));
