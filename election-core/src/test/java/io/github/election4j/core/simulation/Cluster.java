@@ -124,6 +124,16 @@ abstract class Cluster {
     return true;
   }
 
+  /** Present if the applications schedule jobs. */
+  Optional<JobHistory> scheduledJobs() {
+    return Optional.empty();
+  }
+
+  /** The task grace of a new process. */
+  Duration taskGrace(Duration drawn) {
+    return drawn;
+  }
+
   /** So short that times shrink several times in a run, often while long promises are owed. */
   Duration delayPeriod() {
     Duration unit = Duration.ofNanos(plan.cluster().maxElectionNanos());

@@ -79,6 +79,18 @@ public enum Invariant {
       "A job starts only on the active leader, is not interrupted early in the grace of a"
           + " hand-over, and is interrupted when the lease is lost; its caller learns whether it"
           + " has finished"),
+  RUN_HAS_LEASE(
+      "A scheduled run starts under the lease of its term, is interrupted only and always when that"
+          + " lease or its grace ends, and is counted by its outcome"),
+  JOB_KEEPS_SCHEDULE("A scheduled run starts only when it is due, and knows its scheduled time"),
+  JOB_STARTS_IN_TIME(
+      "A scheduled job starts when it is due, whatever other jobs do, even during a hand-over"),
+  JOB_DOES_NOT_OVERLAP(
+      "A scheduled run overlaps no run of the same job, and no valid run of another member"),
+  TICK_RUNS_ONCE(
+      "A tick runs once, and of the missed ticks since the start of a process only the latest"
+          + " runs"),
+  HAND_OVER_IS_NOT_PROLONGED("A hand-over ends soon after the runs that it must wait for"),
   TASKS_HAVE_GRACE(
       "An active leader that resigns lets its tasks end first, also without a successor"),
   ELIGIBLE_LEADS(

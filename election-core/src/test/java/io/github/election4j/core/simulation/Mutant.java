@@ -33,6 +33,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     REPLICAS,
     MOVING_REPLICAS,
     POD_REPLICAS,
+    JOBS,
     ATTACK,
     SCENARIO,
     EXPLORATION

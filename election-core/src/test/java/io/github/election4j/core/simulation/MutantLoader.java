@@ -6,6 +6,7 @@ package io.github.election4j.core.simulation;
 
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.schedule.Timetable;
 import io.github.election4j.wire.Message;
 import java.io.File;
 import java.io.IOException;
@@ -34,6 +35,9 @@ public final class MutantLoader extends ClassLoader {
 
   private static final String CORE = "io.github.election4j.core.";
 
+  /** Of the API's module, only the core uses this package, so it can be defined again. */
+  private static final String SCHEDULE = Timetable.class.getPackageName() + ".";
+
   /** One log for all copies, because it has a thread. */
   private static final String LOG = MemberLog.class.getPackageName() + ".";
 
@@ -47,7 +51,10 @@ public final class MutantLoader extends ClassLoader {
           Violation.class,
           Invariant.class);
 
-  private static final List<Path> SOURCES = List.of(Path.of("src", "main", "java"));
+  private static final List<Path> SOURCES =
+      List.of(
+          Path.of("src", "main", "java"),
+          Path.of("../election-api/src/main/java", SCHEDULE.replace('.', '/')));
 
   /** By resource name. Each fault defines hundreds of classes, and nearly all are unchanged. */
   private static final Map<String, Optional<byte[]>> REAL_CLASSES = new ConcurrentHashMap<>();
@@ -57,7 +64,7 @@ public final class MutantLoader extends ClassLoader {
   private final Path mutated;
   private final Predicate<String> redefined;
 
-  /** For a fault in this module. */
+  /** For a fault in this module, or in the decisions about scheduled jobs. */
   public MutantLoader(Path folder, Mutant mutant) throws IOException {
     this(folder, mutant, SOURCES, MutantLoader::isRedefined);
   }
@@ -163,7 +170,7 @@ public final class MutantLoader extends ClassLoader {
   }
 
   private static boolean isRedefined(String name) {
-    return name.startsWith(CORE)
+    return (name.startsWith(CORE) || name.startsWith(SCHEDULE))
         && !name.startsWith(LOG)
         && SHARED.stream().map(Class::getName).noneMatch(name::equals);
   }

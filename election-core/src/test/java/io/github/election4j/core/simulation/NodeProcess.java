@@ -10,6 +10,7 @@ import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.core.driver.TaskCalls;
+import io.github.election4j.core.driver.TaskLauncher;
 import io.github.election4j.core.driver.TaskThread;
 import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
@@ -35,6 +36,7 @@ final class NodeProcess {
   private final SimulatedTransport transport;
   private final SimulatedWrites writes;
   private final SimulatedTasks tasks;
+  private final Optional<JobProcess> jobs;
   private final WiredDriver wired;
   private final long graceNanos;
 
@@ -58,9 +60,11 @@ final class NodeProcess {
     transport = new SimulatedTransport(this, random.split());
     writes = new SimulatedWrites(this, random.split());
     tasks = new SimulatedTasks(this, random.split());
+    jobs = node.cluster().scheduledJobs().map(history -> history.newProcess(node.id(), platform));
+    TaskLauncher launcher = jobs.isPresent() ? jobs.get() : tasks;
     graceNanos = settings.handOver().taskGrace().toNanos();
     Runnable onEnd = () -> output(() -> node.processStopped(view().role()));
-    Outputs outputs = new Outputs(transport, writes::save, tasks, observer, observer, onEnd);
+    Outputs outputs = new Outputs(transport, writes::save, launcher, observer, observer, onEnd);
     Environment environment = Environment.start(platform, node.cluster().delayPeriod());
     wired = WiredDriver.wire(environment, machine, settings, observer, (view, monitor) -> outputs);
   }
@@ -70,6 +74,14 @@ final class NodeProcess {
     wired.driver().start(node.isEligible());
     // SimulatedTasks decides how long a run takes, and never calls the task.
     wired.driver().addTask(leadership -> {}, false);
+    jobs.ifPresent(scheduled -> scheduled.start(wired));
+  }
+
+  /** Closes the member as {@code Election.close} does. The process ends with its machine. */
+  void close() {
+    jobs.ifPresent(JobProcess::onClosing);
+    platform.run(
+        () -> wired.beginClose().finish(wired.driver().closeTimeout(), platform::await, () -> {}));
   }
 
   /** Reads the node's word when it runs, because a pause may reorder two of these calls. */
@@ -100,6 +112,10 @@ final class NodeProcess {
 
   SimulatedTasks tasks() {
     return tasks;
+  }
+
+  Optional<JobProcess> jobs() {
+    return jobs;
   }
 
   /** Begins a call of {@code runJobIfLeader}. Empty if the job may not start. */
@@ -179,6 +195,7 @@ final class NodeProcess {
 
   /** Ends the process at once. */
   void end() {
+    jobs.ifPresent(JobProcess::onEnded);
     platform.kill();
     writes.abort();
   }

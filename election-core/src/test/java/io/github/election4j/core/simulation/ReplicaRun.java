@@ -40,7 +40,10 @@ final class ReplicaRun implements Run, ReplicaHosts {
   /** The messages of all warnings so far. */
   final List<String> warnings = new ArrayList<>();
 
-  private final Timeline timeline = new Timeline();
+  /** Present if the applications schedule jobs. */
+  final Optional<JobHistory> jobs;
+
+  private final Timeline timeline;
   private final Roster roster;
   private final Orchestrator orchestrator;
   private final List<Optional<SimulatedReplica>> processes = new ArrayList<>();
@@ -56,9 +59,19 @@ final class ReplicaRun implements Run, ReplicaHosts {
   }
 
   ReplicaRun(ReplicaPlan plan, long seed) {
+    this(plan, seed, new Timeline(), Optional.empty());
+  }
+
+  ReplicaRun(ReplicaPlan plan, long seed, Timeline timeline, Optional<JobHistory> jobs) {
     this.plan = plan;
+    this.timeline = timeline;
+    this.jobs = jobs;
     random = new SplittableRandom(seed).split();
     clocks = Stream.generate(() -> ReplicaPlan.newClock(random)).limit(plan.hosts()).toList();
+    if (jobs.isPresent()) {
+      // A wall clock drifts with its process, which would soon exceed the skew of the plan.
+      clocks.forEach(clock -> clock.changeRate(0, NodeClock.TRUE_RATE));
+    }
     roster = new Roster(IntStream.range(0, plan.hosts()).mapToObj(this::memberAt).toList());
     exclusivities =
         Stream.generate(() -> new Exclusivity(roster, timeline, clocks, plan.demandsExclusivity()))
@@ -84,7 +97,7 @@ final class ReplicaRun implements Run, ReplicaHosts {
     runSilently(() -> script.accept(orchestrator.firstApplication()));
   }
 
-  private static void runSilently(Runnable steps) {
+  static void runSilently(Runnable steps) {
     // On a thread of its own, because nothing ends the silence of a thread.
     CompletableFuture<Void> done =
         CompletableFuture.runAsync(

@@ -20,6 +20,7 @@ public final class SeededRuns implements MutantSearch {
           case REPLICAS -> new ReplicaRun(seed);
           case POD_REPLICAS -> ReplicaRun.ofPods(seed);
           case MOVING_REPLICAS -> new ReplicaRun(ReplicaPlan.moving(), seed);
+          case JOBS -> new JobStory(seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER -> new SimulatedRun(RunId.of(seed));
           case SCENARIO, EXPLORATION ->

@@ -98,7 +98,7 @@ final class SimulatedNode {
           case 1 -> usual.handOver().taskGrace().multipliedBy(2);
           default -> usual.handOver().taskGrace();
         };
-    return usual.withHandOver(handOver(grace));
+    return usual.withHandOver(handOver(cluster.taskGrace(grace)));
   }
 
   private ElectionSettings electionSettings(MachineSettings planned) {

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.simulation;
 
+import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.platform.DiskExecutor;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -79,6 +81,15 @@ public final class SimulatedPlatform implements Platform {
   /** Runs a task of the process after a delay in true time. */
   public void runAfter(long trueNanos, Runnable task) {
     timeline.after(trueNanos, () -> run(task));
+  }
+
+  /** Waits between the steps of a close. */
+  @SuppressWarnings("FutureReturnValueIgnored") // Neither stage can fail.
+  void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
+    CompletableFuture<Void> over = new CompletableFuture<>();
+    done.whenComplete((result, failure) -> over.complete(null));
+    runAfter(deadline.remainingNanos(), () -> over.complete(null));
+    over.thenRun(() -> runAfter(0, next));
   }
 
   /** Holds all tasks back until {@link #resume} was called as often. The clocks go on. */

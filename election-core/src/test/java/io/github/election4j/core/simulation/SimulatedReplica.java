@@ -11,12 +11,12 @@ import io.github.election4j.Role;
 import io.github.election4j.core.driver.Environment;
 import io.github.election4j.core.driver.FakeTaskThread;
 import io.github.election4j.core.driver.Outputs;
+import io.github.election4j.core.driver.TaskLauncher;
 import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
-import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.runtime.ReplicaDriver;
@@ -47,6 +47,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   private final Exclusivity exclusivity;
   private final SimulatedPlatform platform;
   private final MachineSettings settings;
+  private final Optional<JobProcess> jobs;
   private final WiredDriver wired;
   private final ReplicaDriver replica;
 
@@ -63,6 +64,9 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     Member self = moving ? ReplicaList.memberAt(UNREACHABLE + host) : run.memberAt(host);
     platform = new SimulatedPlatform(run.timeline(), run.clocks.get(host), run.random.split());
     platform.jumpWallClock(launch.wallOffsetNanos());
+    jobs = run.jobs.map(history -> history.newProcess(self.id(), platform));
+    TaskLauncher launcher =
+        jobs.isPresent() ? jobs.get() : (task, leadership, onEnd) -> new Task(onEnd);
     settings = run.plan.machineSettings();
     NodeIdentity identity =
         NodeIdentity.ofReplica(self, platform.wallTime().toEpochMilli(), platform.nextSecret());
@@ -79,7 +83,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
                 new Outputs(
                     new Wire(),
                     record -> CompletableFuture.completedFuture(0L),
-                    (task, leadership, onEnd) -> new Task(onEnd),
+                    launcher,
                     (at, event, beforeListener) -> onEvent(event, launch.events()),
                     monitor,
                     () -> {}));
@@ -98,6 +102,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   void start() {
     wired.driver().start(true);
     Registration unused = wired.driver().addTask(leadership -> {}, false);
+    jobs.ifPresent(scheduled -> scheduled.start(wired));
     replica.start();
   }
 
@@ -210,24 +215,18 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   @Override
   public void close(Runnable onClosed) {
+    jobs.ifPresent(JobProcess::onClosing);
     platform.run(
         () ->
             wired
                 .beginClose()
-                .finish(run.plan.settings().handOver().closeTimeout(), this::await, onClosed));
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // Neither stage can fail.
-  private void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
-    CompletableFuture<Void> over = new CompletableFuture<>();
-    done.whenComplete((result, failure) -> over.complete(null));
-    platform.runAfter(deadline.remainingNanos(), () -> over.complete(null));
-    over.thenRun(() -> platform.runAfter(0, next));
+                .finish(run.plan.settings().handOver().closeTimeout(), platform::await, onClosed));
   }
 
   @Override
   public void kill(boolean powerLoss) {
     listening = false;
+    jobs.ifPresent(JobProcess::onEnded);
     platform.kill();
     exclusivity.crashed(host);
   }
@@ -253,6 +252,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
       if (request instanceof PeerRequest.TimeoutNow handOver) {
         exclusivity.leaseEnds().released(host, handOver.release().term());
+        jobs.ifPresent(scheduled -> scheduled.onRelease(handOver.release().term()));
       }
       CompletableFuture<Runnable> result = new CompletableFuture<>();
       result.thenAccept(platform::run);

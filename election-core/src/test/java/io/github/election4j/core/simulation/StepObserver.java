@@ -181,6 +181,7 @@ final class StepObserver implements GroupListener, PublishedView.LeaseListener, 
   private void call(PeerRequest request) {
     if (request instanceof PeerRequest.TimeoutNow handOver) {
       world.exclusivity().leaseEnds().released(index, handOver.release().term());
+      process.jobs().ifPresent(jobs -> jobs.onRelease(handOver.release().term()));
     }
     watch.calls(index, request, node.store().load(), process.now());
   }

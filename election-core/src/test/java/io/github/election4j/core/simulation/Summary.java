@@ -17,6 +17,7 @@ public final class Summary {
               "simulation.seed",
               "simulation.runs",
               "replicas.runs",
+              "jobs.runs",
               "exploration.states")
           .anyMatch(option -> System.getProperty(option) != null);
 
