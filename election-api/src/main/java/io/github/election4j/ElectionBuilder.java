@@ -28,9 +28,9 @@ import java.util.function.Supplier;
  * <p>A replica needs only {@link #replicas(String)}. Any other member needs two settings. The first
  * is the members: {@link #member(String, String)}, {@link #expectMembers} or {@link #joining}. The
  * second is where the vote is stored: exactly one of {@link #stateDirectory}, {@link #voteStore}
- * and {@link #volatileVotes()}. All other settings have a default: {@link
- * ElectionSettings#DEFAULTS}. Give all members of a cluster the same settings. The initial members
- * of a cluster must have the same list of members.
+ * and {@link #volatileVotes()}. All other settings have a default, which {@link #settings()}
+ * returns. Give all members of a cluster the same settings. The initial members of a cluster must
+ * have the same list of members.
  *
  * <p>{@link #start()} checks all settings and reports all errors together. Only null is rejected
  * immediately, with a {@link NullPointerException} that names the argument. A builder is not
