@@ -44,7 +44,8 @@ record JobMethod(Class<?> beanType, Method method) {
         method -> annotationsOf(method).isPresent(LeaderScheduled.class);
     try {
       return MethodIntrospector.selectMethods(type, isJob).stream()
-          .sorted(Comparator.comparing(Method::getParameterCount).thenComparing(Method::toString))
+          .sorted(
+              Comparator.comparingInt(Method::getParameterCount).thenComparing(Method::toString))
           .map(method -> new JobMethod(type, method))
           .toList();
     } catch (IllegalStateException | LinkageError missingClass) {
