@@ -44,18 +44,23 @@ class AbsentPeerTest {
 
       cluster.get(absent).close();
 
+      // Both are asked, because a busy machine can end the short lease at any moment.
+      List<Election> present =
+          ThreeMembers.IDS.stream().filter(id -> !id.equals(absent)).map(cluster::get).toList();
       Await.until(
           "the leader has noticed",
           () ->
-              cluster.get(cluster.leader()).status().peers().stream()
+              present.stream()
+                  .flatMap(member -> member.status().peers().stream())
                   .anyMatch(
                       peer -> peer.member().id().equals(absent) && peer.trouble().isPresent()));
-      long failed = cluster.get(cluster.leader()).status().counters().heartbeats().failed();
-      Await.until(
-          "further calls fail",
-          () ->
-              cluster.get(cluster.leader()).status().counters().heartbeats().failed() > failed + 3);
+      long failed = failedHeartbeats(present);
+      Await.until("further calls fail", () -> failedHeartbeats(present) > failed + 3);
     }
+  }
+
+  private static long failedHeartbeats(List<Election> members) {
+    return members.stream().mapToLong(each -> each.status().counters().heartbeats().failed()).sum();
   }
 
   @Test
