@@ -22,7 +22,8 @@ import java.util.function.Supplier;
  *
  * {@snippet :
  *   import io.github.election4j.Election;
- *   import io.github.election4j.OnFailure;
+ *   import io.github.election4j.Schedule;
+ *   import java.time.Duration;
  *
  *   public class App {
  *     public static void main(String[] args) throws Exception {
@@ -30,21 +31,19 @@ import java.util.function.Supplier;
  *           .replicas("127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403")    // or "kubernetes:app=report:7400", or a DNS name
  *           .handOverOnShutdown(true)                          // on SIGTERM the next leader starts at once
  *           .start();
- *       election.whileLeader(leadership -> {                   // does not block; interrupted when the leadership ends
- *         while (leadership.isValid()) {
- *           System.out.println(election.status().memberId() + " works in term " + leadership.term());
- *           Thread.sleep(1000);
- *         }
- *       }, OnFailure.retry());                                 // after an exception: log it, run again
+ *       election.schedule("report", Schedule.every(Duration.ofSeconds(1)),    // runs on the leader only
+ *           run -> System.out.println(election.status().memberId() + " works in term " + run.term()));
  *       election.awaitStop();                                  // throws if the member fails, so the process exits
  *     }
  *   }
  * }
  *
  * <p>Run three copies of this program: one works, and another takes over when it stops. Most
- * applications need only five methods:
+ * applications need only six methods:
  *
  * <ul>
+ *   <li>{@link #schedule schedule(name, schedule, job)} runs a job on a schedule, on whichever
+ *       member leads.
  *   <li>{@link #whileLeader(LeadershipTask, OnFailure) whileLeader(task, onFailure)} runs a task
  *       whenever this member leads.
  *   <li>{@link #runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member leads. A
