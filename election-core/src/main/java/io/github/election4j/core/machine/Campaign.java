@@ -167,7 +167,8 @@ final class Campaign {
     if (!state.mayCampaign() || !state.isBallotDurable()) {
       return;
     }
-    int position = Rank.position(state, state.self);
+    // Among replicas only the proposer asks all founders, so no higher rank would go first.
+    int position = state.replica ? 0 : Rank.position(state, state.self);
     if (position == 0) {
       beginPreVote(nowNanos, Cause.NO_LEADER, "all initial members are reachable");
     } else {
