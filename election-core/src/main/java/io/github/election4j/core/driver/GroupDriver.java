@@ -262,6 +262,11 @@ public final class GroupDriver {
     return tasks.isAnyRunning();
   }
 
+  /** Whether a task or job runs, or a scheduled job may start. A run that hangs does not count. */
+  public boolean isWorking() {
+    return tasks.isWorking();
+  }
+
   /** Steps the machine, on the calling thread if possible. Not for threads of the application. */
   public void submit(Input input) {
     context.submit(input);

@@ -62,7 +62,9 @@ final class ScheduledJobs {
   // Confined to the executor.
   private final Predecessor predecessor;
   private Optional<Leadership> leadership = Optional.empty();
-  private Optional<Hold> hold = Optional.empty();
+
+  /** Other threads read it. */
+  private volatile Optional<Hold> hold = Optional.empty();
 
   private final BatchWorker worker;
 
@@ -102,6 +104,11 @@ final class ScheduledJobs {
 
   boolean isAnyRunning() {
     return !runs.isEmpty();
+  }
+
+  /** Whether a further run may start, as it may during a hand-over. */
+  boolean mayStartRun() {
+    return hold.filter(Hold::mayStart).isPresent();
   }
 
   // ---- in the executor

@@ -173,6 +173,12 @@ final class TaskTracker {
     return calls.isAnyRunning() || scheduled.isAnyRunning();
   }
 
+  /** See {@link GroupDriver#isWorking}. For any thread. */
+  boolean isWorking() {
+    // Read before the runs, so that a run that starts meanwhile is not missed.
+    return scheduled.mayStartRun() || running().anyMatch(run -> !run.hasOverrun());
+  }
+
   private boolean isAnyHanging() {
     return running().anyMatch(TaskRun::hasOverrun);
   }

@@ -23,6 +23,7 @@ import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.core.app.CallerThread;
+import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.PublishedView;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
@@ -31,6 +32,7 @@ import io.github.election4j.wire.ConfigurationId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -97,7 +99,13 @@ final class DefaultElection implements Election {
 
   @Override
   public NamedCounters namedCounters() {
-    return parts.monitor().namedCounters();
+    NamedCounters named =
+        parts.monitor().namedCounters().with("task-working", parts.driver().isWorking() ? 1 : 0);
+    Set<Eligibility.Reason> reasons = parts.driver().ineligibility();
+    for (Eligibility.Reason reason : Eligibility.Reason.values()) {
+      named = named.with("not-eligible-" + reason.key(), reasons.contains(reason) ? 1 : 0);
+    }
+    return named;
   }
 
   @Override
