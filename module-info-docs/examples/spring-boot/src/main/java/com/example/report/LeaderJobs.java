@@ -17,12 +17,12 @@ class LeaderJobs {
     this.store = store;
   }
 
-  @LeaderScheduled(cron = "${report.cron:0 0 2 * * *}", zone = "UTC")
+  @LeaderScheduled(fixedRateString = "${report.period:2s}")
   void report(ScheduledRun run) {
     store.writeReport(run.term(), run.scheduledTime());
   }
 
-  @LeaderScheduled(fixedRateString = "5m")
+  @LeaderScheduled(cron = "0 0 2 * * *", zone = "UTC")
   void cleanUp() {
     store.deleteExpiredSessions();
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.bean.override.convention.TestBean;
 
-@SpringBootTest(properties = "report.cron = * * * * * *")
+@SpringBootTest(properties = "report.period = 100ms")
 class LeaderJobsTest {
 
   private static final ManualElection MANUAL = new ManualElection("test");
@@ -42,7 +42,7 @@ class LeaderJobsTest {
 
   @Test
   void writesReportsOnlyAsTheLeader() throws InterruptedException {
-    assertNull(TERMS.poll(1500, TimeUnit.MILLISECONDS));
+    assertNull(TERMS.poll(500, TimeUnit.MILLISECONDS));
 
     MANUAL.grant();
 
