@@ -17,6 +17,8 @@
   <properties>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <!-- The version that Spring Boot 3.5 brings. -->
+    <spring-6.version>6.2.19</spring-6.version>
   </properties>
 
   <dependencies>
@@ -62,6 +64,18 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator</artifactId>
       <version>${spring-boot-3.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <version>${spring-6.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.crac</groupId>
+      <artifactId>crac</artifactId>
+      <version>1.5.0</version>
       <scope>provided</scope>
     </dependency>
     <!-- Spring Boot 4 has moved HealthIndicator here. -->

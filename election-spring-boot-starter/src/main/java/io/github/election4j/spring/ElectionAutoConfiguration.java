@@ -48,6 +48,9 @@ public final class ElectionAutoConfiguration {
   @Lazy(false)
   @Bean(destroyMethod = "close")
   Election election() {
+    if (!settings.isEnabled()) {
+      return DisabledMember.create();
+    }
     return settings.isStandalone()
         ? StandaloneMember.start(settings.taskGrace())
         : settings.builder().eligible(false).start();
@@ -56,6 +59,11 @@ public final class ElectionAutoConfiguration {
   @Bean
   ElectionLifecycle electionLifecycle(Election election, ApplicationContext context) {
     return new ElectionLifecycle(election, context, settings.isEligible());
+  }
+
+  @Bean
+  SlowStartWarning electionSlowStartWarning(ApplicationContext context) {
+    return new SlowStartWarning(context, settings.isEligible());
   }
 
   @Configuration(proxyBeanMethods = false)

@@ -4,133 +4,113 @@
  */
 package io.github.election4j.spring;
 
+import static io.github.election4j.spring.EnvironmentProperties.ENABLED;
+import static io.github.election4j.spring.EnvironmentProperties.STANDALONE;
+
 import io.github.election4j.ConfigurationException;
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.SettingValues;
-import io.github.election4j.settings.Settings;
+import io.github.election4j.spring.EnvironmentProperties.Given;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.springframework.boot.cloud.CloudPlatform;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.EnumerablePropertySource;
-import org.springframework.core.env.PropertySource;
 
 /**
- * The properties {@code election.*} of an application. Each setting comes from the first property
- * source that has it in any spelling, so two lists are never mixed.
+ * Decides from the properties which kind of member an application gets. No condition does that,
+ * because Spring AOT evaluates conditions at build time.
  */
 final class ElectionEnvironment {
-
-  static final String PREFIX = "election";
-
-  /** The only key that the starter adds to {@link Settings#ALL}. */
-  static final String STANDALONE = "standalone";
-
-  /**
-   * Matches a key with the prefix, and captures its name without the index of a list. As for the
-   * builder, the prefix ends with a separator or before a capital, so {@code elections.count} and
-   * {@code ELECTION2_GROUP} hide no setting.
-   */
-  private static final Pattern KEY =
-      Pattern.compile(
-          "(?i:" + PREFIX + ")(?:[._-]|(?<=[a-z])(?=[A-Z]))(.*?)(?:\\[\\d+]|[._]\\d+_{0,2})?");
-
-  /** Spring leaves it in the first key of a file, as one character or as three of Latin-1. */
-  private static final String BYTE_ORDER_MARK = "^(?:\\uFEFF|\\xEF\\xBB\\xBF)";
 
   /** The settings that name other processes. */
   private static final List<String> PEERS = List.of("replicas", "member", "discover");
 
-  /** The keys of a setting as one source spells them. The source of rank 0 overrides all others. */
-  private record Given(int rank, List<String> keys) {}
-
-  private final ConfigurableEnvironment environment;
-  private final Map<String, Given> bySetting = new HashMap<>();
+  private final EnvironmentProperties properties;
+  private final boolean isOnKubernetes;
 
   ElectionEnvironment(ConfigurableEnvironment environment) {
-    this.environment = environment;
-    int rank = 0;
-    for (PropertySource<?> source : environment.getPropertySources()) {
-      if (source instanceof EnumerablePropertySource<?> listed) {
-        add(listed, rank++);
-      }
-    }
-  }
-
-  private void add(EnumerablePropertySource<?> source, int rank) {
-    for (String key : source.getPropertyNames()) {
-      Matcher parts = KEY.matcher(key.replaceFirst(BYTE_ORDER_MARK, ""));
-      if (parts.matches()) {
-        String name = parts.group(1).toLowerCase(Locale.ROOT).replaceAll("[._-]", "");
-        String setting = Settings.named(name).map(Setting::key).orElse(name);
-        Given given =
-            bySetting.computeIfAbsent(setting, absent -> new Given(rank, new ArrayList<>()));
-        if (given.rank() == rank) {
-          given.keys().add(key);
-        }
-      }
-    }
-  }
-
-  /** Resolves placeholders, which may fail, so it is called only for the settings that are used. */
-  private Map<String, String> valuesOf(String setting) {
-    Map<String, String> values = new TreeMap<>();
-    Given given = bySetting.get(setting);
-    if (given != null) {
-      given.keys().forEach(key -> values.put(key, environment.getProperty(key, "")));
-    }
-    return values;
-  }
-
-  private int rankOf(String setting) {
-    Given given = bySetting.get(setting);
-    return given == null ? Integer.MAX_VALUE : given.rank();
+    properties = new EnvironmentProperties(environment);
+    isOnKubernetes = CloudPlatform.KUBERNETES.isActive(environment);
   }
 
   /** The builder checks the keys and values, and refuses those that it does not know. */
   ElectionBuilder builder() {
-    Map<String, String> properties = new HashMap<>();
-    for (String setting : bySetting.keySet()) {
-      if (!setting.equals(STANDALONE)) {
-        properties.putAll(valuesOf(setting));
+    Map<String, String> values = new HashMap<>();
+    for (String setting : properties.settings()) {
+      if (!EnvironmentProperties.OWN_KEYS.contains(setting)) {
+        values.putAll(properties.valuesOf(setting));
       }
     }
-    return Election.builderFrom(properties, PREFIX);
+    return Election.builderFrom(values, EnvironmentProperties.PREFIX);
+  }
+
+  /** False in a training run too, which has no pod and ends before the application is ready. */
+  boolean isEnabled() {
+    return !isOnRefresh(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME)
+        && read(ENABLED, SettingValues::flag).orElse(true);
+  }
+
+  /** Spring takes these keys from the system properties, and not from the environment. */
+  private static boolean isOnRefresh(String key) {
+    return DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(
+        SpringProperties.getProperty(key));
   }
 
   /**
-   * Safety: a {@code standalone} that was left in a packaged file must not defeat the list of a
-   * deployment, or every process would lead.
+   * Safety: a {@code standalone} that was left in a file, an image or a checkpoint must not defeat
+   * the list of a deployment, or every process would lead.
    */
   boolean isStandalone() {
     if (!read(STANDALONE, SettingValues::flag).orElse(false)) {
       return false;
     }
+    if (isOnRefresh(DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME)) {
+      throw refusalOfCheckpoint();
+    }
+    Given standalone = properties.find(STANDALONE).orElseThrow();
     for (String setting : PEERS) {
-      if (rankOf(setting) < rankOf(STANDALONE)) {
-        throw refusal(
-            STANDALONE,
-            "true, but an overriding property source sets election." + setting,
-            "expected election.standalone in that source too: false for an election, or true to let"
-                + " every process lead");
-      }
+      properties.find(setting).ifPresent(peers -> checkBeside(standalone, setting, peers));
     }
     return true;
   }
 
+  static ConfigurationException refusalOfCheckpoint() {
+    return refusal(
+        STANDALONE,
+        "true at a checkpoint",
+        "expected false, because every process that is restored from it would lead");
+  }
+
+  private void checkBeside(Given standalone, String setting, Given peers) {
+    if (peers.rank() < standalone.rank()) {
+      throw refusal(
+          STANDALONE,
+          "true, but an overriding property source sets election." + setting,
+          "expected election.standalone in that source too: false for an election, or true to let"
+              + " every process lead");
+    }
+    // Builds run in pods too, and there a test's file overrides the list of the packaged file.
+    boolean mayBeTest =
+        standalone.rank() < peers.rank() && !standalone.isVariable() && !peers.isVariable();
+    if (isOnKubernetes && !peers.isBlank() && !mayBeTest) {
+      throw refusal(
+          STANDALONE,
+          "true on Kubernetes, although election.%s is set".formatted(setting),
+          "expected only one of them, because every pod would lead. Remove ELECTION_STANDALONE from"
+              + " the image or the manifest; a training run does not need it");
+    }
+  }
+
   boolean isEligible() {
-    return read("eligible", SettingValues::flag).orElse(true);
+    return isEnabled() && read("eligible", SettingValues::flag).orElse(true);
   }
 
   Duration taskGrace() {
@@ -141,7 +121,7 @@ final class ElectionEnvironment {
   /** A blank value is absent, as it is for the builder. */
   private <T> Optional<T> read(String setting, Function<String, T> parser) {
     List<String> values =
-        valuesOf(setting).values().stream()
+        properties.valuesOf(setting).values().stream()
             .map(String::strip)
             .filter(value -> !value.isEmpty())
             .distinct()

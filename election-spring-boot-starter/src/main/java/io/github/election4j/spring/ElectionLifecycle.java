@@ -5,6 +5,7 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Election;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
@@ -12,21 +13,31 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
- * Lets a member lead only while its application is ready, and closes it before Spring interrupts a
- * running job or destroys the beans that the job uses.
+ * Lets a member lead only while its application is ready and its context runs. At a shutdown it
+ * closes the member before Spring interrupts a running job or destroys the beans that the job uses.
  */
-final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, SmartLifecycle {
+final class ElectionLifecycle
+    implements ApplicationListener<ApplicationEvent>, Ordered, SmartLifecycle {
 
   /** This phase stops after the web server, and before the scheduler. */
   static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE + 1;
 
   private final Election election;
   private final ApplicationContext context;
+  private final boolean mayLead;
+
+  /** Guards the changes of the fields below, and keeps the calls of the member in their order. */
   private final ReentrantLock lock = new ReentrantLock();
-  private boolean mayLead;
+
+  /** Present while the context is stopped or paused. */
+  private volatile Optional<Pause> pause = Optional.empty();
+
+  /** Never reset, because after a SIGTERM during the start the ready event can still follow. */
+  private boolean isClosing;
 
   ElectionLifecycle(Election election, ApplicationContext context, boolean mayLead) {
     this.election = election;
@@ -34,30 +45,36 @@ final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, 
     this.mayLead = mayLead;
   }
 
+  /** Comes first, so that a listener that blocks delays neither the leader nor the hand-over. */
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+
   /** The events of child contexts arrive here too, and say nothing about this application. */
   @Override
   public void onApplicationEvent(ApplicationEvent event) {
     if (event instanceof ApplicationReadyEvent ready
         && ready.getApplicationContext().equals(context)) {
-      updateEligibility(true);
+      locked(this::onReady);
     } else if (event instanceof ContextClosedEvent closed
         && closed.getApplicationContext().equals(context)) {
-      // The hand-over begins now, so that the job does not wait until requests are drained.
-      updateEligibility(false);
+      locked(this::onClosing);
     }
   }
 
-  /**
-   * A shutdown is final, because after a SIGTERM during the start the ready event can still follow.
-   */
-  private void updateEligibility(boolean isReady) {
-    lock.lock();
-    try {
-      mayLead &= isReady;
+  private void onReady() {
+    if (pause.isPresent()) {
+      pause = Optional.of(new Pause(election, mayLead));
+    } else if (!isClosing) {
       election.eligible(mayLead);
-    } finally {
-      lock.unlock();
     }
+  }
+
+  /** The hand-over begins now, so that the job does not wait until requests are drained. */
+  private void onClosing() {
+    isClosing = true;
+    election.eligible(false);
   }
 
   @Override
@@ -65,27 +82,40 @@ final class ElectionLifecycle implements ApplicationListener<ApplicationEvent>, 
     return PHASE;
   }
 
+  /** Only ends a pause, because the member was started with its bean. */
   @Override
   public void start() {
-    // The member was started with its bean.
+    locked(
+        () -> {
+          pause.filter(ended -> !isClosing).ifPresent(Pause::end);
+          pause = Optional.empty();
+        });
   }
 
   /** Blocks on Spring's thread, so the timeout of the phase cannot cut a run short. */
   @Override
   public void stop() {
-    election.close();
+    locked(
+        () -> {
+          if (isClosing) {
+            election.close();
+          } else if (pause.isEmpty()) {
+            pause = Optional.of(Pause.begin(election));
+          }
+        });
   }
 
   @Override
   public boolean isRunning() {
-    return true;
+    return pause.isEmpty();
   }
 
-  /**
-   * Overrides a method that only Spring Boot 4 has. That version pauses cached test contexts, and a
-   * closed member cannot start again.
-   */
-  public boolean isPauseable() {
-    return false;
+  private void locked(Runnable step) {
+    lock.lock();
+    try {
+      step.run();
+    } finally {
+      lock.unlock();
+    }
   }
 }

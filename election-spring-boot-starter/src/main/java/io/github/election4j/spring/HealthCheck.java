@@ -39,6 +39,9 @@ record HealthCheck(boolean isUp, Map<String, Object> details) {
     return () -> {
       ElectionHealth health = election.health();
       ElectionStatus status = election.status();
+      if (DisabledMember.is(election)) {
+        return of(true, health, status);
+      }
       // Only a replica has this gauge. It needs no vote, because the leader picks the voters.
       Long stalled = election.namedCounters().byName().get("replica-stalled");
       if (stalled != null) {

@@ -121,6 +121,10 @@ record JobMethod(Class<?> beanType, Method method) {
     }
   }
 
+  String qualifiedName() {
+    return ClassUtils.getQualifiedMethodName(method, beanType);
+  }
+
   /** Runs a step of the scheduling, and adds the method's name to any failure. */
   void orRefuse(Runnable step) {
     try {
@@ -128,7 +132,7 @@ record JobMethod(Class<?> beanType, Method method) {
     } catch (RuntimeException failure) {
       throw new IllegalStateException(
           "@LeaderScheduled method %s cannot be scheduled: %s"
-              .formatted(ClassUtils.getQualifiedMethodName(method, beanType), failure.getMessage()),
+              .formatted(qualifiedName(), failure.getMessage()),
           failure);
     }
   }

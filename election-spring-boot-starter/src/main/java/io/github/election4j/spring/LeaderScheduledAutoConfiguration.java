@@ -14,11 +14,8 @@ import org.springframework.context.annotation.Role;
 @AutoConfiguration
 class LeaderScheduledAutoConfiguration {
 
-  /**
-   * A start that fails late may destroy the beans without stopping them first. The name is
-   * qualified, so that no bean of the application collides with it.
-   */
-  @Bean(name = "io.github.election4j.spring.jobs", destroyMethod = "stop")
+  /** The name is qualified, so that no bean of the application collides with it. */
+  @Bean(name = "io.github.election4j.spring.jobs", destroyMethod = "close")
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static LeaderScheduledProcessor electionJobs(ConfigurableListableBeanFactory beans) {
     return new LeaderScheduledProcessor(beans);

@@ -13,13 +13,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -41,9 +41,9 @@ import org.springframework.util.ClassUtils;
 final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrdered, SmartLifecycle {
 
   private static final boolean HAS_MICROMETER =
-      ClassUtils.isPresent(
-          "io.micrometer.core.instrument.MeterRegistry",
-          LeaderScheduledProcessor.class.getClassLoader());
+      isPresent("io.micrometer.core.instrument.MeterRegistry");
+  private static final boolean HAS_TRANSACTIONS =
+      isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource");
 
   private record Job(String name, String beanName, JobMethod method, Schedule schedule) {}
 
@@ -51,8 +51,12 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
   private final Map<Class<?>, List<JobMethod>> methodsByType = new ConcurrentHashMap<>();
   private final Set<String> foundBeans = ConcurrentHashMap.newKeySet();
   private final Queue<Job> pending = new ConcurrentLinkedQueue<>();
+
+  /** Kept across a stop, because a gauge cannot be registered for a second object. */
+  private final Map<Job, ScheduledJob> measuredJobs = new ConcurrentHashMap<>();
+
   private final Set<String> names = new ConcurrentSkipListSet<>();
-  private final List<Registration> registrations = new CopyOnWriteArrayList<>();
+  private final Map<Job, Registration> scheduled = new ConcurrentHashMap<>();
 
   /** Completed by the first job, so an application without jobs is left alone. */
   private final CompletableFuture<Election> election = new CompletableFuture<>();
@@ -63,8 +67,15 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
 
   private volatile boolean started;
 
+  /** Present while the context is stopped or paused, if the election belongs to this context. */
+  private volatile Optional<Pause> pause = Optional.empty();
+
   LeaderScheduledProcessor(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
+  }
+
+  private static boolean isPresent(String className) {
+    return ClassUtils.isPresent(className, LeaderScheduledProcessor.class.getClassLoader());
   }
 
   /** The names of the scheduled jobs, sorted. */
@@ -132,6 +143,8 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
     }
     started = true;
     schedulePending();
+    pause.ifPresent(Pause::end);
+    pause = Optional.empty();
   }
 
   private void createLazyBeans() {
@@ -152,14 +165,18 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
   }
 
   private void schedule(Job job) {
-    if (election.complete(beans.getBean(Election.class))) {
+    if (election.complete(beans.getBean(Election.class)) && !DisabledMember.is(election.join())) {
       keepAlive.start();
+    }
+    if (names.add(job.name()) && HAS_TRANSACTIONS) {
+      RollbackCheck.warnIfCommits(beans, job.method());
     }
     // Only the bean factory has the final proxy, because this class sees a bean before its proxies.
     ScheduledJob call = run -> job.method().invoke(beans.getBean(job.beanName()), run);
-    ScheduledJob measured = HAS_MICROMETER ? JobMeters.measure(beans, job.name(), call) : call;
-    registrations.add(election.join().schedule(job.name(), job.schedule(), measured));
-    names.add(job.name());
+    ScheduledJob measured =
+        measuredJobs.computeIfAbsent(
+            job, absent -> HAS_MICROMETER ? JobMeters.measure(beans, job.name(), call) : call);
+    scheduled.put(job, election.join().schedule(job.name(), job.schedule(), measured));
   }
 
   private void awaitStop() {
@@ -171,24 +188,38 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
   }
 
   /**
-   * Closes the application's own election too, because only a hand-over lets the runs finish before
-   * their beans are destroyed. Closing a registration would interrupt its run.
+   * Pauses the application's own election too, because only a hand-over lets the runs finish before
+   * their beans stop. The election of a parent context must continue, so there the jobs are
+   * cancelled, which interrupts their runs.
    */
   @Override
   public void stop() {
-    if (election.isDone()) {
-      boolean isOfParentContext =
-          beans.getBeanNamesForType(Election.class, true, false).length == 0;
-      if (isOfParentContext) {
-        registrations.forEach(Registration::close);
-      } else {
-        election.join().close();
-      }
-      keepAlive.interrupt();
+    started = false;
+    if (!election.isDone()) {
+      return;
+    }
+    if (!hasLocalBean(Election.class)) {
+      scheduled.values().forEach(Registration::close);
+      pending.addAll(scheduled.keySet());
+      scheduled.clear();
+    } else if (pause.isEmpty() && !hasLocalBean(ElectionLifecycle.class)) {
+      pause = Optional.of(Pause.begin(election.join()));
     }
   }
 
-  /** Stays true after {@link #stop}, because a closed member cannot start again. */
+  private boolean hasLocalBean(Class<?> type) {
+    return beans.getBeanNamesForType(type, true, false).length > 0;
+  }
+
+  /** A start that fails late may destroy the beans without stopping them first. */
+  public void close() {
+    if (started) {
+      stop();
+    }
+    scheduled.values().forEach(Registration::close);
+    keepAlive.interrupt();
+  }
+
   @Override
   public boolean isRunning() {
     return started;
@@ -197,10 +228,5 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
   @Override
   public int getPhase() {
     return ElectionLifecycle.PHASE;
-  }
-
-  /** See {@link ElectionLifecycle#isPauseable}. */
-  public boolean isPauseable() {
-    return false;
   }
 }

@@ -16,7 +16,8 @@ final class SettingsFailureAnalyzer extends AbstractFailureAnalyzer<Configuratio
     return new FailureAnalysis(
         faults.getMessage(),
         "Correct the properties election.*. A replica needs only election.replicas. On a laptop or"
-            + " in tests, election.standalone=true makes the process lead without an election.",
+            + " in tests, election.standalone=true makes the process lead without an election."
+            + " With election.enabled=false it neither votes nor leads.",
         faults);
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import org.springframework.util.ClassUtils;
 
 /**
  * The member of {@code election.standalone}. It leads whenever it is eligible, and has no port and
@@ -29,9 +30,12 @@ final class StandaloneMember {
             "No election runs, because election.standalone is true. This process leads, and so does"
                 + " every other process with this property. Use it only for development and"
                 + " tests.");
-    ManualElection election = new ManualElection(ElectionEnvironment.STANDALONE, taskGrace);
+    ManualElection election = new ManualElection(EnvironmentProperties.STANDALONE, taskGrace);
     election.eligible(false);
     election.grant();
+    if (ClassUtils.isPresent("org.crac.Core", StandaloneMember.class.getClassLoader())) {
+      CheckpointGuard.protect(election);
+    }
 
     // Only a further grant() makes a ManualElection retry a failed task, or lead after resigning.
     ScheduledExecutorService timer =

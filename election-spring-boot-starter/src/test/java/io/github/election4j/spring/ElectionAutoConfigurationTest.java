@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -40,6 +41,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.CompositePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
 @DisplayName("With the starter,")
@@ -49,6 +53,7 @@ class ElectionAutoConfigurationTest {
   private final List<String> members = new ArrayList<>();
   private final Map<String, Object> variables = new HashMap<>();
   private final List<Class<?>> sources = new ArrayList<>(List.of(Application.class));
+  private Consumer<SpringApplication> change = application -> {};
   @TempDir private Path folder;
 
   @BeforeEach
@@ -194,7 +199,6 @@ class ElectionAutoConfigurationTest {
       }
     }
     assertRefused("election.standalone=maybe", "standalone is 'maybe'");
-    assertRefused(alone() + "election.enabled=false", "election.enabled");
   }
 
   @Test
@@ -203,6 +207,128 @@ class ElectionAutoConfigurationTest {
     assertThrows(RuntimeException.class, () -> run("election.standalone=true", list(3)).close());
     variables.put("ELECTION_REPLICAS", "127.0.0.1:1,127.0.0.1:2");
     assertRefused("election.standalone=true", "sets election.replicas");
+  }
+
+  @Test
+  @DisplayName("on Kubernetes, standalone beside a list is refused unless a test's file sets it")
+  void standaloneOnKubernetes() throws IOException {
+    variables.put("KUBERNETES_SERVICE_HOST", "127.0.0.1");
+    variables.put("KUBERNETES_SERVICE_PORT", "1");
+    try (ConfigurableApplicationContext application = run(list(3), "election.standalone=true")) {
+      assertTrue(application.getBean(Election.class).isLeader());
+    }
+    assertRefused(list(3) + "election.standalone=true", "true on Kubernetes");
+    variables.put("ELECTION_STANDALONE", "true");
+    assertRefused(
+        "election.replicas=kubernetes:app=a:7400\nelection.group=${UNSET}", "true on Kubernetes");
+    try (ConfigurableApplicationContext application = run("", "")) {
+      assertTrue(application.getBean(Election.class).isLeader());
+    }
+    variables.put("ELECTION_REPLICAS", "kubernetes:app=a:7400");
+    assertRefused("", "true on Kubernetes, although election.replicas is set");
+  }
+
+  @Test
+  @DisplayName("a disabled process is healthy, reads no setting, and neither votes nor leads")
+  void disabled() throws IOException {
+    variables.put("ELECTION_ENABLED", "false");
+    String file = alone() + "election.standalone=true\nelection.group=${UNSET}";
+    try (ConfigurableApplicationContext application = run(file, "")) {
+      Election election = application.getBean(Election.class);
+      assertFalse(election.isEligible());
+      election.eligible(true);
+      assertFalse(election.isLeader());
+      assertFalse(Files.exists(folder.resolve("state")));
+      assertEquals(
+          List.of(Status.UP, Status.UP),
+          application.getBeansOfType(HealthIndicator.class).values().stream()
+              .map(check -> check.health().getStatus())
+              .toList());
+    }
+    variables.put("ELECTION_ENABLED", "true");
+    try (ConfigurableApplicationContext application = run(list(3), "")) {
+      assertEquals(3, size(application));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"MY_APP", "MYAPP"})
+  @DisplayName("variables behind an environment prefix override all others, and are checked")
+  void environmentPrefix(String prefix) throws IOException {
+    change = application -> application.setEnvironmentPrefix("my-app");
+    variables.put("ELECTION_ELIGIBLE", "true");
+    variables.put(prefix + "_ELECTION_ELIGIBLE", "false");
+    variables.put(prefix + "_ELECTION_MEMBERS", String.join(",", members.subList(0, 3)));
+    try (ConfigurableApplicationContext application = run(list(5), "")) {
+      assertEquals(3, size(application));
+      assertFalse(application.getBean(Election.class).isEligible());
+    }
+    assertRefused("election.standalone=true", "sets election.member");
+    variables.put(prefix + "_ELECTION_TLS_CRT", "a.pem");
+    assertRefused("", "ELECTION_TLS_CRT");
+  }
+
+  @Test
+  @DisplayName("a source that cannot list its keys takes effect")
+  void unlistedSource() throws IOException {
+    Map<String, Object> values = new HashMap<>();
+    addFirst(unlisted(values));
+    for (int index = 0; index < 3; index++) {
+      values.put("election.members[" + index + "]", members.get(index));
+    }
+    try (ConfigurableApplicationContext application = run(list(5), "")) {
+      assertEquals(3, size(application));
+    }
+    assertRefused("election.standalone=true", "sets election.member");
+    values.put("election.tls-cert", "missing.pem");
+    values.put("election.tls-authority", "missing.pem");
+    assertRefused("", "missing.pem");
+    values.remove("election.members[1]");
+    assertRefused("", "election.members");
+  }
+
+  /** Spring Boot 3.5 itself cannot start with this source, so no application is started. */
+  @Test
+  @DisplayName("the parts of a composite source override each other, even one without a listing")
+  void compositeSource() {
+    CompositePropertySource composite = new CompositePropertySource("secrets");
+    composite.addPropertySource(unlisted(Map.of("election.eligible", "false")));
+    composite.addPropertySource(new MapPropertySource("base", Map.of("election.eligible", "true")));
+    StandardEnvironment environment = new StandardEnvironment();
+    environment.getPropertySources().addFirst(composite);
+    assertFalse(new ElectionEnvironment(environment).isEligible());
+  }
+
+  private static PropertySource<?> unlisted(Map<String, Object> values) {
+    return new PropertySource<Object>("store") {
+      @Override
+      public Object getProperty(String key) {
+        return values.get(key);
+      }
+    };
+  }
+
+  @Test
+  @DisplayName("values that are no text take effect")
+  void objects() throws IOException {
+    addFirst(
+        new MapPropertySource(
+            "objects",
+            Map.of(
+                "election.members", members.subList(0, 3),
+                "election.eligible", false,
+                "election.task-grace", Duration.ofSeconds(3))));
+    try (ConfigurableApplicationContext application = run("", "")) {
+      assertEquals(3, size(application));
+      assertFalse(application.getBean(Election.class).isEligible());
+    }
+  }
+
+  private void addFirst(PropertySource<?> source) {
+    change =
+        application ->
+            application.addInitializers(
+                context -> context.getEnvironment().getPropertySources().addFirst(source));
   }
 
   @Test
@@ -273,6 +399,7 @@ class ElectionAutoConfigurationTest {
     Files.writeString(folder.resolve("application-prod.properties"), profile);
     SpringApplication application = new SpringApplication(sources.toArray(Class<?>[]::new));
     application.setWebApplicationType(WebApplicationType.NONE);
+    change.accept(application);
     application.setEnvironment(
         new StandardEnvironment() {
           @Override

@@ -10,6 +10,8 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.BeanDefinitionCustomizer;
 import org.springframework.boot.SpringApplication;
@@ -56,6 +58,22 @@ final class JobApplication {
     return complete().with(context -> context.getBeanFactory().registerSingleton("own", own));
   }
 
+  /** Collects the warnings of a class. Boot resets all loggers before it runs this step. */
+  JobApplication withWarnings(Class<?> source, Consumer<String> warnings) {
+    return with(
+        context -> {
+          Logger logger = Logger.getLogger(source.getName());
+          logger.setLevel(Level.WARNING);
+          logger.setFilter(
+              line -> {
+                warnings.accept(line.getMessage());
+                return false;
+              });
+          // The JDK refers to loggers weakly.
+          context.getBeanFactory().registerSingleton("logger", logger);
+        });
+  }
+
   ConfigurableApplicationContext run(String... arguments) {
     SpringApplication application = new SpringApplication(source);
     application.setWebApplicationType(WebApplicationType.NONE);
@@ -64,7 +82,7 @@ final class JobApplication {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.add("--spring.main.banner-mode=off");
     all.add("--logging.level.root=off");
-    if (all.stream().noneMatch(argument -> argument.startsWith("--election.members"))) {
+    if (all.stream().noneMatch(argument -> argument.matches("--election.(members|replicas).*"))) {
       all.add("--election.standalone=true");
     }
     return application.run(all.toArray(String[]::new));

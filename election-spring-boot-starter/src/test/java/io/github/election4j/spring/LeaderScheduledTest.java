@@ -319,6 +319,9 @@ class LeaderScheduledTest {
                 .with(context -> context.setParent(parent))
                 .run()) {
           awaitSeen(application.getBean(Work.class), 1L);
+          application.stop();
+          application.start();
+          awaitSeen(application.getBean(Work.class), 1L, 1L);
         }
       }
       assertTrue(manual.isLeader());
@@ -343,7 +346,7 @@ class LeaderScheduledTest {
             .withElection(manual)
             .with(context -> context.addApplicationListener(LeaderScheduledTest::failOnRefresh));
     assertThrows(IllegalStateException.class, inListener::run);
-    assertFalse(manual.health().live());
+    assertFalse(manual.isEligible());
   }
 
   private static void failOnRefresh(ApplicationEvent event) {
@@ -379,13 +382,23 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("that is disabled neither keeps the JVM running nor closes an election")
+  @DisplayName("that is disabled neither keeps the JVM running nor pauses an election")
   void disabled() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Disabled.class).withElection(manual).run()) {
       assertEquals(0, keepAliveThreads());
       assertEquals(Map.of(), application.getBeansOfType(HealthIndicator.class));
     }
-    assertTrue(manual.health().live());
+    assertTrue(manual.isEligible());
+  }
+
+  @Test
+  @DisplayName("neither runs nor keeps the JVM running if the election is disabled")
+  void disabledElection() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Once.class).run("--election.enabled=false")) {
+      assertEquals(0, keepAliveThreads());
+      assertFalse(application.getBean(Election.class).isLeader());
+    }
   }
 }

@@ -26,13 +26,19 @@ class MetadataTest {
       Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
 
   @Test
-  @DisplayName("has each row of the table of settings, and the key of the starter")
+  @DisplayName("has each row of the table of settings, and the keys of the starter")
   void current() throws IOException {
     List<String> properties = new ArrayList<>();
     Settings.ALL.forEach(setting -> properties.add(property(setting)));
     properties.add(
         property(
-            ElectionEnvironment.STANDALONE,
+            EnvironmentProperties.ENABLED,
+            "java.lang.Boolean",
+            "Whether this process takes part. If false, it neither votes nor leads.",
+            Optional.of("true")));
+    properties.add(
+        property(
+            EnvironmentProperties.STANDALONE,
             "java.lang.Boolean",
             "Lead without an election and without a port; only for development and tests.",
             Optional.of("false")));
