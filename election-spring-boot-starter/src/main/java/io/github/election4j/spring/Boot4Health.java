@@ -10,6 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /** Offers each {@link HealthCheck} as the {@code HealthIndicator} of Spring Boot 4. */
@@ -18,11 +19,13 @@ import org.springframework.context.annotation.Configuration;
 class Boot4Health {
 
   @Bean
+  @Conditional(HealthSwitch.class)
   HealthIndicator electionHealthIndicator(Election election, LeaderScheduledProcessor jobs) {
     return indicator(HealthCheck.liveness(election, jobs::jobNames));
   }
 
   @Bean
+  @Conditional(HealthSwitch.class)
   HealthIndicator electionVoteHealthIndicator(Election election) {
     return indicator(HealthCheck.readiness(election));
   }
