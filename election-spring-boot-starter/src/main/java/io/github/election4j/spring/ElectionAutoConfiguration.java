@@ -5,7 +5,6 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Election;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -72,14 +71,7 @@ public final class ElectionAutoConfiguration {
 
     @Bean
     MeterBinder electionMetrics(Election election) {
-      return meters -> {
-        meters.gauge("election.active", election, it -> it.isLeader() ? 1 : 0);
-        meters.gauge("election.ready", election, it -> it.health().ready() ? 1 : 0);
-        FunctionCounter.builder("election.task.failures", election, it -> it.tasks().failures())
-            .register(meters);
-        FunctionCounter.builder("election.runs.cut.short", election, Election::runsCutShort)
-            .register(meters);
-      };
+      return new ElectionMeters(election);
     }
   }
 }
