@@ -1,0 +1,40 @@
+# Prometheus alerting rules for the meters of election-spring-boot-starter. monitoring.md explains them.
+groups:
+  - name: election
+    rules:
+      # Two minutes in all, which covers the bootstrap wait of replicas with a DNS name.
+      - alert: ElectionNoLeader
+        expr: election_leader_absence_seconds > 60
+        for: 1m
+      - alert: ElectionMemberNotLive
+        expr: election_live == 0
+        for: 1m
+      - alert: ElectionMemberNotReady
+        expr: election_ready == 0
+        for: 10m
+      - alert: ElectionVoterUnavailable
+        expr: election_voters_unavailable > 0
+        for: 10m
+      - alert: ElectionReplicaStalled
+        expr: election_replica_stalled == 1
+        for: 2m
+      - alert: ElectionCaution
+        expr: election_caution == 1
+        for: 2m
+      - alert: ElectionCertificateExpiring
+        expr: election_certificate_expiry_seconds - time() < 7 * 86400
+      - alert: ElectionLeadershipLost
+        expr: increase(election_leaderships_lost_total{cause=~"lease_ended|overtaken|suspended"}[1h]) > 0
+      - alert: ElectionTaskFailing
+        expr: election_task_failing == 1
+        for: 1m
+      - alert: ElectionTaskHanging
+        expr: election_task_hanging == 1
+        for: 1m
+      - alert: ElectionRunCutShort
+        expr: increase(election_runs_cut_short_total[1h]) > 0
+      # No success on any replica for 25 hours, across restarts. Set "for" to the period of your job.
+      # If one Prometheus job scrapes several clusters, add the label that tells them apart to "by".
+      - alert: ElectionJobOverdue
+        expr: time() - max by (job, name) (max_over_time(election_job_last_success_seconds[1h])) > 3600
+        for: 24h
