@@ -8,7 +8,6 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionCounters.Leaderships;
 import io.github.election4j.ElectionCounters.Loss;
 import io.github.election4j.ElectionStatus;
-import io.github.election4j.transport.inmemory.ManualElection;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -32,7 +31,7 @@ final class ElectionMeters implements MeterBinder {
   @Override
   public void bindTo(MeterRegistry registry) {
     // A process with election.enabled=false is never ready, so its meters would fire alerts.
-    if (election instanceof ManualElection && election.status().memberId().equals("disabled")) {
+    if (DisabledMember.is(election)) {
       return;
     }
     bindLeadership(registry);

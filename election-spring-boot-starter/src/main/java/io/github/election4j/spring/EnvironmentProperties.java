@@ -9,6 +9,7 @@ import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.Spellings;
 import io.github.election4j.wire.WireLimits;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,13 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.origin.OriginLookup;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
@@ -54,6 +53,8 @@ final class EnvironmentProperties {
   private static final Pattern KEY =
       Pattern.compile(
           "(?i:" + PREFIX + ")(?:[._-]|(?<=[a-z])(?=[A-Z]))(.*?)(?:\\[\\d+]|[._]\\d+_{0,2})?");
+
+  private static final Pattern PREFIXED_VARIABLE = Pattern.compile("(?i).+?_(" + PREFIX + "_.+)");
 
   /** Spring leaves it in the first key of a file, as one character or as three of Latin-1. */
   private static final String BYTE_ORDER_MARK = "^(?:\\uFEFF|\\xEF\\xBB\\xBF)";
@@ -96,34 +97,38 @@ final class EnvironmentProperties {
     if (source instanceof CompositePropertySource composite) {
       return composite.getPropertySources().stream().flatMap(EnvironmentProperties::partsOf);
     }
-    if (source instanceof SystemEnvironmentPropertySource variables
-        && source instanceof OriginLookup<?> lookup
-        && lookup.getPrefix() != null) {
-      return Stream.of(behindPrefix(variables, lookup.getPrefix()), source);
+    if (source instanceof SystemEnvironmentPropertySource variables) {
+      return Stream.of(behindPrefix(variables), source);
     }
     return Stream.of(source);
   }
 
-  private static PropertySource<?> behindPrefix(
-      SystemEnvironmentPropertySource variables, String prefix) {
-    // Spring accepts both MY_APP and MYAPP for the prefix my-app.
-    String letters =
-        Spellings.normalize(prefix)
-            .chars()
-            .mapToObj(letter -> Pattern.quote(Character.toString(letter)))
-            .collect(Collectors.joining("_?"));
-    Pattern prefixed = Pattern.compile("(?i)" + letters + "[._](.+)");
+  /**
+   * The variables that the binder reads without their first words. Spring Boot 3.5 and 4 have no
+   * common method that returns the prefix itself.
+   */
+  private static PropertySource<?> behindPrefix(SystemEnvironmentPropertySource variables) {
+    ConfigurationPropertySource bound = asBinderSees(variables);
     Map<String, Object> rest = new HashMap<>();
     variables
         .getSource()
         .forEach(
             (key, value) -> {
-              Matcher parts = prefixed.matcher(key);
-              if (parts.matches()) {
+              Matcher parts = PREFIXED_VARIABLE.matcher(key);
+              if (parts.matches()
+                  && valueIn(bound, ConfigurationPropertyName.adapt(parts.group(1), '_'))
+                      .equals(Optional.of(value))) {
                 rest.put(parts.group(1), value);
               }
             });
-    return new SystemEnvironmentPropertySource(prefix, rest);
+    return new SystemEnvironmentPropertySource("prefixed variables", rest);
+  }
+
+  private static ConfigurationPropertySource asBinderSees(PropertySource<?> source) {
+    Iterator<ConfigurationPropertySource> adapted =
+        ConfigurationPropertySources.from(List.of(source)).iterator();
+    // Spring skips a stub, which has no properties.
+    return adapted.hasNext() ? adapted.next() : name -> null;
   }
 
   private void addListed(PropertySource<?> source, int rank) {
@@ -140,13 +145,12 @@ final class EnvironmentProperties {
   }
 
   private void addUnlisted(PropertySource<?> source, int rank) {
-    for (ConfigurationPropertySource bound : ConfigurationPropertySources.from(List.of(source))) {
-      for (String name : knownNames()) {
-        String setting = Settings.named(name).map(Setting::key).orElse(name);
-        if (!bySetting.containsKey(setting)) {
-          ask(bound, PREFIX + "." + name)
-              .forEach((key, value) -> add(setting, source, rank, key, value));
-        }
+    ConfigurationPropertySource bound = asBinderSees(source);
+    for (String name : knownNames()) {
+      String setting = Settings.named(name).map(Setting::key).orElse(name);
+      if (!bySetting.containsKey(setting)) {
+        ask(bound, PREFIX + "." + name)
+            .forEach((key, value) -> add(setting, source, rank, key, value));
       }
     }
   }
@@ -165,7 +169,7 @@ final class EnvironmentProperties {
    * The value of a key, or the elements of its list. The builder refuses a gap or too long a list.
    */
   private static Map<String, Object> ask(ConfigurationPropertySource source, String key) {
-    Optional<Object> whole = valueIn(source, key);
+    Optional<Object> whole = valueIn(source, ConfigurationPropertyName.of(key));
     if (whole.isPresent()) {
       return Map.of(key, whole.get());
     }
@@ -173,7 +177,7 @@ final class EnvironmentProperties {
     int end = 1;
     for (int index = 0; index < end && index <= MAX_ELEMENTS; index++) {
       String indexed = key + "[" + index + "]";
-      Optional<Object> element = valueIn(source, indexed);
+      Optional<Object> element = valueIn(source, ConfigurationPropertyName.of(indexed));
       if (element.isPresent()) {
         elements.put(indexed, element.get());
         end = index + 1 + MAX_GAP;
@@ -182,8 +186,9 @@ final class EnvironmentProperties {
     return elements;
   }
 
-  private static Optional<Object> valueIn(ConfigurationPropertySource source, String key) {
-    return Optional.ofNullable(source.getConfigurationProperty(ConfigurationPropertyName.of(key)))
+  private static Optional<Object> valueIn(
+      ConfigurationPropertySource source, ConfigurationPropertyName name) {
+    return Optional.ofNullable(source.getConfigurationProperty(name))
         .map(ConfigurationProperty::getValue);
   }
 

@@ -165,7 +165,11 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
   }
 
   private void schedule(Job job) {
-    if (election.complete(beans.getBean(Election.class)) && !DisabledMember.is(election.join())) {
+    if (DisabledMember.is(beans.getBean(Election.class))) {
+      // Without a job, the JVM of a migration can exit, and no meter reports an overdue run.
+      return;
+    }
+    if (election.complete(beans.getBean(Election.class))) {
       keepAlive.start();
     }
     if (names.add(job.name()) && HAS_TRANSACTIONS) {

@@ -335,6 +335,7 @@ class ElectionAutoConfigurationTest {
   @DisplayName("keys with a similar prefix, and overridden keys, are neither read nor resolved")
   void foreignKeys() throws IOException {
     variables.put("ELECTION2_MEMBERS", "other");
+    variables.put("OTHER_ELECTION_MEMBERS", "other");
     variables.put("ELECTION2_STANDALONE", "true");
     String file = list(3) + "elections.mail=${unset}\nelection.state-directory=${unset}";
     try (ConfigurableApplicationContext application = run(file, "")) {

@@ -42,6 +42,11 @@ class MetadataTest {
             "java.lang.Boolean",
             "Lead without an election and without a port; only for development and tests.",
             Optional.of("false")));
+    for (String indicator : List.of("election", "election-vote")) {
+      properties.add(
+          "  {\"name\": \"management.health.%s.enabled\", \"type\": \"java.lang.Boolean\", \"defaultValue\": \"true\", \"description\": \"Whether to enable the health indicator %s.\"}"
+              .formatted(indicator, indicator));
+    }
     String expected = "{\"properties\": [\n" + String.join(",\n", properties) + "\n]}\n";
     if (Boolean.getBoolean("golden.update")) {
       Files.writeString(FILE, expected);
