@@ -9,6 +9,7 @@ import io.github.election4j.spring.ElectionAutoConfiguration;
 import io.github.election4j.spring.LeaderScheduled;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.DisposableBean;
@@ -52,7 +53,7 @@ public class JobService {
 
   static class Jobs {
 
-    @Transactional
+    @Transactional(rollbackFor = Exception.class)
     @LeaderScheduled(initialDelay = 0)
     void report(ScheduledRun run) throws InterruptedException {
       MAIN.join().join();
@@ -61,6 +62,9 @@ public class JobService {
       print("AOT " + AotDetector.useGeneratedArtifacts() + ", shutdown " + run.isHandingOver());
       awaitHandOver(run, Duration.ofMinutes(1));
       print("valid " + run.isValid());
+      if (Boolean.getBoolean("endless")) {
+        new CountDownLatch(1).await();
+      }
     }
 
     private static void awaitHandOver(ScheduledRun run, Duration timeout) {

@@ -58,18 +58,36 @@ class JobServiceTest {
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
   void transactionAtSigterm() throws Exception {
     Path classes = compileAheadOfTime();
+    assertStepsAroundSigterm(
+        List.of("> begin", "> AOT true, shutdown false", "> valid true", "> commit", "> destroyed"),
+        classes + File.pathSeparator + CLASS_PATH,
+        "-Dspring.aot.enabled=true");
+  }
+
+  @Test
+  @DisplayName("rolls a run back that is interrupted at the end of the grace")
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
+  void interruptedTransaction() throws Exception {
+    assertStepsAroundSigterm(
+        List.of(
+            "> begin", "> AOT false, shutdown false", "> valid true", "> rollback", "> destroyed"),
+        CLASS_PATH,
+        "-Dendless=true",
+        "-Delection.task-grace=2s");
+  }
+
+  private void assertStepsAroundSigterm(List<String> steps, String classPath, String... options)
+      throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
     }
-    Process service =
-        java(
-            classes + File.pathSeparator + CLASS_PATH,
-            "-Dspring.aot.enabled=true",
-            JobService.class.getName(),
-            "--election.id=a",
-            "--election.members=a=127.0.0.1:" + port,
-            "--election.state=" + folder.resolve("state"));
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.add(JobService.class.getName());
+    arguments.add("--election.id=a");
+    arguments.add("--election.members=a=127.0.0.1:" + port);
+    arguments.add("--election.state=" + folder.resolve("state"));
+    Process service = java(classPath, arguments.toArray(String[]::new));
 
     List<String> output = new ArrayList<>();
     BufferedReader lines = service.inputReader();
@@ -80,7 +98,7 @@ class JobServiceTest {
       }
     }
     assertEquals(
-        List.of("> begin", "> AOT true, shutdown false", "> valid true", "> commit", "> destroyed"),
+        steps,
         output.stream().filter(line -> line.startsWith("> ")).toList(),
         () -> String.join("\n", output));
   }
