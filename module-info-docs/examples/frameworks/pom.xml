@@ -70,6 +70,18 @@
       <version>4.10.15</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.micronaut.data</groupId>
+      <artifactId>micronaut-data-tx-jdbc</artifactId>
+      <version>4.14.3</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <version>2.3.232</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Micronaut reports a failed start through SLF4J only. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -19,8 +19,9 @@ import java.time.Duration;
 @Context
 class MicronautService {
 
-  MicronautService(Election election) {
-    election.schedule("report", Schedule.fixedDelay(Duration.ofHours(1)), run -> Console.runJob());
+  MicronautService(Election election, MicronautReports reports) {
+    election.schedule(
+        "report", Schedule.fixedDelay(Duration.ofHours(1)), run -> Console.runJob(reports::write));
   }
 
   public static void main(String[] arguments) throws InterruptedException {

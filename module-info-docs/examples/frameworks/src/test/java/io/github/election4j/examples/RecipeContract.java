@@ -130,6 +130,17 @@ abstract class RecipeContract {
     }
   }
 
+  @Test
+  @DisplayName("a job that a hand-over interrupts leaves no row")
+  void interruptedJob() throws Exception {
+    variables.put("ELECTION_TASK_GRACE", "200ms");
+    start("");
+    await(Console.JOB_BEGINS);
+    send(Console.HAND_OVER);
+    await(Console.ROWS);
+    assertTrue(log.toString().contains(Console.ROWS + 0), log::toString);
+  }
+
   private void assertProbe(int status, String path, String check) throws Exception {
     URI uri = URI.create("http://127.0.0.1:" + httpPort + path);
     try (HttpClient http = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build()) {
@@ -197,10 +208,15 @@ abstract class RecipeContract {
     process.toHandle().destroy();
     assertFalse(
         process.waitFor(SHUTDOWN_SECONDS, TimeUnit.SECONDS), "it has not waited for the job");
-    process.getOutputStream().write(1);
-    process.getOutputStream().flush();
+    send(Console.FINISH);
     await(Console.JOB_ENDS);
+    await(Console.ROWS + 1);
     process.waitFor();
+  }
+
+  private void send(int command) throws IOException {
+    process.getOutputStream().write(command);
+    process.getOutputStream().flush();
   }
 
   final void start(String properties) throws IOException {

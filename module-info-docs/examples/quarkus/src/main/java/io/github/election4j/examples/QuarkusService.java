@@ -34,8 +34,9 @@ public class QuarkusService implements QuarkusApplication {
     return 0;
   }
 
-  void scheduleJobs(@Observes Startup event) {
-    election.schedule("report", Schedule.fixedDelay(Duration.ofHours(1)), run -> Console.runJob());
+  void scheduleJobs(@Observes Startup event, QuarkusReports reports) {
+    election.schedule(
+        "report", Schedule.fixedDelay(Duration.ofHours(1)), run -> Console.runJob(reports::write));
   }
 
   @PreDestroy

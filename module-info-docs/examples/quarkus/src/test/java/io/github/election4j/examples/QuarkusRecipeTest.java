@@ -20,6 +20,7 @@ class QuarkusRecipeTest extends RecipeContract {
     return List.of(
         "-Dquarkus.http.host=127.0.0.1",
         "-Dquarkus.http.port=" + httpPort,
+        "-Dquarkus.datasource.jdbc.url=" + Console.DATABASE,
         // A run must be able to finish even if it takes longer than this.
         "-Dquarkus.shutdown.timeout=1s",
         "-jar",
