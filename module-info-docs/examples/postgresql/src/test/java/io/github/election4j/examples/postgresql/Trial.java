@@ -5,6 +5,7 @@
 package io.github.election4j.examples.postgresql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.examples.postgresql.Database.Gate;
@@ -107,6 +108,29 @@ final class Trial implements AutoCloseable {
     open(Gate.IN_COMMIT);
     Programs.signal(cluster.process(held.worker()), "CONT");
     awaitCaughtUp();
+  }
+
+  /** Freezes the followers, so that the leader's lease ends. Its transaction must roll back. */
+  void interrupt() throws IOException {
+    Held held = hold(Gate.IN_REPORT);
+    signalFollowers(held, "STOP");
+    await("the leader has lost its lease", () -> !cluster.isActive(held.worker()));
+    long position = database.number("SELECT max(position) FROM writes");
+    open(Gate.IN_REPORT);
+    await(
+        "the interrupted session has ended",
+        () -> !database.hasRows("SELECT 1 FROM pg_stat_activity WHERE pid = " + held.backend()));
+    assertFalse(hasCommitted(held, position), this::describe);
+    signalFollowers(held, "CONT");
+    awaitCaughtUp();
+  }
+
+  private void signalFollowers(Held held, String signal) throws IOException {
+    for (int worker = 0; worker < Cluster.SIZE; worker++) {
+      if (worker != held.worker()) {
+        Programs.signal(cluster.process(worker), signal);
+      }
+    }
   }
 
   /** Sends SIGTERM to the leader, whose transaction must commit, and starts it again. */

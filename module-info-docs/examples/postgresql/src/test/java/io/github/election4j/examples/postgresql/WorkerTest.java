@@ -97,6 +97,18 @@ class WorkerTest {
   }
 
   @Test
+  @DisplayName("roll back the transaction of a leader that is interrupted")
+  void interrupted() throws Exception {
+    try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
+      trial.start();
+
+      trial.interrupt();
+
+      assertEquals(List.of(), trial.database.violations(), trial::describe);
+    }
+  }
+
+  @Test
   @DisplayName("record a period twice, and write out of order, if the fence is taken out")
   void withoutFence() throws Exception {
     compileWithoutFence();
