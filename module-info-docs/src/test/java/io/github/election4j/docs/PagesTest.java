@@ -119,6 +119,9 @@ class PagesTest {
     blocks.addAll(MarkdownBlock.all("sql"));
     List<Path> sources = new ArrayList<>(Project.files(".java"));
     sources.addAll(Project.files(".sql"));
+    sources.add(
+        Project.ROOT.resolve(
+            ".ci/spring-service/src/test/java/io/github/election4j/listeners/OrderListener.java"));
     for (MarkdownBlock block : blocks) {
       if (block.note().endsWith(".java") || block.note().endsWith(".sql")) {
         shown++;
