@@ -141,11 +141,6 @@ final class ReplicaCluster implements ReplicaHosts {
     }
 
     @Override
-    public boolean isUnconfirmed() {
-      return member.isUnconfirmed();
-    }
-
-    @Override
     public boolean isStalled() {
       return member.isStalled();
     }

@@ -119,10 +119,6 @@ final class SimulatedMember {
     replica = Optional.of(wired.steer(policy, lookup));
   }
 
-  boolean isUnconfirmed() {
-    return wired.isUnconfirmed();
-  }
-
   boolean isStalled() {
     return replica.filter(ReplicaDriver::isStalled).isPresent();
   }

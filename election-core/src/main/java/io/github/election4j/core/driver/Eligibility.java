@@ -23,10 +23,7 @@ public final class Eligibility {
     /** A task has failed, and its policy keeps the member out for a while. */
     TASK_FAILED("task-failed"),
     /** A task of an earlier leadership has not ended, so it could not run in a new one. */
-    TASK_HANGS("task-hangs"),
-
-    /** A replica has joined without its list, so the cluster may be another application's. */
-    UNCONFIRMED("unconfirmed");
+    TASK_HANGS("task-hangs");
 
     private final String key;
 

@@ -309,11 +309,6 @@ public final class GroupDriver {
     return changeEligibility(() -> eligibility.set(Eligibility.Reason.APPLICATION, !eligible));
   }
 
-  /** Sets whether this replica is a member that its own list has not confirmed yet. */
-  public void setUnconfirmed(boolean unconfirmed) {
-    executor.execute(() -> eligibility.set(Eligibility.Reason.UNCONFIRMED, unconfirmed));
-  }
-
   /**
    * Makes the member ineligible for good. Completes after the step, and for a replica when it has
    * left its cluster.

@@ -383,9 +383,7 @@ public final class OperatorMessages {
                 switch (reason) {
                   case APPLICATION ->
                       "its application is starting or stopping, or has called eligible(false)";
-                  case UNCONFIRMED ->
-                      "discovery has not confirmed yet that this cluster belongs to its"
-                          + " application";
+
                   case TASK_FAILED -> "a task has failed";
                   case TASK_HANGS -> "a task of an earlier leadership has not ended";
                 })

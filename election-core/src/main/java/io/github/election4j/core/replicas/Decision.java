@@ -53,7 +53,4 @@ public record Decision(
 
   /** Warns the operator once. Repeated warnings are counted by their topic. */
   public record Warn(String topic, String message) implements Action {}
-
-  /** Makes the replica ineligible while its list has not confirmed its cluster, or ends that. */
-  public record SetUnconfirmed(boolean unconfirmed) implements Action {}
 }

@@ -31,15 +31,15 @@ public record Inquiry(
 
   private static final long ORIGIN = -1;
 
-  /** The code is the proposed term on the wire. An unknown one counts as {@code NONE}. */
+  /**
+   * The code is the proposed term on the wire. An unknown one counts as {@code NONE}. Never use 2,
+   * which invites a process of release 3664293d to join without its list.
+   */
   enum Notice {
     NONE(0),
 
     /** The leader's list has omitted the callee for the staleness. */
-    UNLISTED(1),
-
-    /** A member has ended at the callee's address, and the leader cannot look its list up. */
-    VACANCY(2);
+    UNLISTED(1);
 
     private final long code;
 

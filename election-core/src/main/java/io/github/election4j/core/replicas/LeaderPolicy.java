@@ -4,20 +4,14 @@
  */
 package io.github.election4j.core.replicas;
 
-import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeStatus;
-import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** What a replica does while it leads: it keeps the members, and resigns if it is not eligible. */
 final class LeaderPolicy {
@@ -25,23 +19,14 @@ final class LeaderPolicy {
   /** The delay while the members change, because no review follows the reply that allows a step. */
   private static final long CHANGING_NANOS = 20_000_000;
 
-  /** Kubernetes restarts a container that keeps crashing after five minutes at the latest. */
-  private static final long MAX_VACANCY_NANOS = 600_000_000_000L;
-
   private final long term;
   private final ReplicaSettings settings;
   private final ReplicaState state;
   private final Inquiries inquiries;
   private final AddressBook book;
-  private final Lookups lookups;
+
   private final MemberChoice members;
   private final OutageCautions outages;
-
-  /**
-   * When the member at each address was last seen as closing or crashed, until the address has a
-   * member again.
-   */
-  private final Map<Member, Long> vacancies = new LinkedHashMap<>();
 
   private List<Caution> cautions = List.of();
 
@@ -52,7 +37,7 @@ final class LeaderPolicy {
       AddressBook book,
       Lookups lookups,
       Inquiries inquiries) {
-    this.lookups = lookups;
+
     this.term = term;
     this.settings = settings;
     this.state = state;
@@ -76,7 +61,7 @@ final class LeaderPolicy {
     List<ConfigurationMember> wanted = members.choose(status, state.isLeaving(), review.nowNanos);
     List<Address> crashed = members.crashedMembers(status, review.nowNanos);
     List<Address> unlisted = members.unlistedMembers(status);
-    updateVacancies(wanted, crashed, review);
+
     inquiries.askAsLeader(notices(unlisted, wrongClocks, status), review);
     cautions =
         new ArrayList<>(
@@ -97,25 +82,6 @@ final class LeaderPolicy {
         : Lookups.INTERVAL_NANOS;
   }
 
-  private void updateVacancies(
-      List<ConfigurationMember> wanted, List<Address> crashed, Review review) {
-    Configuration current = review.status.configuration();
-    vacancies
-        .entrySet()
-        .removeIf(
-            each ->
-                current.names(each.getKey().id())
-                    || review.nowNanos - each.getValue() > MAX_VACANCY_NANOS);
-    Set<String> staying = wanted.stream().map(ConfigurationMember::id).collect(Collectors.toSet());
-    Stream.concat(
-            crashed.stream(),
-            current.members().stream().filter(each -> !staying.contains(each.id())).map(book::of))
-        .forEach(address -> vacancies.put(address.member, review.nowNanos));
-    if (book.latestLookup().isPresent() && lookups.failure().isEmpty()) {
-      vacancies.keySet().removeIf(member -> !book.of(member).isInLatestList());
-    }
-  }
-
   /**
    * The addresses that this leader asks although they are members or unlisted, and what it tells
    * them.
@@ -129,10 +95,7 @@ final class LeaderPolicy {
           .unreportedMembers(status)
           .forEach(address -> notices.put(address, Inquiry.Notice.NONE));
     }
-    // While this list works, a process without one is more likely the first of a new application.
-    if (lookups.failure().isPresent() && !settings.listsPods()) {
-      vacancies.keySet().forEach(member -> notices.put(book.of(member), Inquiry.Notice.VACANCY));
-    }
+
     unlisted.forEach(address -> notices.put(address, Inquiry.Notice.UNLISTED));
     return notices;
   }

@@ -10,7 +10,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -25,8 +24,6 @@ final class OwnClusters {
 
   /** When the list has last shown a member of each cluster as this application's. */
   private final Map<Long, Long> shownNanos = new HashMap<>();
-
-  private OptionalLong allowed = OptionalLong.empty();
 
   OwnClusters(AddressBook book, ReplicaSettings settings) {
     this.book = book;
@@ -48,24 +45,13 @@ final class OwnClusters {
     return shownNanos.containsKey(origin);
   }
 
-  boolean isAnyShown() {
-    return !shownNanos.isEmpty();
-  }
-
-  /** Lets this replica join a cluster that its list has not shown: see {@code UnconfirmedJoin}. */
-  void allow(OptionalLong origin) {
-    allowed = origin;
-  }
-
   void forget() {
     shownNanos.clear();
   }
 
   /** Whether this replica belongs to a cluster, or has none and may join that one. */
   boolean accepts(long origin, NodeStatus status) {
-    return status.hasCluster()
-        ? origin == status.configuration().origin()
-        : isShown(origin) || allowed.equals(OptionalLong.of(origin));
+    return status.hasCluster() ? origin == status.configuration().origin() : isShown(origin);
   }
 
   /** The leader that this replica hears, or that of the highest term which its cluster names. */

@@ -33,7 +33,7 @@ public final class ReplicaPolicy {
   private final OwnClusters clusters;
   private final Inquiries inquiries;
   private final Search search;
-  private final UnconfirmedJoin join;
+
   private final Restarts restarts;
   private final WallClocks clocks;
   private final PodNames podNames = new PodNames();
@@ -49,8 +49,8 @@ public final class ReplicaPolicy {
     clusters = new OwnClusters(book, settings);
     inquiries = new Inquiries(book, state, clusters, settings);
     search = new Search(settings, state, book, lookups, inquiries, clusters);
-    join = new UnconfirmedJoin(settings, state, book, lookups, clusters, inquiries);
-    restarts = new Restarts(settings, state, book, join);
+
+    restarts = new Restarts(settings, state, book);
     clocks = new WallClocks(book);
   }
 
@@ -159,7 +159,7 @@ public final class ReplicaPolicy {
                 identityNanos,
                 wallMillis,
                 book.namesSelfAnd(caller),
-                join.isUnconfirmed(),
+                false,
                 settings.zoneHash(book.node()),
                 settings.pod().map(OwnPod::uid))));
   }
@@ -190,7 +190,7 @@ public final class ReplicaPolicy {
             settings.bootstrapWaitNanos(),
             nowNanos);
     clusters.update(nowNanos);
-    join.update(review);
+
     restarts.update(review);
     updateCaretaker(review);
     List<Caution> cautions = new ArrayList<>();
@@ -248,7 +248,6 @@ public final class ReplicaPolicy {
         && review.status.isMember()
         && !state.isLeaving()
         && !restarts.isPending()
-        && !join.isUnconfirmed()
         && unlistedByLeader(review).isEmpty();
   }
 

@@ -16,13 +16,11 @@ final class Restarts {
   private final ReplicaSettings settings;
   private final ReplicaState state;
   private final AddressBook book;
-  private final UnconfirmedJoin join;
 
   /** Why this replica must start again, once it neither leads nor runs a task. */
   private Optional<String> reason = Optional.empty();
 
-  Restarts(ReplicaSettings settings, ReplicaState state, AddressBook book, UnconfirmedJoin join) {
-    this.join = join;
+  Restarts(ReplicaSettings settings, ReplicaState state, AddressBook book) {
     this.settings = settings;
     this.state = state;
     this.book = book;
@@ -33,7 +31,6 @@ final class Restarts {
       reason =
           unrecordedPod()
               .or(() -> unboundFounder(review))
-              .or(() -> join.refutation(review))
               .or(
                   () ->
                       book.others()

@@ -144,7 +144,6 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
             started = false;
             moving = true;
             abandonLookup();
-            driver.setUnconfirmed(false);
           }
           result.complete(moved);
         });
@@ -278,7 +277,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   private void execute(Decision.Action action) {
     switch (action) {
       case Decision.LookUp ignored -> lookUp();
-      case Decision.SetUnconfirmed set -> driver.setUnconfirmed(set.unconfirmed());
+
       case Decision.Ask ask -> ask(ask.peer(), ask.request());
       case Decision.Submit submit -> driver.submit(submit.input());
       case Decision.Warn warn -> driver.warn(warn.topic(), warn.message());

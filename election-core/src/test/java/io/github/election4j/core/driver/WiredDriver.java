@@ -86,10 +86,6 @@ public record WiredDriver(
     return CloseSequence.begin(driver, view, environment.platform(), log);
   }
 
-  public boolean isUnconfirmed() {
-    return driver.ineligibility().contains(Eligibility.Reason.UNCONFIRMED);
-  }
-
   public String describe() {
     return view.current().role() + ", " + monitor.health().detail();
   }

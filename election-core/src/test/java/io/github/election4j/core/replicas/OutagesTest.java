@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.Sender;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Design, section 8 rules 3 and 8, and the outages that no rule can avoid. */
+/** Design, section 8 rule 3, and the outages that no rule can avoid. */
 @DisplayName("Before and during an outage, a replica")
 class OutagesTest extends PlayedReplicas {
 
@@ -68,19 +68,6 @@ class OutagesTest extends PlayedReplicas {
     assertEquals("bd", wanted());
     pass(1, time -> leading("abD", "bd", time));
     assertEquals("bd", wanted());
-  }
-
-  @ParameterizedTest
-  @CsvSource({"'', true", "abc, false"})
-  @DisplayName("that leads invites a process at a former member's address only while lookups fail")
-  void invites(String list, boolean invites) {
-    listed = list;
-    member('c', Report.State.LEAVING, 0);
-    pass(1, time -> leading("abc", "bc", time));
-    reports.remove('c');
-    pass(5, time -> leading("aB", "b", time));
-    assertEquals(invites, sentTo('c').getLast().notice() == Inquiry.Notice.VACANCY);
-    assertTrue(sentTo('c').size() <= 15, () -> sentTo('c').size() + " inquiries");
   }
 
   @Test
@@ -194,43 +181,35 @@ class OutagesTest extends PlayedReplicas {
     assertEquals(3, all.stream().filter(Decision.Warn.class::isInstance).count());
   }
 
-  @ParameterizedTest
-  @CsvSource({"'', VACANCY, true", "'', NONE, false", "ay, VACANCY, false"})
-  @DisplayName("joins without its list only in the place of a former member, and only ineligible")
-  void joinsUnconfirmed(String list, Inquiry.Notice notice, boolean joins) {
-    listed = list;
+  @Test
+  @DisplayName("waits for its list, even if a leader of an earlier release invites it")
+  void waitsForList() {
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
-    NodeStatus eligible = without(Configuration.NONE);
-    calls('b', true, notice, eligible);
-    search(1);
-    assertEquals(joins, actions.contains(new Decision.SetUnconfirmed(true)));
-    assertFalse(policy.accepts(cluster("Ab"), "b", eligible));
-
-    NodeStatus ineligible =
-        new NodeStatus(
-            sender('a'),
-            5,
-            Configuration.NONE,
-            Optional.empty(),
-            false,
-            false,
-            SETTINGS.timing(),
-            Optional.empty());
-    review(ineligible);
-    assertEquals(joins, policy.accepts(cluster("Ab"), "b", ineligible));
+    PreVoteRequest plain =
+        (PreVoteRequest)
+            new Inquiry(member('b'), -'b', true, true, Inquiry.Notice.NONE).encode(sender('b'));
+    Inquiry invitation =
+        Inquiry.decode(new PreVoteRequest(plain.header(), 2, plain.configuration())).orElseThrow();
+    calls('b', true, invitation.notice(), without(Configuration.NONE));
+    search(5);
+    assertEquals(List.of(), sentTo('b'));
+    assertFalse(policy.accepts(cluster("Ab"), "b", without(Configuration.NONE)));
   }
 
-  @ParameterizedTest
-  @CsvSource({"abc, true, false", "ay, false, true", "'', false, false"})
-  @DisplayName("that has joined without its list is confirmed by it, or starts again")
-  void endsUnconfirmed(String list, boolean confirmed, boolean restarts) {
-    reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
-    calls('b', true, Inquiry.Notice.VACANCY, without(Configuration.NONE));
-    search(1);
-    listed = list;
-    pass(30, time -> following('b', "abc"));
-    assertEquals(confirmed, actions.contains(new Decision.SetUnconfirmed(false)));
-    assertEquals(restarts, count(Decision.Restart.class) > 0);
+  @Test
+  @DisplayName("takes no unconfirmed member of an earlier release as evidence for its cluster")
+  void ignoresUnconfirmedMember() {
+    listed = "ab";
+    reports(
+        'b',
+        Report.State.IN_CLUSTER,
+        ORIGIN,
+        Optional.of(member('b')),
+        () ->
+            Optional.of(
+                new ReportDetails(HOUR, HOUR, wallMillis(), true, true, 0, Optional.empty())));
+    search(5);
+    assertFalse(policy.accepts(cluster("Ab"), "b", without(Configuration.NONE)));
   }
 
   @Test

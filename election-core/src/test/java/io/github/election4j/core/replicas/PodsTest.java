@@ -225,10 +225,10 @@ class PodsTest extends PlayedReplicas {
     pass(
         10,
         time -> {
-          calls('b', true, Inquiry.Notice.VACANCY, without(Configuration.NONE));
+          calls('b', true, Inquiry.Notice.NONE, without(Configuration.NONE));
           return without(Configuration.NONE);
         });
-    assertEquals(0, count(Decision.SetUnconfirmed.class));
+
     assertFalse(asksToJoin('b'));
     assertEquals(1, count(Decision.Warn.class));
     assertTrue(progress.contains("lookup of the list: the API server refuses"), progress);

@@ -120,7 +120,6 @@ final class Application {
     int count = pods.all().size();
     return members.members().size() == count
         && members.voterCount() == Math.min(5, (count - 1) | 1)
-        && pods.all().stream().noneMatch(pod -> pod.process().orElseThrow().isUnconfirmed())
         && pods.all().stream()
             .map(pod -> pod.process().orElseThrow().view())
             .allMatch(
@@ -166,7 +165,6 @@ final class Application {
   private void checkCluster(Pod pod, Configuration members) {
     if (members.origin() != Configuration.UNKNOWN_ORIGIN
         && founders.computeIfAbsent(members.origin(), origin -> number) != number
-        && pod.process().filter(Replica::isUnconfirmed).isEmpty()
         && !site.plan().has(Quirk.ADDRESSES_RETURN)) {
       site.timeline()
           .fail(

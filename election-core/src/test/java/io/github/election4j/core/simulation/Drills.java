@@ -205,15 +205,19 @@ final class Drills {
         Invariant.ADMITTED_IN_TIME);
   }
 
+  /** The new process waits for its list, while the cluster goes on without it. */
   private void restartWithoutList() {
     Pod crashed = application.anyPod();
     Configuration before = crashed.configuration();
     if (hasQuorumWithout(List.of(crashed), before)) {
       long downNanos = random.nextLong(MILLISECOND, 8 * SECOND);
-      long nanos = downNanos + failoverNanos() + ADMISSION_NANOS;
-      application.list.breakFor(nanos);
+      long outageNanos = downNanos + failoverNanos();
+      application.list.breakFor(outageNanos);
       crashed.crash(downNanos);
-      await(crashed::isMember, nanos, Invariant.ADMITTED_IN_TIME);
+      timeline.runUntil(timeline.now() + outageNanos);
+      awaitLeaderOf(before, List.of(), 0);
+      // A lookup that hangs is given up to twice as long as the outage has lasted.
+      await(crashed::isMember, 2 * outageNanos + ADMISSION_NANOS, Invariant.ADMITTED_IN_TIME);
     }
   }
 

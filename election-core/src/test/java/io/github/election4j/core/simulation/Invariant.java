@@ -100,7 +100,7 @@ public enum Invariant {
   COPY_ENDS(
       "Of two processes on copies of a state directory that members can tell apart, one ends"),
   LEADER_IN_TIME("When faults stop, all nodes follow one active leader within a bounded time"),
-  APPLICATIONS_STAY_APART("No replica is eligible in another application's cluster"),
+  APPLICATIONS_STAY_APART("No replica is a member of another application's cluster"),
   CLUSTER_SURVIVES(
       "A cluster of replicas survives whatever a crash of the same processes would let it survive"),
   ADMITTED_IN_TIME("While its cluster has a leader, a new replica is a member within seconds"),

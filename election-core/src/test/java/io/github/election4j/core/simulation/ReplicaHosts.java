@@ -27,9 +27,6 @@ public interface ReplicaHosts {
 
     boolean isActive();
 
-    /** Whether it has joined without its list, and so is not eligible. */
-    boolean isUnconfirmed();
-
     /** Whether the manifest's readiness probe passes although it has no leader. */
     boolean isStalled();
 

@@ -187,11 +187,6 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   }
 
   @Override
-  public boolean isUnconfirmed() {
-    return wired.isUnconfirmed();
-  }
-
-  @Override
   public boolean isStalled() {
     return replica.isStalled();
   }
