@@ -68,6 +68,13 @@ class ArchitectureTest {
               + " Thread\\b|Thread\\.(of|start)|Executors\\b|ThreadPoolExecutor|new"
               + " \\w*Random\\(|ThreadLocalRandom|java\\.nio\\.channels\\.\\w*(Socket|Select)");
 
+  private static final Map<String, Set<String>> SEALED =
+      Map.of(
+          CORE + "replicas.Phase",
+          Set.of("Outside", "Following", "Unsettled", "Leaderless", "Leading"),
+          CORE + "replicas.discovery.ListRules",
+          Set.of("ByAge", "ByPodUid"));
+
   private static final List<MatchResult> USES = uses();
 
   private static List<MatchResult> uses() {
@@ -123,6 +130,11 @@ class ArchitectureTest {
   @DisplayName("no top-level classes form a cycle, in")
   void noClassCycle(String prefix) {
     Map<String, Set<String>> graph = graph(ArchitectureTest::topLevel);
+    // A sealed interface must name its cases, and each case the interface.
+    SEALED.forEach(
+        (type, cases) ->
+            requireNonNull(graph.get(type))
+                .removeIf(used -> cases.contains(used.substring(used.lastIndexOf('.') + 1))));
     graph.keySet().removeIf(type -> !type.startsWith(prefix));
     assertAcyclic(graph);
   }
@@ -145,6 +157,18 @@ class ArchitectureTest {
           .forEach(use -> violations.add(file + ": " + use.group()));
     }
     assertEquals(List.of(), violations);
+  }
+
+  @Test
+  @DisplayName("only the rules and the wording of a list ask for its kind")
+  void kindOfList() {
+    Set<String> users = new TreeSet<>();
+    USES.stream()
+        .filter(use -> use.group(2).equals(CORE + "replicas.facts.ReplicaSettings$Source"))
+        .map(use -> topLevel(use.group(1)).substring(CORE.length()))
+        .filter(user -> user.startsWith("replicas.") && !user.endsWith(".ReplicaSettings"))
+        .forEach(users::add);
+    assertEquals(Set.of("replicas.discovery.ListRules", "replicas.explain.ListWording"), users);
   }
 
   @Test
@@ -174,7 +198,7 @@ class ArchitectureTest {
     Map<String, Set<String>> graph = graph(UnaryOperator.identity());
     Set<String> reached = new TreeSet<>(graph.keySet());
     reached.removeIf(
-        type -> !Set.of(CORE + "machine", CORE + "replicas").contains(packageOf(type)));
+        type -> !type.startsWith(CORE + "machine.") && !type.startsWith(CORE + "replicas."));
     assertTrue(reached.size() > 100, "classes: " + reached.size());
     Deque<String> open = new ArrayDeque<>(reached);
     List<String> violations = new ArrayList<>();

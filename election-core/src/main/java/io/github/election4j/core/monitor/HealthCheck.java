@@ -15,7 +15,7 @@ import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
-import io.github.election4j.core.replicas.Caution;
+import io.github.election4j.core.replicas.explain.Caution;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;

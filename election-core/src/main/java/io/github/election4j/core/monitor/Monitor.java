@@ -30,7 +30,7 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
-import io.github.election4j.core.replicas.Caution;
+import io.github.election4j.core.replicas.explain.Caution;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.core.replicas.Caution;
+import io.github.election4j.core.replicas.explain.Caution;
 import java.util.List;
 
 /** What the monitor reads of a replica's policy. For any thread. */

@@ -6,6 +6,8 @@ package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.core.replicas.explain.Explanation;
 import io.github.election4j.wire.PeerRequest;
 import java.util.List;
 import java.util.Map;

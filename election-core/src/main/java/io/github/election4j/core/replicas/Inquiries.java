@@ -5,11 +5,21 @@
 package io.github.election4j.core.replicas;
 
 import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.core.replicas.cluster.OwnClusters;
+import io.github.election4j.core.replicas.discovery.ListRules;
+import io.github.election4j.core.replicas.discovery.Ownership;
+import io.github.election4j.core.replicas.facts.AddressBook;
+import io.github.election4j.core.replicas.facts.Contact;
+import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.ReplicaState;
+import io.github.election4j.core.replicas.facts.Report;
+import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
@@ -20,90 +30,95 @@ import java.util.function.Function;
  */
 final class Inquiries {
 
-  private static final long INTERVAL_NANOS = 500_000_000;
-
-  /** A replica that looks for a leader asks one listed address in this time, on average. */
-  private static final long SEARCH_STEP_NANOS = 250_000_000;
-
   private static final int MAX_IN_FLIGHT = 32;
   private static final int MAX_SEARCHING = 4;
 
   private final AddressBook book;
   private final ReplicaState state;
+  private final ListRules rules;
   private final OwnClusters clusters;
   private final long bootstrapWaitNanos;
   private OptionalLong searchedNanos = OptionalLong.empty();
 
-  Inquiries(AddressBook book, ReplicaState state, OwnClusters clusters, ReplicaSettings settings) {
-    this.book = book;
+  Inquiries(
+      Times times, ReplicaState state, AddressBook book, ListRules rules, OwnClusters clusters) {
     this.state = state;
+    this.book = book;
+    this.rules = rules;
     this.clusters = clusters;
-    bootstrapWaitNanos = settings.bootstrapWaitNanos();
+    bootstrapWaitNanos = times.bootstrapWaitNanos();
+  }
+
+  /** Asks the best known leader. Returns it if this replica belongs to its cluster, or may join. */
+  Optional<Contact> askLeader(Review review) {
+    Optional<Contact> leader = clusters.leader(review.situation);
+    ask(leader.or(() -> clusters.listedLeader(review.nowNanos)).stream().toList(), review);
+    return leader;
   }
 
   /**
    * Asks the listed processes that are no members, the callers that want to join or to leave, and
    * the addresses of {@code notices}.
    */
-  void askAsLeader(Map<Address, Inquiry.Notice> notices, Review review) {
+  void askAsLeader(Map<Contact, Inquiry.Notice> notices, Review review) {
     Configuration current = review.status.configuration();
-    List<Address> chosen = new ArrayList<>();
-    for (Address address : book.others().toList()) {
+    List<Contact> chosen = new ArrayList<>();
+    for (Contact contact : book.others().toList()) {
       boolean calls =
-          address
+          contact
               .freshInquiry(review.nowNanos)
               .filter(each -> each.wantsChangeOf(current))
               .isPresent();
       // The leaders of two clusters would otherwise call each other back without a pause.
       boolean hasOtherCluster =
-          address.report().filter(report -> report.hasOtherCluster(current)).isPresent();
-      if (calls && !hasOtherCluster && address.hasCalledSinceAsked()) {
-        address.askSoon();
+          contact.report().filter(report -> report.hasOtherCluster(current)).isPresent();
+      if (calls && !hasOtherCluster && contact.hasCalledSinceAsked()) {
+        contact.askSoon();
       }
       if (calls
-          || notices.containsKey(address)
-          || (address.isInLatestList() && !current.names(address.id()))) {
-        chosen.add(address);
+          || notices.containsKey(contact)
+          || (contact.entry().isNamed() && !current.names(contact.id()))) {
+        chosen.add(contact);
       }
     }
     send(
         chosen,
-        address ->
+        contact ->
             inquiry(
-                address,
-                book.showsAsForeign(address)
+                contact,
+                rules.judge(contact) == Ownership.FOREIGN
                     ? Inquiry.Notice.UNLISTED
-                    : notices.getOrDefault(address, Inquiry.Notice.NONE),
+                    : notices.getOrDefault(contact, Inquiry.Notice.NONE),
                 review),
-        INTERVAL_NANOS,
+        Times.INQUIRY_INTERVAL,
         MAX_IN_FLIGHT,
         review);
   }
 
   /** Asks these addresses, each at the usual interval. */
-  void ask(List<Address> addresses, Review review) {
+  void ask(List<Contact> addresses, Review review) {
     send(
         addresses,
-        address -> inquiry(address, Inquiry.Notice.NONE, review),
-        INTERVAL_NANOS,
+        contact -> inquiry(contact, Inquiry.Notice.NONE, review),
+        Times.INQUIRY_INTERVAL,
         MAX_IN_FLIGHT,
         review);
   }
 
   /**
-   * Asks the listed addresses, a few in each step. Many replicas would else all call each other at
-   * once.
+   * Asks the listed addresses, a few in each step. Many replicas would otherwise all call each
+   * other at once.
    */
   void search(Review review) {
     if (searchedNanos.isPresent()
-        && review.nowNanos - searchedNanos.getAsLong() < SEARCH_STEP_NANOS) {
+        && review.nowNanos - searchedNanos.getAsLong() < Times.SEARCH_STEP) {
       return;
     }
-    List<Address> listed = book.listed();
-    long intervalNanos = Math.max(INTERVAL_NANOS, listed.size() * SEARCH_STEP_NANOS);
+    List<Contact> listed = book.all().filter(each -> each.entry().isListed()).toList();
+    long intervalNanos = Math.max(Times.INQUIRY_INTERVAL, listed.size() * Times.SEARCH_STEP);
     if (send(
         listed,
-        address -> inquiry(address, Inquiry.Notice.NONE, review),
+        contact -> inquiry(contact, Inquiry.Notice.NONE, review),
         intervalNanos,
         MAX_SEARCHING,
         review)) {
@@ -116,34 +131,35 @@ final class Inquiries {
    * time out would take all places.
    */
   private boolean send(
-      List<Address> addresses,
-      Function<Address, Inquiry> inquiries,
+      List<Contact> addresses,
+      Function<Contact, Inquiry> inquiries,
       long intervalNanos,
       int maxInFlight,
       Review review) {
     long now = review.nowNanos;
-    long room = maxInFlight - book.others().filter(Address::hasCallInFlight).count();
-    List<Address> due =
+    long room = maxInFlight - book.others().filter(Contact::hasCallInFlight).count();
+    List<Contact> due =
         addresses.stream()
-            .filter(address -> !address.equals(book.self()))
-            .filter(address -> address.isDue(inquiries.apply(address), intervalNanos, now))
-            .sorted(Comparator.comparingLong(address -> -address.nanosSinceAsked(now)))
+            .filter(contact -> !contact.equals(book.self()))
+            .filter(contact -> contact.isDue(inquiries.apply(contact), intervalNanos, now))
+            .sorted(Comparator.comparingLong(contact -> -contact.nanosSinceAsked(now)))
             .limit(Math.max(0, room))
             .toList();
-    for (Address address : due) {
-      Inquiry inquiry = inquiries.apply(address);
-      address.onAsked(inquiry, now);
-      review.add(new Decision.Ask(address.member, inquiry.encode(review.status.sender())));
+    for (Contact contact : due) {
+      Inquiry inquiry = inquiries.apply(contact);
+      contact.onAsked(inquiry, now);
+      review.actions.add(
+          new Decision.Ask(contact.member(), inquiry.encode(review.status.sender())));
     }
     return !due.isEmpty();
   }
 
-  private Inquiry inquiry(Address callee, Inquiry.Notice notice, Review review) {
+  private Inquiry inquiry(Contact callee, Inquiry.Notice notice, Review review) {
     NodeStatus status = review.status;
     // A young process cannot know yet whether it is listed.
     boolean mayBeListed =
-        book.self().isListed()
-            || book.latestLookup().isEmpty()
+        book.self().entry().isListed()
+            || book.latestAnswer().isEmpty()
             || review.nowNanos - state.identitySinceNanos() < bootstrapWaitNanos;
     // The leaders of two applications would call each other back for as long as both asked to join.
     boolean accepted =
@@ -153,7 +169,7 @@ final class Inquiries {
             .map(report -> clusters.accepts(report.origin(), status))
             .orElse(status.hasCluster());
     return new Inquiry(
-        book.self().member,
+        book.self().member(),
         status.sender().identity(),
         status.eligible(),
         mayBeListed && accepted && !state.isLeaving(),

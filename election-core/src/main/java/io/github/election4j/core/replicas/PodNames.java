@@ -4,6 +4,8 @@
  */
 package io.github.election4j.core.replicas;
 
+import io.github.election4j.core.replicas.facts.ListedPod;
+import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.HashSet;

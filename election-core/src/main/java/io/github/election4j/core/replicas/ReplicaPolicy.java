@@ -8,10 +8,28 @@ import io.github.election4j.Member;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.core.replicas.cluster.Duties;
+import io.github.election4j.core.replicas.cluster.RestartReason;
+import io.github.election4j.core.replicas.cluster.WallClocks;
+import io.github.election4j.core.replicas.explain.Explanation;
+import io.github.election4j.core.replicas.explain.Risk;
+import io.github.election4j.core.replicas.explain.Waits;
+import io.github.election4j.core.replicas.facts.AddressBook;
+import io.github.election4j.core.replicas.facts.Contact;
+import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.replicas.facts.LookupFailure;
+import io.github.election4j.core.replicas.facts.OwnPod;
+import io.github.election4j.core.replicas.facts.ReplicaSettings;
+import io.github.election4j.core.replicas.facts.ReplicaState;
+import io.github.election4j.core.replicas.facts.Report;
+import io.github.election4j.core.replicas.facts.ReportDetails;
+import io.github.election4j.core.replicas.facts.Situation;
+import io.github.election4j.core.replicas.facts.Times;
+import io.github.election4j.core.replicas.members.MemberChoice;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.Sender;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -23,52 +41,40 @@ import java.util.OptionalLong;
  */
 public final class ReplicaPolicy {
 
-  /** The delay between reviews without a leader. */
-  private static final long SEARCHING_NANOS = 250_000_000;
-
+  private final Parts parts;
   private final ReplicaSettings settings;
-  private final ReplicaState state = new ReplicaState();
+  private final ReplicaState state;
   private final AddressBook book;
-  private final Lookups lookups;
-  private final OwnClusters clusters;
-  private final Inquiries inquiries;
-  private final Search search;
-
-  private final Restarts restarts;
-  private final WallClocks clocks;
-  private final PodNames podNames = new PodNames();
-  private Optional<LeaderPolicy> leaderPolicy = Optional.empty();
+  private final Waits waits;
+  private Phase phase;
 
   /** Why this replica has started again, until it is a member. */
-  private Optional<String> restartedBecause = Optional.empty();
+  private Optional<RestartReason> restartedBecause = Optional.empty();
 
   public ReplicaPolicy(ReplicaSettings settings) {
     this.settings = settings;
-    book = new AddressBook(settings);
-    lookups = new Lookups(book, settings);
-    clusters = new OwnClusters(book, settings);
-    inquiries = new Inquiries(book, state, clusters, settings);
-    search = new Search(settings, state, book, lookups, inquiries, clusters);
-
-    restarts = new Restarts(settings, state, book);
-    clocks = new WallClocks(book);
+    parts = new Parts(settings);
+    state = parts.state;
+    book = parts.book;
+    waits = new Waits(settings.times(), book, parts.clusters, parts.bootstrap);
+    phase = new Outside(parts);
   }
 
   /** How long a new cluster has no leader after the start of its last replica. */
   public long bootstrapWaitNanos() {
-    return settings.bootstrapWaitNanos();
+    return settings.times().bootstrapWaitNanos();
   }
 
   // ---- inputs
 
   /** The lookup in flight has returned. */
   public void onListed(Listing answer, long nowNanos) {
-    lookups.onListed(answer, nowNanos);
-    podNames.onListed(answer);
+    parts.lookups.onListed(answer, nowNanos);
+    parts.podNames.onListed(answer);
   }
 
   public void onLookupFailed(String reason) {
-    lookups.onFailure(reason);
+    parts.lookups.onFailure(new LookupFailure.Thrown(reason));
   }
 
   public void onReply(Member peer, PeerReply reply, long wallMillis, long nowNanos) {
@@ -85,13 +91,13 @@ public final class ReplicaPolicy {
               .details()
               .map(ReportDetails::uptimeNanos)
               .orElse(uptimeByIncarnation(reply.header().sender(), wallMillis));
-      book.of(peer).onReport(report.get(), uptimeNanos, settings.bootstrapWaitNanos(), nowNanos);
+      book.onReport(peer, report.get(), uptimeNanos, nowNanos);
     }
   }
 
   /** For a replica that reports no uptime. Its incarnation is its wall clock at its start. */
   private static long uptimeByIncarnation(Sender sender, long wallMillis) {
-    return Math.clamp(wallMillis - sender.incarnation(), 0, Integer.MAX_VALUE) * 1_000_000L;
+    return Math.clamp(wallMillis - sender.incarnation(), 0, Integer.MAX_VALUE) * Times.MILLISECOND;
   }
 
   public void onInquiryFailed(Member peer, String reason) {
@@ -102,25 +108,29 @@ public final class ReplicaPolicy {
   public PeerReply onInquiry(
       Inquiry inquiry, long round, NodeStatus status, long wallMillis, long nowNanos) {
     observe(status, nowNanos);
-    if (!inquiry.caller().id().equals(book.self().id())) {
-      book.onInquiry(inquiry, nowNanos);
-    }
+    book.onInquiry(inquiry, nowNanos);
     return report(inquiry.caller(), status, wallMillis, nowNanos).encode(status.sender(), round);
   }
 
   /**
-   * Whether the machine may get a request with this configuration. Safety: without a cluster it
-   * takes any that records its identity, which every caller of an inquiry learns.
+   * Whether the machine may get a request with this configuration. Safety: without a cluster the
+   * machine takes any configuration that records its identity, which every caller of an inquiry
+   * learns. So that must be the proposal that it holds, a cluster of ours, or an acceptable
+   * proposal.
    */
   public boolean accepts(Configuration shown, String sender, NodeStatus status) {
-    return status.hasCluster()
-        || !Configurations.records(shown, status.sender().id(), status.sender().identity())
-        || search.accepts(shown, sender, status);
+    if (status.hasCluster()
+        || !Configurations.records(shown, status.sender().id(), status.sender().identity())) {
+      return true;
+    }
+    return shown.origin() == status.configuration().origin()
+        || parts.clusters.accepts(shown.origin(), status)
+        || parts.bootstrap.accepts(shown, sender);
   }
 
   /** The time from which this founder takes the first term, given its own wall clock. */
   public long firstTermMillis(Configuration founders, long wallMillis, long nowNanos) {
-    return clocks.medianMillis(founders, wallMillis, nowNanos);
+    return new WallClocks(book, wallMillis, nowNanos).medianMillis(founders);
   }
 
   /** The member's close has begun. */
@@ -128,209 +138,153 @@ public final class ReplicaPolicy {
     state.leave();
   }
 
+  // ---- this replica's own report
+
   private Report report(Member caller, NodeStatus status, long wallMillis, long nowNanos) {
-    Configuration current = status.configuration();
     long identityNanos = nowNanos - state.identitySinceNanos();
-    Report.State reported;
-    if (state.isLeaving()) {
-      reported = Report.State.LEAVING;
-    } else if (status.hasCluster()) {
-      boolean full =
-          status.leading().isPresent()
-              && current.members().size() >= MemberChoice.MAX_MEMBERS
-              && !current.names(caller.id());
-      reported = full ? Report.State.FULL : Report.State.IN_CLUSTER;
-    } else {
-      reported =
-          identityNanos < settings.bootstrapWaitNanos() || !book.mayTakePart()
-              ? Report.State.STARTING
-              : Report.State.EMPTY;
-    }
+    boolean listsBoth =
+        book.self().entry().isNamed()
+            && book.find(caller).filter(contact -> contact.entry().isNamed()).isPresent();
     return new Report(
         status.sender().identity(),
-        reported,
+        reportedState(caller, status, identityNanos),
         status.eligible(),
         status.term(),
-        status.hasCluster() ? current.origin() : Configuration.UNKNOWN_ORIGIN,
-        OwnClusters.leaderOf(status),
+        status.hasCluster() ? status.configuration().origin() : Configuration.UNKNOWN_ORIGIN,
+        Situation.leaderOf(status),
         Optional.of(
             new ReportDetails(
                 nowNanos - state.startedNanos(),
                 identityNanos,
                 wallMillis,
-                book.namesSelfAnd(caller),
+                listsBoth,
                 false,
-                settings.zoneHash(book.node()),
+                settings.zoneHash(parts.rules.ownNode()),
                 settings.pod().map(OwnPod::uid))));
   }
 
-  private void observe(NodeStatus status, long nowNanos) {
-    ReplicaState.Changes changes = state.observe(status, nowNanos);
-    if (changes.identity()) {
-      restartedBecause = restarts.onNewIdentity();
-      clusters.forget();
+  /** Safety: {@code EMPTY} is this replica's consent to a bootstrap. */
+  private Report.State reportedState(Member caller, NodeStatus status, long identityNanos) {
+    if (state.isLeaving()) {
+      return Report.State.LEAVING;
     }
-    if (changes.leader() && state.isLeaving()) {
-      book.all().forEach(Address::askSoon);
+    if (status.hasCluster()) {
+      Configuration current = status.configuration();
+      boolean full =
+          status.leading().isPresent()
+              && current.members().size() >= MemberChoice.MAX_MEMBERS
+              && !current.names(caller.id());
+      return full ? Report.State.FULL : Report.State.IN_CLUSTER;
     }
+    return identityNanos >= bootstrapWaitNanos() && parts.rules.mayTakePart()
+        ? Report.State.EMPTY
+        : Report.State.STARTING;
   }
 
   // ---- reviews
 
+  private void observe(NodeStatus status, long nowNanos) {
+    ReplicaState.Changes changes = state.observe(status, nowNanos);
+    if (changes.identity()) {
+      restartedBecause = parts.restarts.onNewIdentity();
+      parts.clusters.forget();
+    }
+    if (changes.leader() && state.isLeaving()) {
+      book.all().forEach(Contact::askSoon);
+    }
+    enterPhase(status, nowNanos);
+  }
+
+  private void enterPhase(NodeStatus status, long nowNanos) {
+    phase = Phase.next(phase, parts, status, nowNanos);
+    phase.observe(status, nowNanos);
+  }
+
   /** Decides what to do now. */
   public Decision review(NodeStatus status, boolean tasksRunning, long wallMillis, long nowNanos) {
-    observe(status, nowNanos);
-    Review review = new Review(status, nowNanos);
-    book.forgetUnused(status.configuration(), nowNanos);
-    // ReplicaBootstrap treats this replica as it does the others.
-    book.self()
-        .onReport(
-            report(settings.self(), status, wallMillis, nowNanos),
-            nowNanos - state.startedNanos(),
-            settings.bootstrapWaitNanos(),
-            nowNanos);
-    clusters.update(nowNanos);
-
-    restarts.update(review);
-    updateCaretaker(review);
-    List<Caution> cautions = new ArrayList<>();
-    List<Address> wrongClocks = clocks.differing(wallMillis, nowNanos);
-    OptionalLong delayNanos = OptionalLong.empty();
-    if (status.leading().isPresent()) {
-      LeaderPolicy leader = leaderPolicyFor(status.term());
-      lookups.lookUp(review);
-      delayNanos = OptionalLong.of(leader.review(review, restarts.isPending(), wrongClocks));
-      cautions.addAll(leader.cautions());
-    } else if (isSettledFollower(review)) {
-      delayNanos = follow(review);
-    } else {
-      search.review(review);
-      restarts.restartIfDue(tasksRunning, review);
-      delayNanos = OptionalLong.of(SEARCHING_NANOS);
-      unlistedByLeader(review).ifPresent(cautions::add);
+    Situation situation = updateFacts(status, wallMillis, nowNanos);
+    WallClocks clocks = new WallClocks(book, wallMillis, nowNanos);
+    Review review = new Review(situation, clocks.differing());
+    boolean caretaker = Duties.wantsCaretaker(situation, book, state.isLeaving());
+    if (caretaker != status.caretakerWanted()) {
+      review.submit(new Input.CaretakerWanted(caretaker));
     }
-    if (delayNanos.isPresent() && !wrongClocks.isEmpty()) {
-      cautions.add(WallClocks.caution(wrongClocks.getFirst(), wallMillis, nowNanos));
+    OptionalLong delayNanos = phase.review(review);
+    if (!(phase instanceof Leading)) {
+      parts
+          .restarts
+          .due(tasksRunning, situation)
+          .ifPresent(reason -> review.actions.add(new Decision.Restart(parts.wording.of(reason))));
+    }
+    parts
+        .leaderThatOmitsSelf(status, nowNanos)
+        .ifPresent(leader -> review.risks.add(new Risk.UnlistedByLeader(leader.address())));
+    // Without a further review, nothing would end this caution.
+    if (delayNanos.isPresent() && !review.wrongClocks.isEmpty()) {
+      Contact first = review.wrongClocks.getFirst();
+      review.risks.add(
+          new Risk.ClockDiffers(first.address(), clocks.offsetMillis(first).orElseThrow()));
     }
     return new Decision(
-        review.actions(),
+        List.copyOf(review.actions),
         delayNanos,
-        state.isLeaving() && (hasLeft(status) || isAbandoned(review)),
-        progress(review),
-        cautions,
-        search.isStalled(review),
-        podNames.byAddress());
+        state.isLeaving() && Duties.isReleased(situation, book),
+        progress(situation),
+        review.risks.stream().map(parts.wording::of).toList(),
+        isStalled(situation),
+        parts.podNames.byAddress());
   }
 
-  /** A follower rests. Only a voter lists the pods when one has joined, to know it by its name. */
-  private OptionalLong follow(Review review) {
-    Configuration members = review.status.configuration();
-    podNames.keepOnly(members);
-    if (settings.listsPods()
-        && members.isVoter(settings.self().id())
-        && !podNames.hasAll(members)) {
-      lookups.lookUp(review);
-      return OptionalLong.of(Lookups.INTERVAL_NANOS);
-    }
-    lookups.pause();
-    return OptionalLong.empty();
-  }
-
-  private LeaderPolicy leaderPolicyFor(long term) {
-    if (leaderPolicy.filter(policy -> policy.term() == term).isEmpty()) {
-      leaderPolicy = Optional.of(new LeaderPolicy(term, settings, state, book, lookups, inquiries));
-    }
-    return leaderPolicy.orElseThrow();
-  }
-
-  private boolean isSettledFollower(Review review) {
-    return review.status.leader().isPresent()
-        && review.status.isMember()
-        && !state.isLeaving()
-        && !restarts.isPending()
-        && unlistedByLeader(review).isEmpty();
-  }
-
-  /** While the leader says so, this replica checks its own list, for {@link Restarts}. */
-  private Optional<Caution> unlistedByLeader(Review review) {
-    return OwnClusters.leaderOf(review.status)
-        .filter(
-            leader ->
-                book.of(leader)
-                    .freshInquiry(review.nowNanos)
-                    .filter(Inquiry::saysUnlisted)
-                    .isPresent())
-        .map(
-            leader ->
-                new Caution(
-                    Caution.Kind.UNLISTED_MEMBER,
-                    "This replica has been missing from the list of its leader, %s, for longer than the staleness. Either that list is wrong, or the leader belongs to another application, and this replica will leave."
-                        .formatted(leader.address())));
-  }
-
-  /** An ineligible voter campaigns while a caller is eligible, or wants to join or to leave. */
-  private void updateCaretaker(Review review) {
-    NodeStatus status = review.status;
-    List<Inquiry> calls =
-        book.others().flatMap(address -> address.freshInquiry(review.nowNanos).stream()).toList();
-    boolean called =
-        calls.stream()
-            .anyMatch(call -> call.eligible() || call.wantsChangeOf(status.configuration()));
-    // A voter that closes keeps its vote for one failover only, so there is no time to wait.
-    boolean urgent =
-        !state.isLeaving()
-            && state.isLeaderlessFor(0, review.nowNanos)
-            && calls.stream()
-                .anyMatch(
-                    call ->
-                        !call.wantsMembership()
-                            && status.configuration().isVoter(call.caller().id()));
-    boolean wanted =
-        !status.eligible()
-            && called
-            && (state.isLeaderlessForLong(review)
-                || urgent
-                || (status.caretakerWanted() && status.leading().isPresent()));
-    if (wanted != status.caretakerWanted()) {
-      review.submit(new Input.CaretakerWanted(wanted));
-    }
+  private Situation updateFacts(NodeStatus status, long wallMillis, long nowNanos) {
+    observe(status, nowNanos);
+    book.forgetUnused(
+        each -> status.configuration().names(each.id()) || parts.bootstrap.isNeeded(each, nowNanos),
+        nowNanos);
+    // With its own report in the book, this replica is a founder by the same rules as the others.
+    Report own = report(settings.self(), status, wallMillis, nowNanos);
+    book.onReport(settings.self(), own, nowNanos - state.startedNanos(), nowNanos);
+    parts.clusters.update(nowNanos);
+    Situation situation =
+        new Situation(
+            status,
+            phase instanceof Leaderless leaderless
+                ? OptionalLong.of(leaderless.sinceNanos())
+                : OptionalLong.empty(),
+            nowNanos);
+    parts.restarts.update(situation);
+    // A new reason to restart ends the phase Following.
+    enterPhase(status, nowNanos);
+    return situation;
   }
 
   /**
-   * An observer waits only for a leader that it hears. A voter without one may be needed to elect
-   * it.
+   * Whether the cluster is full, or this replica has heard no leader for the bootstrap wait. A
+   * replica that its own list omits is set up wrongly, and must not replace pods that work.
    */
-  private static boolean hasLeft(NodeStatus status) {
-    Configuration current = status.configuration();
-    boolean needed = current.isVoter(status.sender().id()) || status.leader().isPresent();
-    return status.leading().isEmpty()
-        && (!(status.hasCluster() || status.isBootstrapping())
-            || !status.isMember()
-            || !needed
-            || current.members().size() == 1);
+  private boolean isStalled(Situation situation) {
+    boolean waitedInVain =
+        book.self().entry().isListed()
+            && situation.nowNanos() - state.leaderSinceNanos()
+                > bootstrapWaitNanos() + Times.STALL_MARGIN;
+    return situation.status().leader().isEmpty()
+        && (waitedInVain
+            || parts
+                .clusters
+                .leader(situation)
+                .flatMap(Contact::report)
+                .filter(Report::isFull)
+                .isPresent());
   }
 
-  /** Whether nobody that could need this member's vote has called, as when all close together. */
-  private boolean isAbandoned(Review review) {
-    return state.isLeaderlessFor(MemberChoice.silenceNanos(review.status), review.nowNanos)
-        && book.others()
-            .flatMap(address -> address.freshInquiry(review.nowNanos).stream())
-            .noneMatch(Inquiry::wantsMembership);
-  }
-
-  private Explanation progress(Review review) {
+  private Explanation progress(Situation situation) {
     if (state.isLeaving()) {
       return Explanation.NONE;
     }
-    if (review.status.isMember() && review.status.hasCluster()) {
+    if (situation.status().isMember() && situation.status().hasCluster()) {
       restartedBecause = Optional.empty();
-      return search.obstacleToElection(review);
+      return waits.ofMember(situation).map(parts.wording::of).orElse(Explanation.NONE);
     }
-    return search
-        .progress(review)
-        .withMoreDetails(
-            restartedBecause
-                .map("This replica has started again, because %s."::formatted)
-                .orElse(""));
+    Explanation wait = parts.wording.of(waits.ofOutsider(situation));
+    return restartedBecause.map(reason -> parts.wording.afterRestart(wait, reason)).orElse(wait);
   }
 }

@@ -6,30 +6,33 @@ package io.github.election4j.core.replicas;
 
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.core.replicas.explain.Risk;
+import io.github.election4j.core.replicas.facts.Contact;
+import io.github.election4j.core.replicas.facts.Situation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One {@link ReplicaPolicy#review}: what it sees, and the actions that its parts have chosen. */
+/** One review of the policy: what it sees, and what its phase has chosen and found. */
 final class Review {
 
+  final Situation situation;
   final NodeStatus status;
   final long nowNanos;
-  private final List<Decision.Action> actions = new ArrayList<>();
 
-  Review(NodeStatus status, long nowNanos) {
-    this.status = status;
-    this.nowNanos = nowNanos;
-  }
+  /** The replicas whose wall clocks differ from this replica's. */
+  final List<Contact> wrongClocks;
 
-  void add(Decision.Action action) {
-    actions.add(action);
+  final List<Decision.Action> actions = new ArrayList<>();
+  final List<Risk> risks = new ArrayList<>();
+
+  Review(Situation situation, List<Contact> wrongClocks) {
+    this.situation = situation;
+    this.wrongClocks = wrongClocks;
+    status = situation.status();
+    nowNanos = situation.nowNanos();
   }
 
   void submit(Input input) {
-    add(new Decision.Submit(input));
-  }
-
-  List<Decision.Action> actions() {
-    return List.copyOf(actions);
+    actions.add(new Decision.Submit(input));
   }
 }

@@ -20,12 +20,13 @@ import io.github.election4j.core.monitor.PeerTroubles;
 import io.github.election4j.core.monitor.ReplicaCondition;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
-import io.github.election4j.core.replicas.Caution;
 import io.github.election4j.core.replicas.Decision;
-import io.github.election4j.core.replicas.Explanation;
-import io.github.election4j.core.replicas.Inquiry;
-import io.github.election4j.core.replicas.Listing;
 import io.github.election4j.core.replicas.ReplicaPolicy;
+import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.core.replicas.explain.Explanation;
+import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
@@ -51,10 +52,7 @@ import java.util.function.Supplier;
  */
 public final class ReplicaDriver implements Steering, ReplicaCondition {
 
-  /** Long enough for a first TLS handshake. A silent address delays only its own next inquiry. */
-  private static final Duration INQUIRY_TIMEOUT = Duration.ofSeconds(2);
-
-  private static final long LOG_AFTER_NANOS = 1_000_000_000;
+  private static final Duration INQUIRY_TIMEOUT = Duration.ofNanos(Times.INQUIRY_TIMEOUT);
 
   /**
    * The parts of the election. {@code lookup} starts a lookup of the list, and must not block. Its
@@ -360,8 +358,8 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
   }
 
   /**
-   * Logs a summary that has not changed for LOG_AFTER_NANOS, because each reply changes it during a
-   * start. The monitor warns if the wait lasts.
+   * Logs a summary that has not changed for a while, because each reply changes it during a start.
+   * The monitor warns if the wait lasts.
    */
   private void report(Explanation latest, long nowNanos) {
     String summary = latest.summary();
@@ -369,7 +367,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
       logged = "";
     } else if (!summary.equals(progress.summary())) {
       progressSinceNanos = nowNanos;
-    } else if (!summary.equals(logged) && nowNanos - progressSinceNanos >= LOG_AFTER_NANOS) {
+    } else if (!summary.equals(logged) && nowNanos - progressSinceNanos >= Times.LOG_DELAY) {
       logged = summary;
       parts.log().info("progress of replicas", summary);
     }

@@ -4,8 +4,8 @@
  */
 package io.github.election4j.core.runtime;
 
-import io.github.election4j.core.replicas.ListedPod;
-import io.github.election4j.core.replicas.Listing;
+import io.github.election4j.core.replicas.facts.ListedPod;
+import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.spi.ElectionPlan.UserThreads;
 import io.github.election4j.spi.ReplicaList;
 import java.util.List;

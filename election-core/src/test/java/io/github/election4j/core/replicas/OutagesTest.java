@@ -8,6 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.core.replicas.explain.Explanation;
+import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.ReplicaSettings;
+import io.github.election4j.core.replicas.facts.Report;
+import io.github.election4j.core.replicas.facts.ReportDetails;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 import io.github.election4j.wire.Sender;

@@ -10,6 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.ListedPod;
+import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.replicas.facts.OwnPod;
+import io.github.election4j.core.replicas.facts.ReplicaSettings;
+import io.github.election4j.core.replicas.facts.Report;
+import io.github.election4j.core.replicas.facts.ReportDetails;
 import io.github.election4j.wire.Configuration;
 import java.util.List;
 import java.util.Map;

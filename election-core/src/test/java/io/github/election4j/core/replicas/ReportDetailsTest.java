@@ -6,6 +6,7 @@ package io.github.election4j.core.replicas;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.core.replicas.facts.ReportDetails;
 import io.github.election4j.wire.ReplyHeader.LeaderHint;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;

@@ -10,6 +10,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.StartOptions;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -36,8 +36,8 @@ class WaitsPageTest {
   @Test
   @DisplayName("has the default waits before a bootstrap")
   void bootstrap() throws IOException {
-    ReplicaSettings current = replica(Duration.ZERO);
-    ReplicaSettings stale = replica(ReplicaList.of(List::of).staleness());
+    Times current = replica(Duration.ZERO);
+    Times stale = replica(ReplicaList.of(List::of).staleness());
 
     assertEquals(current.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(0));
     assertEquals(stale.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(1));
@@ -55,16 +55,8 @@ class WaitsPageTest {
     assertEquals(closeNanos + leaveNanos, statedNanos("Stop time").getFirst());
   }
 
-  private ReplicaSettings replica(Duration staleness) {
-    return new ReplicaSettings(
-        ReplicaList.memberAt("127.0.0.1:7400"),
-        ReplicaSettings.Source.SUPPLIER,
-        "the list",
-        staleness.toNanos(),
-        1,
-        Optional.empty(),
-        Optional.empty(),
-        machine);
+  private Times replica(Duration staleness) {
+    return new Times(staleness.toNanos(), machine);
   }
 
   /** The times in the last column of a row. */

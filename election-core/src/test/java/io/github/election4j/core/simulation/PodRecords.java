@@ -7,8 +7,8 @@ package io.github.election4j.core.simulation;
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 import static io.github.election4j.core.simulation.Nanos.SECOND;
 
-import io.github.election4j.core.replicas.ListedPod;
-import io.github.election4j.core.replicas.Listing;
+import io.github.election4j.core.replicas.facts.ListedPod;
+import io.github.election4j.core.replicas.facts.Listing;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -8,8 +8,8 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
-import io.github.election4j.core.replicas.ListedPod;
-import io.github.election4j.core.replicas.OwnPod;
+import io.github.election4j.core.replicas.facts.ListedPod;
+import io.github.election4j.core.replicas.facts.OwnPod;
 import io.github.election4j.core.simulation.ReplicaHosts.Replica;
 import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;

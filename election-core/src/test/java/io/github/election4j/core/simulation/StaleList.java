@@ -6,7 +6,7 @@ package io.github.election4j.core.simulation;
 
 import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
-import io.github.election4j.core.replicas.Listing;
+import io.github.election4j.core.replicas.facts.Listing;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

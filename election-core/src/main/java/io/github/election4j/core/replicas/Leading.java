@@ -1,0 +1,132 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas;
+
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.core.replicas.explain.OutageRisks;
+import io.github.election4j.core.replicas.explain.Risk;
+import io.github.election4j.core.replicas.facts.Contact;
+import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.Since;
+import io.github.election4j.core.replicas.facts.Times;
+import io.github.election4j.core.replicas.members.MemberChoice;
+import io.github.election4j.core.replicas.members.MemberFacts;
+import io.github.election4j.core.replicas.members.MemberObserver;
+import io.github.election4j.wire.ConfigurationMember;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** A replica that leads one term. It keeps the members, and resigns if it should not lead. */
+final class Leading implements Phase {
+
+  private final Parts parts;
+  private final long term;
+  private final MemberObserver observer;
+  private final OutageRisks outages;
+  private final Since<Boolean> eligible = new Since<>();
+  private MemberChoice.History history = MemberChoice.History.NONE;
+
+  Leading(Parts parts, long term) {
+    this.parts = parts;
+    this.term = term;
+    observer = new MemberObserver(parts.book, parts.rules);
+    outages = new OutageRisks(parts.settings, parts.book, parts.rules);
+  }
+
+  long term() {
+    return term;
+  }
+
+  @Override
+  public void observe(NodeStatus status, long nowNanos) {
+    eligible.update(status.eligible(), nowNanos);
+  }
+
+  @Override
+  public OptionalLong review(Review review) {
+    NodeStatus status = review.status;
+    NodeStatus.Leading leading = status.leading().orElseThrow();
+    parts.lookups.lookUp(review);
+    MemberFacts facts = observer.observe(status, parts.state.isLeaving(), review.nowNanos);
+    MemberChoice.Result choice = MemberChoice.next(status.configuration(), facts, history);
+    history = choice.history();
+    List<ConfigurationMember> wanted = choice.members();
+    parts.inquiries.askAsLeader(notices(facts, review), review);
+    findRisks(wanted, facts, review);
+    boolean differs = !wanted.equals(status.configuration().members());
+    // A choice from the configuration before the staged one would undo that, again and again.
+    if ((differs || leading.changing()) && !leading.staging()) {
+      review.submit(new Input.MembersChosen(wanted));
+    }
+    if (parts.restarts.isPending()
+        || (!status.eligible() && (leading.canHandOver() || !isNeeded(wanted, review)))) {
+      review.submit(new Input.ResignRequested(Optional.empty()));
+    }
+    return OptionalLong.of(
+        differs || !status.eligible() || observer.awaitsReply(status, review.nowNanos)
+            ? Times.CHANGING_REVIEW_INTERVAL
+            : Times.LOOKUP_INTERVAL);
+  }
+
+  /**
+   * The members that this leader calls, and what it tells them. It asks for a zone that it lacks,
+   * and for a wrong clock again, so that the caution ends when the clock is corrected.
+   */
+  private Map<Contact, Inquiry.Notice> notices(MemberFacts facts, Review review) {
+    Map<Contact, Inquiry.Notice> notices = new HashMap<>();
+    review.wrongClocks.forEach(contact -> notices.put(contact, Inquiry.Notice.NONE));
+    boolean active = review.status.leading().orElseThrow().active();
+    for (MemberFacts.Observed each : facts.members()) {
+      if (each.foreign() || (active && !each.hasReported())) {
+        notices.put(
+            parts.book.of(each.member()),
+            each.foreign() ? Inquiry.Notice.UNLISTED : Inquiry.Notice.NONE);
+      }
+    }
+    return notices;
+  }
+
+  private void findRisks(List<ConfigurationMember> wanted, MemberFacts facts, Review review) {
+    if (!facts.leaving()) {
+      review.risks.addAll(outages.find(wanted, facts));
+    }
+    facts.select(MemberFacts.Observed::foreign).stream()
+        .findFirst()
+        .ifPresent(member -> review.risks.add(new Risk.UnlistedMember(member.address())));
+    outages
+        .secondCluster(review.status.configuration(), review.nowNanos)
+        .ifPresent(review.risks::add);
+  }
+
+  /**
+   * Whether an ineligible leader without a successor continues. A caretaker does while it is
+   * called, unless it leaves: a member that stays may do more. An active leader does only until the
+   * other voters are as wanted, and not for long, because its tasks run.
+   */
+  private boolean isNeeded(List<ConfigurationMember> wanted, Review review) {
+    NodeStatus status = review.status;
+    boolean othersChange = !others(wanted).equals(others(status.configuration().members()));
+    long ledNanos = review.nowNanos - eligible.nanos();
+    boolean early = ledNanos < status.timing().maxElectionNanos();
+    boolean awaitsReply = observer.awaitsReply(status, review.nowNanos);
+    if (status.leading().orElseThrow().active()) {
+      return early && (othersChange || awaitsReply);
+    }
+    // With stretched times, a leader that leaves would use up the time for which its vote is kept.
+    return othersChange
+        || (parts.state.isLeaving()
+            ? ledNanos < parts.settings.machine().timing().maxElectionNanos()
+                || (early && awaitsReply)
+            : early || status.caretakerWanted());
+  }
+
+  private List<ConfigurationMember> others(List<ConfigurationMember> all) {
+    return all.stream().filter(each -> !each.id().equals(parts.settings.self().id())).toList();
+  }
+}

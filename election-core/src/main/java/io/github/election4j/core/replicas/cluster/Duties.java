@@ -1,0 +1,67 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas.cluster;
+
+import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.core.replicas.facts.AddressBook;
+import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.Situation;
+import io.github.election4j.core.replicas.facts.Times;
+import io.github.election4j.wire.Configuration;
+import java.util.List;
+
+/**
+ * What a replica that is ineligible or closing still owes its cluster (design, section 8 rules 2
+ * and 3).
+ */
+public final class Duties {
+
+  private Duties() {}
+
+  /**
+   * Whether an ineligible voter should campaign as a caretaker, which only changes the members and
+   * hands over. It should while a caller is eligible, or wants to join or to leave.
+   */
+  public static boolean wantsCaretaker(Situation situation, AddressBook book, boolean leaving) {
+    NodeStatus status = situation.status();
+    Configuration current = status.configuration();
+    List<Inquiry> calls = book.freshInquiries(situation.nowNanos()).toList();
+    boolean called =
+        calls.stream().anyMatch(call -> call.eligible() || call.wantsChangeOf(current));
+    // A voter that closes keeps its vote for one failover only, so there is no time to wait.
+    boolean urgent =
+        !leaving
+            && situation.isLeaderlessFor(0)
+            && calls.stream()
+                .anyMatch(call -> !call.wantsMembership() && current.isVoter(call.caller().id()));
+    return !status.eligible()
+        && called
+        && (situation.isLeaderlessForLong()
+            || urgent
+            || (status.caretakerWanted() && status.leading().isPresent()));
+  }
+
+  /** Whether a closing replica may end. */
+  public static boolean isReleased(Situation situation, AddressBook book) {
+    return hasLeft(situation.status()) || isAbandoned(situation, book);
+  }
+
+  /** An observer waits only for a leader that it hears. A voter may be needed to elect one. */
+  private static boolean hasLeft(NodeStatus status) {
+    Configuration current = status.configuration();
+    boolean needed = current.isVoter(status.sender().id()) || status.leader().isPresent();
+    return status.leading().isEmpty()
+        && (!(status.hasCluster() || status.isBootstrapping())
+            || !status.isMember()
+            || !needed
+            || current.members().size() == 1);
+  }
+
+  /** Whether nobody that could need this member's vote has called, as when all close together. */
+  private static boolean isAbandoned(Situation situation, AddressBook book) {
+    return situation.isLeaderlessFor(Times.memberSilenceNanos(situation.status()))
+        && book.freshInquiries(situation.nowNanos()).noneMatch(Inquiry::wantsMembership);
+  }
+}

@@ -1,0 +1,172 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas.discovery;
+
+import io.github.election4j.core.replicas.facts.AddressBook;
+import io.github.election4j.core.replicas.facts.Contact;
+import io.github.election4j.core.replicas.facts.ListedPod;
+import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.replicas.facts.ReplicaSettings;
+import io.github.election4j.core.replicas.facts.Report;
+import io.github.election4j.core.replicas.facts.Situation;
+import io.github.election4j.core.replicas.facts.Times;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The rules for the list of pods (design, section 8 rule 8, Pods). An answer is a consistent read,
+ * but its records lag: a pod may run before it is recorded, and keep its record after another pod
+ * has got its address. So these rules judge a process by the UID of its pod, which is never reused.
+ */
+final class ByPodUid implements ListRules {
+
+  /** A waiting replica's interval is one part in so many of the time that it has waited. */
+  private static final int BACKOFF_SHARE = 10;
+
+  private final AddressBook book;
+  private final String ownUid;
+
+  /** For absences, and for a process without a UID, as during an update from a DNS name. */
+  private final ByAge byAge;
+
+  private Optional<String> ownNode = Optional.empty();
+  private Optional<String> ownPodAddress = Optional.empty();
+
+  ByPodUid(ReplicaSettings settings, AddressBook book) {
+    this.book = book;
+    ownUid = settings.pod().orElseThrow().uid();
+    byAge = new ByAge(settings, book, ByAge.Answers.COMPLETE);
+  }
+
+  /**
+   * Safety: this replica's address counts only with its own pod. The record of an ended pod may
+   * still have that address, and after its deletion nothing would show this process to the others.
+   */
+  @Override
+  public Optional<Listing> interpret(Listing listing) {
+    List<ListedPod> own = listing.ofPod(ownUid).pods();
+    ownNode = own.stream().findFirst().map(ListedPod::node).or(() -> ownNode);
+    ownPodAddress = own.stream().findFirst().map(ListedPod::address);
+    String self = book.self().id();
+    boolean hasOwnPod = own.stream().anyMatch(pod -> pod.member().id().equals(self));
+    return Optional.of(
+        new Listing(
+            listing.members().stream()
+                .filter(member -> hasOwnPod || !member.id().equals(self))
+                .toList(),
+            listing.pods()));
+  }
+
+  @Override
+  public Ownership judge(Contact contact) {
+    Ownership ofAge = byAge.judge(contact);
+    if (ofAge == Ownership.FOREIGN) {
+      return ofAge;
+    }
+    boolean isOurs = podUidOf(contact).isPresent() ? isNamed(contact) : ofAge == Ownership.OURS;
+    return isOurs && mayTakePart() ? Ownership.OURS : Ownership.UNKNOWN;
+  }
+
+  private static Optional<String> podUidOf(Contact contact) {
+    return contact.report().flatMap(Report::podUid);
+  }
+
+  /** Whether the latest answer has an address, and there the pod that has reported, if any. */
+  private static boolean isNamed(Contact contact) {
+    return podUidOf(contact)
+        .map(uid -> contact.entry().pods().stream().anyMatch(pod -> pod.uid().equals(uid)))
+        .orElse(contact.entry().isNamed());
+  }
+
+  @Override
+  public Ownership judgeMember(Contact contact, long sinceNanos) {
+    return byAge.judgeMember(contact, sinceNanos);
+  }
+
+  /** A pod that is not recorded is in nobody's list, so others could bootstrap beside it. */
+  @Override
+  public boolean mayTakePart() {
+    return book.self().entry().isNamed();
+  }
+
+  @Override
+  public boolean mayFound(Contact contact) {
+    return contact.entry().isNamed() ? isNamed(contact) : judge(contact) == Ownership.OURS;
+  }
+
+  @Override
+  public boolean mayPropose(Contact contact) {
+    return judge(contact) == Ownership.OURS;
+  }
+
+  /**
+   * While this leader's lookups fail, the applicant's list serves instead. Otherwise a leader that
+   * alone has lost the API server, or its permission, would admit nobody.
+   */
+  @Override
+  public boolean mayAdmit(Contact contact) {
+    return isNamed(contact)
+        || (book.lookupFailure().isPresent()
+            && contact.report().filter(Report::listsBoth).isPresent());
+  }
+
+  @Override
+  public boolean mayStillRun(Contact contact, long nowNanos) {
+    return contact.freshReport(nowNanos).isPresent() && judge(contact) == Ownership.OURS;
+  }
+
+  @Override
+  public boolean followsProcesses() {
+    return true;
+  }
+
+  @Override
+  public boolean needsReportOfProposer() {
+    return true;
+  }
+
+  @Override
+  public boolean failsInNormalStart() {
+    return false;
+  }
+
+  @Override
+  public boolean hasPodNames() {
+    return true;
+  }
+
+  @Override
+  public Optional<String> ownNode() {
+    return ownNode;
+  }
+
+  @Override
+  public Optional<String> ownPodAddress() {
+    return ownPodAddress;
+  }
+
+  /** No cache protects the API server, and each answer grows with the number of replicas. */
+  @Override
+  public long lookupIntervalNanos(Situation situation, OptionalLong waitingNanos) {
+    if (hasNewCaller(situation.nowNanos())) {
+      return Times.LOOKUP_INTERVAL;
+    }
+    if (waitingNanos.isEmpty()) {
+      return Times.RESTING_LOOKUP_INTERVAL;
+    }
+    return Math.clamp(
+        waitingNanos.getAsLong() / BACKOFF_SHARE,
+        Times.LOOKUP_INTERVAL,
+        Times.MAX_WAITING_LOOKUP_INTERVAL);
+  }
+
+  /** Whether a process calls, and the latest answer lacks its pod or this replica's. */
+  private boolean hasNewCaller(long nowNanos) {
+    return book.others()
+        .filter(contact -> contact.freshInquiry(nowNanos).isPresent())
+        .anyMatch(caller -> !(mayTakePart() && isNamed(caller)));
+  }
+}

@@ -1,0 +1,28 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas.explain;
+
+/**
+ * A state of a replica in words. The summary suits a state that is normal for a while, so it must
+ * not alarm. The details give causes and remedies, for the health and for a warning.
+ */
+public record Explanation(String summary, String details) {
+
+  public static final Explanation NONE = new Explanation("");
+
+  /** Without details. */
+  public Explanation(String summary) {
+    this(summary, "");
+  }
+
+  /** The summary, followed by the details. */
+  public String text() {
+    return (summary + " " + details).strip();
+  }
+
+  Explanation withMoreDetails(String more) {
+    return new Explanation(summary, (details + " " + more).strip());
+  }
+}

@@ -1,0 +1,292 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas.explain;
+
+import io.github.election4j.core.replicas.cluster.BootstrapDecision;
+import io.github.election4j.core.replicas.cluster.RestartReason;
+import io.github.election4j.core.replicas.discovery.ListRules;
+import io.github.election4j.core.replicas.facts.AddressBook;
+import io.github.election4j.core.replicas.facts.LookupFailure;
+import io.github.election4j.core.replicas.facts.ReplicaSettings;
+import io.github.election4j.core.replicas.facts.Silence;
+import io.github.election4j.core.replicas.facts.Times;
+import io.github.election4j.core.replicas.members.MemberChoice;
+import io.github.election4j.wire.WireLimits;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Puts waits, risks, reasons and failures into words. */
+public final class Wording {
+
+  /** The most addresses in one message. */
+  private static final int MAX_NAMED = 10;
+
+  private static final int FEWEST_WITH_SPARE = 3;
+
+  private final ReplicaSettings settings;
+  private final AddressBook book;
+  private final ListRules rules;
+  private final ListWording remedies;
+  private final String list;
+
+  public Wording(ReplicaSettings settings, AddressBook book, ListRules rules) {
+    this.settings = settings;
+    this.book = book;
+    this.rules = rules;
+    remedies = ListWording.of(settings);
+    list = settings.listName();
+  }
+
+  private static long seconds(long nanos) {
+    return Math.ceilDiv(nanos, Times.SECOND);
+  }
+
+  // ---- waits
+
+  public Explanation of(Waits.Wait wait) {
+    return switch (wait) {
+      case Waits.ForVoters voters -> waitingFor(voters.silent(), voters.members());
+      case Waits.ForLookup lookup ->
+          waiting("for a successful lookup of %s: %s".formatted(list, of(lookup.failure())));
+      case Waits.ForBootstrap bootstrap ->
+          withCountdown(of(bootstrap.obstacle()), bootstrap.remainingNanos());
+      case Waits.ForRoom room ->
+          new Explanation(
+              "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
+                  .formatted(room.leader(), MemberChoice.MAX_MEMBERS));
+      case Waits.ForAdmission admission ->
+          waiting("to be admitted by the leader at " + admission.leader())
+              .withMoreDetails(causeOf(admission));
+    };
+  }
+
+  private static Explanation waiting(String forWhat) {
+    return new Explanation("Waiting " + forWhat + ".");
+  }
+
+  private String causeOf(Waits.ForAdmission admission) {
+    if (admission.silence().isPresent()) {
+      return "The leader is unreachable: %s.".formatted(admission.silence().get());
+    }
+    if (admission.call().isEmpty()) {
+      return "The leader has not called this replica back.";
+    }
+    return admission.call().get().saysUnlisted()
+        ? "The leader's list must include %s.".formatted(settings.self().address())
+        : "The leader is handing over, or changing the members.";
+  }
+
+  private Explanation of(BootstrapDecision decision) {
+    Times times = settings.times();
+    return switch (decision) {
+      case BootstrapDecision.NotListed ignored -> untilListed();
+      case BootstrapDecision.TooManyAddresses ignored ->
+          waiting("until the list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
+      case BootstrapDecision.TooFewAddresses few ->
+          waiting(
+              "until the list has %d addresses, as minimumFounders requires; it has %d"
+                  .formatted(settings.minimumFounders(), few.size()));
+      case BootstrapDecision.Silent silent -> waitingFor(silent.addresses(), silent.total());
+      case BootstrapDecision.JustOmitted at ->
+          waiting(
+              "until %s has been off the list for %d s"
+                  .formatted(at.address(), seconds(times.leaseWaitNanos())));
+      case BootstrapDecision.OtherProcess at ->
+          waiting("until the list has the pod that now answers at " + at.address());
+      case BootstrapDecision.HasLeader at ->
+          new Explanation(
+              "Found a cluster at %s; waiting for discovery to confirm that it belongs to this application."
+                  .formatted(at.address()));
+      case BootstrapDecision.HasCluster at ->
+          waiting(
+              "for %s, which is stopping or has a cluster without a leader"
+                  .formatted(at.address()));
+      case BootstrapDecision.LacksOwnPod at ->
+          waiting("for %s to find its own pod in the list".formatted(at.address()))
+              .withMoreDetails("That replica's log says why it has not.");
+      case BootstrapDecision.NotEmpty ignored ->
+          waiting(
+              "until every listed replica has run for %d s"
+                  .formatted(seconds(times.bootstrapWaitNanos())));
+      case BootstrapDecision.LeaseMayLast ignored ->
+          waiting("until the lease of any earlier leader has expired");
+      case BootstrapDecision.NobodyEligible ignored -> waiting("until a replica is ready to lead");
+      case BootstrapDecision.NotProposer ignored -> waiting("for the first election");
+      case BootstrapDecision.NeedsLookup ignored -> waiting("for the first election");
+      case BootstrapDecision.Permitted ignored -> waiting("for the first election");
+    };
+  }
+
+  private Explanation untilListed() {
+    String address = settings.self().address();
+    if (settings.pod().isEmpty()) {
+      return waiting("until %s includes this replica's address, %s".formatted(list, address));
+    }
+    if (book.latestAnswer().isEmpty()) {
+      return waiting("for the first answer of the API server");
+    }
+    return waiting(
+            "until the list includes this replica's pod, %s, at %s"
+                .formatted(settings.pod().get().name(), address))
+        .withMoreDetails(
+            rules
+                .ownPodAddress()
+                .map("The list has that pod at %s, so correct or remove replicaAddress."::formatted)
+                .orElse(
+                    "The pod must match the selector, and all its containers must have started."));
+  }
+
+  private Explanation withCountdown(Explanation obstacle, long remainingNanos) {
+    long waitNanos = settings.times().bootstrapWaitNanos();
+    if (remainingNanos <= 0 || waitNanos <= Times.COUNTDOWN_STEP) {
+      return obstacle;
+    }
+    long roundedNanos = Math.ceilDiv(remainingNanos, Times.COUNTDOWN_STEP) * Times.COUNTDOWN_STEP;
+    String summary =
+        "%s The bootstrap wait ends within %d s."
+            .formatted(obstacle.summary(), seconds(Math.min(roundedNanos, waitNanos)));
+    return new Explanation(summary, obstacle.details()).withMoreDetails(remedies.forLongWait());
+  }
+
+  private Explanation waitingFor(List<Silence> silent, int total) {
+    return new Explanation(
+        "Waiting for %d of %d replicas to start: %s."
+            .formatted(silent.size(), total, join(silent, Silence::address)),
+        "No reply from %s. If this lasts, %s"
+            .formatted(
+                join(silent, each -> "%s (%s)".formatted(each.address(), each.reason())),
+                remedies.forSilence()));
+  }
+
+  private static String join(List<Silence> silent, Function<Silence, String> text) {
+    String named = silent.stream().limit(MAX_NAMED).map(text).collect(Collectors.joining(", "));
+    return silent.size() > MAX_NAMED
+        ? "%s and %d more".formatted(named, silent.size() - MAX_NAMED)
+        : named;
+  }
+
+  // ---- lookups and restarts
+
+  private static String of(LookupFailure failure) {
+    return switch (failure) {
+      case LookupFailure.Thrown thrown -> thrown.message();
+      case LookupFailure.Empty ignored -> "it is empty";
+      case LookupFailure.TimedOut late ->
+          "a lookup has not returned within %d s".formatted(late.timeoutNanos() / Times.SECOND);
+    };
+  }
+
+  public String warningOfHang(long timeoutNanos) {
+    return "A lookup of %s has not returned within %d s, so it is interrupted and repeated. Until one returns, no cluster is bootstrapped. Check the name service, or give the supplier a timeout."
+        .formatted(list, timeoutNanos / Times.SECOND);
+  }
+
+  public String warningOf(LookupFailure failure) {
+    return "A running cluster goes on, but this replica can neither join nor bootstrap one, because a lookup of %s has failed: %s"
+        .formatted(list, of(failure));
+  }
+
+  /** A clause that follows "because". */
+  public String of(RestartReason reason) {
+    return switch (reason) {
+      case RestartReason.Unlisted ignored ->
+          list + " no longer has its pod, which was deleted by force or has lost a label";
+      case RestartReason.UnboundFounder ignored ->
+          "a founder of its cluster has not stored the members, and has probably ended";
+      case RestartReason.OtherCluster at ->
+          "%s belongs to another cluster of this application, which has a leader. If both had one, %s has omitted running processes for longer than the staleness"
+              .formatted(at.address(), list);
+      case RestartReason.ForeignLeader at ->
+          "it had joined the cluster of another application: %s does not name the leader at %s, and that leader's list does not name this replica. Give each application its own group"
+              .formatted(list, at.address());
+      case RestartReason.Full ignored ->
+          "it was dropped from a cluster that has the maximum of %d members"
+              .formatted(MemberChoice.MAX_MEMBERS);
+      case RestartReason.MajorityLost ignored ->
+          "its cluster has lost the majority of its voters: they are gone from %s, or new processes answer at their addresses"
+              .formatted(list);
+    };
+  }
+
+  /** For a replica that has started again, and is no member yet. */
+  public Explanation afterRestart(Explanation wait, RestartReason reason) {
+    return wait.withMoreDetails(
+        "This replica has started again, because %s.".formatted(of(reason)));
+  }
+
+  // ---- risks
+
+  public Caution of(Risk risk) {
+    return switch (risk) {
+      case Risk.UnlistedMember at ->
+          new Caution(
+              Caution.Kind.UNLISTED_MEMBER,
+              "The member %s has been missing from %s for longer than the staleness. Either the list is wrong, or it belongs to another application and will leave."
+                  .formatted(at.address(), list));
+      case Risk.UnlistedByLeader at ->
+          new Caution(
+              Caution.Kind.UNLISTED_MEMBER,
+              "This replica has been missing from the list of its leader, %s, for longer than the staleness. Either that list is wrong, or the leader belongs to another application, and this replica will leave."
+                  .formatted(at.address()));
+      case Risk.SecondCluster at ->
+          new Caution(
+              Caution.Kind.SECOND_CLUSTER,
+              "%s names %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same list, and other applications another group."
+                  .formatted(list, at.address()));
+      case Risk.NoSpareVoter few -> new Caution(Caution.Kind.NO_SPARE_VOTER, explain(few));
+      case Risk.OneFailureDomain one -> new Caution(Caution.Kind.ONE_FAILURE_DOMAIN, explain(one));
+      case Risk.SilentAddresses silent ->
+          new Caution(
+              Caution.Kind.SILENT_ADDRESS,
+              waitingFor(silent.addresses(), silent.listSize())
+                  .withMoreDetails(
+                      "Until then, no new cluster can be bootstrapped if this one loses its"
+                          + " majority."));
+      case Risk.ClockDiffers at ->
+          new Caution(
+              Caution.Kind.CLOCKS_DIFFER,
+              "The wall clock of %s is %d s %s this replica's. A new cluster takes its first term from the clocks, and a fence refuses a term that is too low. Synchronize the clocks."
+                  .formatted(
+                      at.address(),
+                      Math.round(Math.abs(at.offsetMillis()) / 1_000.0),
+                      at.offsetMillis() > 0 ? "ahead of" : "behind"));
+    };
+  }
+
+  private Explanation explain(Risk.NoSpareVoter risk) {
+    String summary =
+        switch (risk.running()) {
+          case 1 -> "Only 1 replica is reachable.";
+          case 2 -> "Only 2 replicas are reachable.";
+          default ->
+              "Only %d of %d voters are reachable.".formatted(risk.runningVoters(), risk.voters());
+        };
+    String remedy =
+        remedies
+            .forSoleAddress()
+            .filter(warning -> risk.running() == 1 && risk.listSize() == 1)
+            .orElse(
+                Math.max(risk.running(), risk.listSize()) < FEWEST_WITH_SPARE
+                    ? "Run at least three replicas."
+                    : "Start the missing replicas.");
+    return new Explanation(
+        summary, "Another crash can leave the cluster without a leader. " + remedy);
+  }
+
+  private static Explanation explain(Risk.OneFailureDomain risk) {
+    String voters = String.join(", ", risk.voters());
+    return risk.isZone()
+        ? new Explanation(
+            "The voters %s are in one zone.".formatted(voters),
+            "Its loss would leave the cluster without a leader. Run replicas in three zones or"
+                + " more.")
+        : new Explanation(
+            "The voters %s are in one range of addresses.".formatted(voters),
+            "If that is one node or zone, its loss would leave the cluster without a leader. Spread"
+                + " the replicas over three or more, or name their zones with replicaZone"
+                + " (--replica-zone).");
+  }
+}

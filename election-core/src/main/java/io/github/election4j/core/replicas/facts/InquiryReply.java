@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas.facts;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The reply to an {@link InquiryCall}.
+ *
+ * @param metNanos when the first reply with this report's identity came
+ * @param uptimeNanos for how long, at least, the process had been at its address
+ * @param identityNanos for how long it had had its identity
+ * @param emptySinceNanos since when this identity has been <em>empty</em>: without a cluster for
+ *     the bootstrap wait. Absent unless it is
+ */
+public record InquiryReply(
+    InquiryCall call,
+    Report report,
+    long receivedNanos,
+    long metNanos,
+    long uptimeNanos,
+    long identityNanos,
+    OptionalLong emptySinceNanos) {
+
+  /**
+   * Safety: a process counts as empty only after {@code waitNanos}, the bootstrap wait of this
+   * replica, because the process's own wait covers only the staleness of its own list.
+   */
+  static InquiryReply of(
+      InquiryCall call,
+      Report report,
+      Optional<InquiryReply> previous,
+      long uptimeNanos,
+      long waitNanos,
+      long nowNanos) {
+    Optional<InquiryReply> ofSameProcess =
+        previous.filter(last -> last.report.identity() == report.identity());
+    long metNanos = ofSameProcess.map(InquiryReply::metNanos).orElse(nowNanos);
+    long identityNanos =
+        report.details().map(ReportDetails::identityNanos).orElse(nowNanos - metNanos);
+    OptionalLong emptySinceNanos = OptionalLong.empty();
+    if (report.state() == Report.State.EMPTY && identityNanos >= waitNanos) {
+      emptySinceNanos =
+          ofSameProcess
+              .map(InquiryReply::emptySinceNanos)
+              .filter(OptionalLong::isPresent)
+              .orElse(OptionalLong.of(nowNanos));
+    }
+    return new InquiryReply(
+        call,
+        report,
+        nowNanos,
+        metNanos,
+        Math.max(uptimeNanos, nowNanos - metNanos),
+        identityNanos,
+        emptySinceNanos);
+  }
+
+  public boolean isEmpty() {
+    return emptySinceNanos.isPresent();
+  }
+
+  public boolean wasEmptyAt(long nanos) {
+    return isEmpty() && emptySinceNanos.getAsLong() - nanos <= 0;
+  }
+}

@@ -1,0 +1,49 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas.facts;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.machine.MachineSettings;
+import java.util.Optional;
+
+/**
+ * What the policy of a replica is given.
+ *
+ * @param listName what messages call the list
+ * @param minimumFounders the fewest replicas that bootstrap a cluster
+ * @param zone the failure domain that the user has named
+ * @param pod the pod of this process, if the list is one of {@link Source#PODS}
+ */
+public record ReplicaSettings(
+    Member self,
+    Source source,
+    String listName,
+    long stalenessNanos,
+    int minimumFounders,
+    Optional<String> zone,
+    Optional<OwnPod> pod,
+    MachineSettings machine) {
+
+  /** The kind of list. It selects the {@code ListRules} and the {@code ListWording}. */
+  public enum Source {
+    DNS_NAME,
+    FIXED_LIST,
+    SUPPLIER,
+    PODS
+  }
+
+  public Times times() {
+    return new Times(stalenessNanos, machine);
+  }
+
+  /**
+   * Stands for the zone, or else for the node, on the wire: nine digits at most, and 0 for none.
+   */
+  public int zoneHash(Optional<String> node) {
+    return zone.or(() -> node)
+        .map(name -> 1 + Math.floorMod(name.hashCode(), 999_999_999))
+        .orElse(0);
+  }
+}

@@ -1,0 +1,94 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.replicas.members;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Design, section 8 rule 2. */
+@DisplayName("The voters of replicas")
+class VoterSpreadTest {
+
+  private static List<VoterChoice.Candidate> founders(List<String> addresses) {
+    return addresses.stream()
+        .map(each -> new VoterChoice.Candidate(each, Location.of(each, 0), true, false, false))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "10.0.%d.%d:7400",
+        "[fd09:0:0:%x::%x]:7400",
+        "[fd09:0:0:%x:0:0:0:%x]:7400",
+        "10.0.0.%d:7%03d",
+        "host-%d:7%03d"
+      })
+  @DisplayName("are at most two on each of three nodes, whatever the nodes and addresses")
+  void areSpread(String form) {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int round = 0; round < 50; round++) {
+      Map<String, Integer> nodes = new TreeMap<>();
+      for (int node : random.ints(1, 9).distinct().limit(3).toArray()) {
+        random
+            .ints(1, 255)
+            .distinct()
+            .limit(random.nextInt(2, 7))
+            .forEach(host -> nodes.put(form.formatted(node, host), node));
+      }
+      Map<Integer, Long> voters =
+          VoterChoice.choose(founders(List.copyOf(nodes.keySet())), 5).stream()
+              .collect(Collectors.groupingBy(each -> nodes.get(each), Collectors.counting()));
+      assertEquals(
+          List.of(1L, 2L, 2L), voters.values().stream().sorted().toList(), nodes::toString);
+    }
+  }
+
+  @Test
+  @DisplayName("are the first ones where the addresses say nothing")
+  void areFirst() {
+    List<VoterChoice.Candidate> all =
+        founders(List.of("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3", "127.0.0.1:4"));
+    assertEquals(
+        all.stream().limit(3).map(VoterChoice.Candidate::id).toList(), VoterChoice.choose(all, 3));
+  }
+
+  @Test
+  @DisplayName("are further apart in two zones than in any two ranges of addresses")
+  void zonesComeFirst() {
+    Location one = Location.of("10.0.0.1:7400", 1);
+    assertTrue(
+        one.sharedWith(Location.of("10.0.0.2:7400", 2))
+            < one.sharedWith(Location.of("192.168.0.1:7400", 1)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "a",
+        "[::]:1",
+        "[:::]:1",
+        "[1:2:3]:1",
+        "[::ffff:1.2.3.4]:1",
+        "[fe80::1%eth0]:1",
+        "999.1.1.1:1",
+        "http://a:1/b"
+      })
+  @DisplayName("have a location at any address")
+  void haveLocations(String address) {
+    assertTrue(Location.of(address, 0).failureDomain().size() > 2);
+  }
+}
