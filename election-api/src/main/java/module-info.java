@@ -57,6 +57,11 @@ module io.github.election4j {
   exports io.github.election4j;
   exports io.github.election4j.spi;
   exports io.github.election4j.wire;
+  exports io.github.election4j.address to
+      io.github.election4j.cli,
+      io.github.election4j.core,
+      io.github.election4j.kubernetes,
+      io.github.election4j.transport.socket;
   exports io.github.election4j.log to
       io.github.election4j.core,
       io.github.election4j.transport.socket;

@@ -5,6 +5,7 @@
 package io.github.election4j.settings;
 
 import io.github.election4j.Member;
+import io.github.election4j.address.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -58,12 +59,12 @@ public final class OwnAddresses {
 
   /** Whether a {@code HOST:PORT} belongs to this machine. Blocks for the lookup of a host name. */
   public static boolean isLocal(String address) {
-    int colon = address.lastIndexOf(':');
-    if (colon <= 0) {
-      return false;
-    }
+    return HostPort.split(address).filter(OwnAddresses::isLocal).isPresent();
+  }
+
+  private static boolean isLocal(HostPort address) {
     try {
-      InetAddress host = InetAddress.getByName(address.substring(0, colon));
+      InetAddress host = InetAddress.getByName(address.host());
       return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
     } catch (IOException unresolved) {
       return false;

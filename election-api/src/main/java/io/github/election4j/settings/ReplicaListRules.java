@@ -5,6 +5,7 @@
 package io.github.election4j.settings;
 
 import io.github.election4j.Member;
+import io.github.election4j.address.HostPort;
 import io.github.election4j.spi.ReplicaList;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -27,13 +27,6 @@ public final class ReplicaListRules {
   /** How long {@link #fault} waits for the name service. */
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-  private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+|\\[.+]):(\\d{1,5})");
-  private static final String OCTET = "(?:25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-
-  /** The JDK parses these without a lookup. */
-  private static final Pattern LITERAL =
-      Pattern.compile("(?:" + OCTET + "\\.){3}" + OCTET + "|\\[[^\\]]*:[^\\]]*]");
-
   private static final Pattern LOCALHOST =
       Pattern.compile("(?:.+\\.)?localhost|localhost\\.localdomain");
 
@@ -41,47 +34,15 @@ public final class ReplicaListRules {
   private static final Pattern LOCALHOST_AND_PORT =
       Pattern.compile("(?i)localhost(?:\\.localdomain)?\\.?:\\d+");
 
-  /** An address of the list. Other transports may have addresses without this form. */
-  private record Entry(String text, String host, int port) {
-
-    static Optional<Entry> parse(String text) {
-      Matcher parts = HOST_AND_PORT.matcher(text);
-      return parts.matches()
-          ? Optional.of(new Entry(text, parts.group(1), Integer.parseInt(parts.group(2))))
-          : Optional.empty();
-    }
-
-    boolean isLocalhost() {
-      return LOCALHOST.matcher(normalize(host)).matches();
-    }
-
-    boolean hasHostOf(Entry other) {
-      return normalize(host).equals(normalize(other.host))
-          || (literal().isPresent() && literal().equals(other.literal()));
-    }
-
-    /** The IP address, if it takes no lookup. */
-    Optional<InetAddress> literal() {
-      String literal = ReplicaListRules.isLocalhost(host + ":" + port) ? "127.0.0.1" : host;
-      try {
-        return LITERAL.matcher(literal).matches()
-            ? Optional.of(InetAddress.getByName(literal))
-            : Optional.empty();
-      } catch (UnknownHostException malformed) {
-        return Optional.empty();
-      }
-    }
-  }
-
   /** An entry and its addresses, as far as they are known. */
-  private record Resolved(Entry entry, boolean isLiteral, List<InetAddress> addresses) {
+  private record Resolved(HostPort entry, boolean isLiteral, List<InetAddress> addresses) {
 
     /**
      * Unrelated names may share an address for a while, when one machine has taken over the address
      * of another and a cache is stale.
      */
     boolean isSpellingOf(Resolved other) {
-      if (entry.port() != other.entry.port()) {
+      if (entry.portNumber() != other.entry.portNumber()) {
         return false;
       }
       return normalize(entry.host()).equals(normalize(other.entry.host()))
@@ -91,13 +52,16 @@ public final class ReplicaListRules {
   }
 
   private final boolean isDnsName;
-  private final List<Entry> entries;
+
+  /** Without the addresses of other transports that are no {@code HOST:PORT}. */
+  private final List<HostPort> entries;
+
   private final HostLookups lookups;
   private final Supplier<String> hostName;
 
   ReplicaListRules(ReplicaList list, HostLookups lookups, Supplier<String> hostName) {
     this.isDnsName = list.isDnsName();
-    this.entries = entriesOf(list).stream().flatMap(text -> Entry.parse(text).stream()).toList();
+    this.entries = entriesOf(list).stream().flatMap(text -> HostPort.parse(text).stream()).toList();
     this.lookups = lookups;
     this.hostName = hostName;
   }
@@ -114,11 +78,11 @@ public final class ReplicaListRules {
 
   /** Whether an address is {@code localhost} or a literal loopback address, with a port. */
   public static boolean isLoopback(String address) {
-    return Entry.parse(address)
+    return HostPort.parse(address)
         .filter(
             entry ->
-                entry.isLocalhost()
-                    || entry.literal().filter(InetAddress::isLoopbackAddress).isPresent())
+                hasLocalName(entry)
+                    || literal(entry).filter(InetAddress::isLoopbackAddress).isPresent())
         .isPresent();
   }
 
@@ -132,16 +96,15 @@ public final class ReplicaListRules {
    * several. Looks nothing up.
    */
   public Optional<String> onlyEntryAt(String host, Optional<String> port) {
-    String bracketed = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
-    List<Entry> found =
+    List<HostPort> found =
         entries.stream()
             .filter(
                 entry ->
-                    Entry.parse(bracketed + ":" + port.orElse(Integer.toString(entry.port())))
-                        .filter(wanted -> wanted.port() == entry.port() && wanted.hasHostOf(entry))
+                    HostPort.parse(HostPort.of(host, port.orElse(entry.port())).toString())
+                        .filter(wanted -> isSameWithoutLookup(wanted, entry))
                         .isPresent())
             .toList();
-    return found.size() == 1 ? Optional.of(found.getFirst().text()) : Optional.empty();
+    return found.size() == 1 ? Optional.of(found.getFirst().toString()) : Optional.empty();
   }
 
   /** The listed names that have no address. Blocks like {@link #fault}. */
@@ -182,13 +145,14 @@ public final class ReplicaListRules {
         ? Optional.empty()
         : faultOfAnswer(
             listed.stream()
-                .flatMap(member -> Entry.parse(member.address()).flatMap(Entry::literal).stream())
+                .flatMap(member -> HostPort.parse(member.address()).stream())
+                .flatMap(address -> literal(address).stream())
                 .toList());
   }
 
   private Optional<String> faultOfName() {
-    Entry name = entries.getFirst();
-    if (name.isLocalhost() || !isSameHost(name.host(), hostName.get())) {
+    HostPort name = entries.getFirst();
+    if (hasLocalName(name) || !isSameHost(name.host(), hostName.get())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -197,8 +161,8 @@ public final class ReplicaListRules {
   }
 
   private Optional<String> faultOfAnswer(List<InetAddress> addresses) {
-    Entry name = entries.getFirst();
-    if (name.isLocalhost() || addresses.size() != 1 || !addresses.getFirst().isLoopbackAddress()) {
+    HostPort name = entries.getFirst();
+    if (hasLocalName(name) || addresses.size() != 1 || !addresses.getFirst().isLoopbackAddress()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -220,7 +184,7 @@ public final class ReplicaListRules {
       if (same.isPresent()) {
         return Optional.of(
             "expected each address once, but %s and %s are the same. Remove one of them"
-                .formatted(same.get().entry().text(), next.entry().text()));
+                .formatted(same.get().entry(), next.entry()));
       }
       earlier.add(next);
     }
@@ -230,14 +194,13 @@ public final class ReplicaListRules {
   /** All lookups start before the first wait, so that the waits do not add up. */
   private List<Resolved> resolve(Duration patience) {
     entries.stream()
-        .filter(entry -> entry.literal().isEmpty())
-        .map(Entry::host)
+        .filter(entry -> literal(entry).isEmpty())
+        .map(HostPort::host)
         .forEach(lookups::refresh);
     return entries.stream()
         .map(
             entry ->
-                entry
-                    .literal()
+                literal(entry)
                     .map(address -> new Resolved(entry, true, List.of(address)))
                     .orElseGet(
                         () ->
@@ -257,6 +220,32 @@ public final class ReplicaListRules {
         .filter(each -> !hasPreferred || preferred.isInstance(each))
         .distinct()
         .toList();
+  }
+
+  /** The IP address, if it takes no lookup. An IPv4 address with leading zeros counts as a name. */
+  private static Optional<InetAddress> literal(HostPort entry) {
+    HostPort address =
+        isLocalhost(entry.toString()) ? new HostPort("127.0.0.1", entry.port()) : entry;
+    boolean isLiteral =
+        address
+            .ip()
+            .filter(ip -> address.hasBrackets() || ip.toString().equals(address.host()))
+            .isPresent();
+    try {
+      return isLiteral ? Optional.of(InetAddress.getByName(address.host())) : Optional.empty();
+    } catch (UnknownHostException unknownZone) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean hasLocalName(HostPort entry) {
+    return LOCALHOST.matcher(normalize(entry.host())).matches();
+  }
+
+  private static boolean isSameWithoutLookup(HostPort one, HostPort other) {
+    return one.portNumber() == other.portNumber()
+        && (normalize(one.host()).equals(normalize(other.host()))
+            || (literal(one).isPresent() && literal(one).equals(literal(other))));
   }
 
   /** Whether the names are equal, or one is the other with a domain. */

@@ -10,6 +10,8 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Member;
 import io.github.election4j.MemberSuppliers;
 import io.github.election4j.MembershipRules;
+import io.github.election4j.address.HostPort;
+import io.github.election4j.address.IpAddress;
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.SettingValues;
@@ -42,8 +44,6 @@ public final class ElectionProperties {
   private static final String MEMBER = "member";
   private static final String REPLICAS = "replicas";
 
-  private static final Pattern IP_ADDRESS =
-      Pattern.compile("[0-9]+(\\.[0-9]+){3}|[0-9A-Fa-f:]*:.*");
   private static final Pattern ANY_ADDRESS = Pattern.compile("(0\\.0\\.0\\.0|\\[[0:]+]):\\d+");
 
   private ElectionProperties() {}
@@ -294,19 +294,19 @@ public final class ElectionProperties {
     // After an invalid address a substitute lets the other settings be checked against the count.
     String name = place.map(InetSocketAddress::getHostString).orElse("x");
     int port = place.map(InetSocketAddress::getPort).orElse(1);
-    boolean byAddress = IP_ADDRESS.matcher(id).matches();
+    boolean byAddress = IpAddress.isFourNumbers(id) || id.matches("\\p{XDigit}*:.*");
     String host = byAddress ? id : id + "." + name;
     Supplier<List<Member>> found =
         byAddress ? MemberSuppliers.dns(name, port) : MemberSuppliers.hosts(name, port);
     return Optional.of(
         Election.builder(id)
-            .member(id, (host.contains(":") ? "[" + host + "]" : host) + ":" + port)
+            .member(id, HostPort.of(host, Integer.toString(port)).toString())
             .expectMembers(count, () -> rank.apply(found.get())));
   }
 
   private static InetSocketAddress place(String text) {
     try {
-      String name = text.substring(0, Math.max(0, text.lastIndexOf(':')));
+      String name = HostPort.split(text).map(HostPort::host).orElse("");
       if (!name.isBlank() && name.chars().noneMatch(sign -> " /,=@".indexOf(sign) >= 0)) {
         return InetSocketAddress.createUnresolved(name, PropertyValues.port(text));
       }

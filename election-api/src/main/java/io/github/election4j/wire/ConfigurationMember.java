@@ -4,6 +4,8 @@
  */
 package io.github.election4j.wire;
 
+import io.github.election4j.address.HostPort;
+
 /**
  * A member in a configuration.
  *
@@ -110,7 +112,7 @@ public record ConfigurationMember(
    * @return true if both differ at most in their spelling
    */
   public boolean isAt(String other) {
-    return address.equals(other) || Addresses.canonical(address).equals(Addresses.canonical(other));
+    return address.equals(other) || HostPort.canonical(address).equals(HostPort.canonical(other));
   }
 
   /**

@@ -42,7 +42,7 @@ class ArchitectureTest {
   /** Values, collections and functions: no thread, clock, lock, I/O or random of its own. */
   private static final Pattern PURE =
       Pattern.compile(
-          "io\\.github\\.election4j\\.(core\\.machine|core\\.replicas|wire)\\..*"
+          "io\\.github\\.election4j\\.(core\\.machine|core\\.replicas|wire|address)\\..*"
               + "|io\\.github\\.election4j\\.(Activation|ConfigurationException|Leader|Member"
               + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence|settings\\.SettingPart"
               + "|Election(Counters|Event|Exception|Settings))(\\$.*)?"

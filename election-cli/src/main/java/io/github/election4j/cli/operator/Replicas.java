@@ -5,6 +5,7 @@
 package io.github.election4j.cli.operator;
 
 import io.github.election4j.Member;
+import io.github.election4j.address.HostPort;
 import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Options;
@@ -130,13 +131,10 @@ final class Replicas {
   }
 
   private static boolean listens(Member member) {
-    String address = member.address();
-    int colon = address.lastIndexOf(':');
+    HostPort address = HostPort.split(member.address()).orElseThrow();
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
-          new InetSocketAddress(
-              address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
-          CONNECT_TIMEOUT_MILLIS);
+          new InetSocketAddress(address.host(), address.portNumber()), CONNECT_TIMEOUT_MILLIS);
       return true;
     } catch (IOException unreachable) {
       return false;

@@ -4,12 +4,13 @@
  */
 package io.github.election4j.transport.socket.io;
 
+import io.github.election4j.address.HostPort;
+import io.github.election4j.address.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,14 +20,7 @@ import java.util.stream.Stream;
  */
 public record Address(String host, int port) {
 
-  private static final Pattern FORM =
-      Pattern.compile(
-          "(?:\\[(?<six>[0-9A-Fa-f:.]+(?:%[\\w.-]+)?)]|(?<name>[\\w.-]+)):(?<port>\\d{1,5})");
-  private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}\\.){3}\\d{1,3}");
-
-  /** The JDK would read 10.0.1 as 10.0.0.1, and a single number as all four bytes. */
-  private static final Pattern NUMBERS = Pattern.compile("[\\d.]+");
-
+  private static final Pattern IN_BRACKETS = Pattern.compile("\\[[\\p{XDigit}:.]+(?:%[\\w.-]+)?]");
   private static final Pattern NAME =
       Pattern.compile("(?:\\w(?:[\\w-]*\\w)?\\.)*\\w(?:[\\w-]*\\w)?\\.?");
 
@@ -46,7 +40,8 @@ public record Address(String host, int port) {
     if (port == 0) {
       return Optional.of("expected a port of 1 to " + MAX_PORT);
     }
-    if (NUMBERS.matcher(host).matches() && !IPV4.matcher(host).matches()) {
+    // The JDK would read 10.0.1 as 10.0.0.1, and a single number as all four bytes.
+    if (hostPort().isNumeric() && !hasIpv4Form(host)) {
       return Optional.of(FOUR_NUMBERS);
     }
     if (host.indexOf(':') < 0 && !NAME.matcher(host).matches()) {
@@ -60,33 +55,28 @@ public record Address(String host, int port) {
   }
 
   private static Optional<String> validateSyntax(String text) {
-    Matcher matcher = FORM.matcher(text);
-    if (!matcher.matches()) {
+    Optional<HostPort> parsed =
+        HostPort.parse(text)
+            .filter(each -> !each.hasBrackets() || IN_BRACKETS.matcher(each.host()).matches());
+    if (parsed.isEmpty()) {
       return Optional.of("expected HOST:PORT or [IPV6]:PORT, for example 10.0.0.1:7400");
     }
-    if (Integer.parseInt(matcher.group("port")) > MAX_PORT) {
+    HostPort address = parsed.get();
+    if (address.portNumber() > MAX_PORT) {
       return Optional.of("expected a port of 1 to " + MAX_PORT);
     }
-    String name = matcher.group("name");
-    if (name == null) {
-      return isIpv6(matcher.group("six"))
-          ? Optional.empty()
-          : Optional.of("expected an IPv6 address between the brackets");
+    if (address.ip().isPresent()) {
+      return Optional.empty();
     }
-    boolean tooLarge =
-        IPV4.matcher(name).matches()
-            && Stream.of(name.split("\\.", -1)).anyMatch(number -> Integer.parseInt(number) > 255);
-    return tooLarge ? Optional.of(FOUR_NUMBERS) : Optional.empty();
+    if (address.hasBrackets()) {
+      return Optional.of("expected an IPv6 address between the brackets");
+    }
+    return hasIpv4Form(address.host()) ? Optional.of(FOUR_NUMBERS) : Optional.empty();
   }
 
-  /** The brackets keep the JDK from looking the text up as a name. */
-  private static boolean isIpv6(String host) {
-    try {
-      String withoutZone = host.replaceFirst("%.*", "");
-      return InetAddress.getByName("[" + withoutZone + "]").getAddress().length > 0;
-    } catch (UnknownHostException noLiteral) {
-      return false;
-    }
+  private static boolean hasIpv4Form(String host) {
+    return IpAddress.isFourNumbers(host)
+        && Stream.of(host.split("\\.", -1)).allMatch(number -> number.length() <= 3);
   }
 
   /**
@@ -98,9 +88,8 @@ public record Address(String host, int port) {
     if (error.isPresent()) {
       throw new IllegalArgumentException("address is '%s'; %s".formatted(text, error.get()));
     }
-    int colon = text.lastIndexOf(':');
-    String host = text.startsWith("[") ? text.substring(1, colon - 1) : text.substring(0, colon);
-    return new Address(host, Integer.parseInt(text.substring(colon + 1)));
+    HostPort address = HostPort.parse(text).orElseThrow();
+    return new Address(address.host().replace("[", "").replace("]", ""), address.portNumber());
   }
 
   /** Like {@link #parse}, for callers that treat a malformed address as an unreachable one. */
@@ -114,13 +103,12 @@ public record Address(String host, int port) {
 
   /** The socket address, if the host is an IP address and so needs no lookup. */
   public Optional<InetSocketAddress> literal() {
-    boolean six = host.indexOf(':') >= 0;
-    if (!six && !IPV4.matcher(host).matches()) {
+    HostPort address = hostPort();
+    if (!address.hasBrackets() && !hasIpv4Form(host)) {
       return Optional.empty();
     }
     try {
-      return Optional.of(
-          new InetSocketAddress(InetAddress.getByName(six ? "[" + host + "]" : host), port));
+      return Optional.of(new InetSocketAddress(InetAddress.getByName(address.host()), port));
     } catch (UnknownHostException unknownZone) {
       return Optional.empty();
     }
@@ -132,8 +120,12 @@ public record Address(String host, int port) {
         .toString();
   }
 
+  private HostPort hostPort() {
+    return HostPort.of(host, Integer.toString(port));
+  }
+
   @Override
   public String toString() {
-    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    return hostPort().toString();
   }
 }

@@ -2,7 +2,7 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.wire;
+package io.github.election4j.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,19 +11,23 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The canonical form of an address")
-class AddressesTest {
+@DisplayName("An address")
+class HostPortTest {
 
   private static final int LITERALS = 20_000;
 
   private static final List<String> GROUPS =
-      List.of("0", "0", "0", "0000", "1", "0a", "db8", "ffff", "ffff", "0ffff", "10000");
+      List.of("0", "0", "0", "0000", "1", "0a", "dB8", "ffff", "ffff", "0ffff", "10000");
   private static final List<String> OCTETS =
       List.of("0", "1", "10", "127", "255", "007", "0001", "256", "a");
 
@@ -39,31 +43,67 @@ class AddressesTest {
     "[1::2::3]:7,            [1::2::3]:7",
     "[127.0.0.1]:7,          [127.0.0.1]:7"
   })
-  @DisplayName("of")
-  void examples(String address, String canonical) {
-    assertEquals(canonical, Addresses.canonical(address));
+  @DisplayName("has one canonical form")
+  void canonical(String address, String canonical) {
+    assertEquals(canonical, HostPort.canonical(address));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Web.example.:07400,  Web.example.,   07400, ",
+    "010.0.0.1:1,         010.0.0.1,      1,     10.0.0.1",
+    "10.0.0.256:1,        10.0.0.256,     1,     ",
+    "10.0.1:1,            10.0.1,         1,     ",
+    "[FE80::1%eth0]:7,    [FE80::1%eth0], 7,     fe80:0:0:0:0:0:0:1",
+    "[::1]]:7,            [::1]],         7,     "
+  })
+  @DisplayName("keeps the spelling of its parts")
+  void parts(String text, String host, String port, String ip) {
+    HostPort address = HostPort.parse(text).orElseThrow();
+
+    assertEquals(new HostPort(host, port), address);
+    assertEquals(text, address.toString());
+    assertEquals(Optional.ofNullable(ip), address.ip().map(IpAddress::toString));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "web", "web:", ":7", "::1:7", "[::1]", "web:123456", "a b:7", "a:+7"})
+  @DisplayName("of another form is not parsed")
+  void otherForms(String text) {
+    assertEquals(Optional.empty(), HostPort.parse(text));
   }
 
   @Test
-  @DisplayName("is that of InetAddress, for well-formed and malformed IPv6 literals")
+  @DisplayName("is read as by InetAddress, for well-formed and malformed IPv6 literals")
   void likeInetAddress() {
     int wellFormed = 0;
     for (int i = 0; i < LITERALS; i++) {
       String literal = "[" + nextLiteral() + "]";
-      String expected = byInetAddress(literal);
-      assertEquals(expected + ":7", Addresses.canonical(literal + ":7"), literal);
-      wellFormed += expected.equals(literal) ? 0 : 1;
+      Optional<InetAddress> expected = byInetAddress(literal);
+      assertEquals(
+          expected.map(InetAddress::getHostAddress).orElse(literal.toLowerCase(Locale.ROOT)) + ":7",
+          HostPort.canonical(literal + ":7"),
+          literal);
+      assertEquals(
+          expected.map(ip -> unsigned(ip.getAddress())),
+          new HostPort(literal, "7").ip().map(IpAddress::bytes),
+          literal);
+      wellFormed += expected.isPresent() ? 1 : 0;
     }
     assertTrue(wellFormed > LITERALS / 10 && wellFormed < LITERALS * 9 / 10, "" + wellFormed);
   }
 
   /** The JDK parses a host in brackets, and never looks it up. */
-  private static String byInetAddress(String literal) {
+  private static Optional<InetAddress> byInetAddress(String literal) {
     try {
-      return InetAddress.getAllByName(literal)[0].getHostAddress();
+      return Optional.of(InetAddress.getAllByName(literal)[0]);
     } catch (UnknownHostException malformed) {
-      return literal;
+      return Optional.empty();
     }
+  }
+
+  private static List<Integer> unsigned(byte[] bytes) {
+    return IntStream.range(0, bytes.length).mapToObj(i -> Byte.toUnsignedInt(bytes[i])).toList();
   }
 
   private String nextLiteral() {
