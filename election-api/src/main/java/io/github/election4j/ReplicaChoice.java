@@ -83,7 +83,7 @@ final class ReplicaChoice {
     int before = faults.all().size();
     Optional<ReplicaList> list = list(faults);
     list.stream()
-        .flatMap(given -> ReplicaListRules.entriesOf(given).stream())
+        .flatMap(given -> given.entries().stream())
         .forEach(
             entry ->
                 addressFault.apply(entry).ifPresent(fault -> faults.add("replicas", entry, fault)));
@@ -128,7 +128,7 @@ final class ReplicaChoice {
     boolean onLoopback =
         (address.isPresent() || candidates.size() > 1)
             && candidates.stream().map(Member::address).allMatch(ReplicaListRules::isLoopback);
-    ReplicaListRules rules = ReplicaListRules.of(list);
+    ReplicaListRules rules = ReplicaListRules.of(list.entries(), list.isDnsName());
     rules.fault(onLoopback).ifPresent(fault -> faults.add("replicas", list.toString(), fault));
     return list.checkedBy(listed -> rules.laterFault(listed, onLoopback));
   }
@@ -152,9 +152,7 @@ final class ReplicaChoice {
 
   private void checkFounders(int count, Optional<ReplicaList> list, Faults faults) {
     int listed =
-        list.filter(ReplicaList::isFixed)
-            .map(fixed -> ReplicaListRules.entriesOf(fixed).size())
-            .orElse(count);
+        list.filter(ReplicaList::isFixed).map(fixed -> fixed.entries().size()).orElse(count);
     if (count < 1 || count > Settings.MAX_FOUNDERS) {
       faults.add("minimumFounders", count, "expected 1 to " + Settings.MAX_FOUNDERS);
     } else if (count > listed) {
@@ -197,7 +195,8 @@ final class ReplicaChoice {
       if (found.isEmpty() && address.isPresent()) {
         faults.add("replicaAddress", address.get(), "expected one of " + list);
       } else if (found.isEmpty()) {
-        List<String> unresolved = ReplicaListRules.of(list).unresolvedNames();
+        List<String> unresolved =
+            ReplicaListRules.of(list.entries(), list.isDnsName()).unresolvedNames();
         faults.add(
             "replicas",
             list.toString(),

@@ -4,15 +4,17 @@
  */
 package io.github.election4j.settings;
 
-import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.wire.WireLimits;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Shows IPv6 replicas to people. An id cannot have brackets, so {@link ReplicaList#memberAt} gives
- * {@code [fd09::11]:7400} the id {@code fd09::11-:7400-} with a hash. The wire and JSON keep it.
+ * Derives the id of a replica from its address, and shows the address to people again. An id cannot
+ * have brackets, so {@code [fd09::11]:7400} has the id {@code fd09::11-:7400-} with a hash. The
+ * wire and JSON keep the id.
  */
 public final class ReplicaIds {
 
@@ -20,6 +22,18 @@ public final class ReplicaIds {
       Pattern.compile("(?<![0-9a-f])([0-9a-f][0-9a-f:.]{0,44})-:(\\d{1,5})-[0-9a-f]{8}");
 
   private ReplicaIds() {}
+
+  /** Must not change: replicas of different releases have to derive the same id. */
+  public static String idOf(String address) {
+    String id = address.toLowerCase(Locale.ROOT);
+    if (!WireLimits.isName(id)) {
+      String plain = id.replaceAll("[^a-z0-9._:-]", "-").replaceFirst("^[._:-]+", "");
+      String hash = "%08x".formatted(id.hashCode());
+      int room = WireLimits.MAX_NAME_BYTES - hash.length() - 1;
+      id = plain.isEmpty() ? hash : plain.substring(0, Math.min(room, plain.length())) + "-" + hash;
+    }
+    return id;
+  }
 
   /** The text with the address of each IPv6 replica in place of its id. */
   public static String asAddresses(String text) {
@@ -32,7 +46,7 @@ public final class ReplicaIds {
   private static String addressOf(MatchResult id) {
     return Stream.of("", "::")
         .map(colons -> "[%s%s]:%s".formatted(colons, id.group(1), id.group(2)))
-        .filter(address -> ReplicaList.memberAt(address).id().equals(id.group()))
+        .filter(address -> idOf(address).equals(id.group()))
         .findFirst()
         .orElse(id.group());
   }

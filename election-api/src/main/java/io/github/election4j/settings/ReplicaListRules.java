@@ -6,7 +6,6 @@ package io.github.election4j.settings;
 
 import io.github.election4j.Member;
 import io.github.election4j.address.HostPort;
-import io.github.election4j.spi.ReplicaList;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -59,21 +58,17 @@ public final class ReplicaListRules {
   private final HostLookups lookups;
   private final Supplier<String> hostName;
 
-  ReplicaListRules(ReplicaList list, HostLookups lookups, Supplier<String> hostName) {
-    this.isDnsName = list.isDnsName();
-    this.entries = entriesOf(list).stream().flatMap(text -> HostPort.parse(text).stream()).toList();
+  ReplicaListRules(
+      List<String> entries, boolean isDnsName, HostLookups lookups, Supplier<String> hostName) {
+    this.isDnsName = isDnsName;
+    this.entries = entries.stream().flatMap(text -> HostPort.parse(text).stream()).toList();
     this.lookups = lookups;
     this.hostName = hostName;
   }
 
-  /** The addresses that the user has written: those of a fixed list, or the DNS name. */
-  public static List<String> entriesOf(ReplicaList list) {
-    return list.isFixed() || list.isDnsName() ? List.of(list.toString().split(",", -1)) : List.of();
-  }
-
-  /** A supplier and a list of pods have no faults. */
-  public static ReplicaListRules of(ReplicaList list) {
-    return new ReplicaListRules(list, HostLookups.SYSTEM, HostLookups::hostName);
+  /** A supplier and a list of pods have no entries, and so no faults. */
+  public static ReplicaListRules of(List<String> entries, boolean isDnsName) {
+    return new ReplicaListRules(entries, isDnsName, HostLookups.SYSTEM, HostLookups::hostName);
   }
 
   /** Whether an address is {@code localhost} or a literal loopback address, with a port. */

@@ -16,7 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The list {@code kubernetes:SELECTOR:PORT}, and the installed source that answers it. */
-record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6) {
+record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6)
+    implements ReplicaSource {
 
   /** With digits after the colon, "kubernetes" is a host name. */
   private static final Pattern PREFIX =
@@ -28,7 +29,7 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
   private static final int MAX_PORT = 65_535;
 
   /** Empty if the text is another kind of list. */
-  static Optional<PodQuery> parse(String text) {
+  static Optional<ReplicaSource> parse(String text) {
     Matcher prefix = PREFIX.matcher(text);
     if (!prefix.lookingAt()) {
       return Optional.empty();
@@ -62,8 +63,19 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
                         + " files"));
   }
 
-  PodQuery preferringIpv6() {
-    return new PodQuery(source, selector, port, true);
+  @Override
+  public List<String> addresses() {
+    return lookUp().stream().map(Pod::address).toList();
+  }
+
+  @Override
+  public Optional<String> sharedPort() {
+    return Optional.of(Integer.toString(port));
+  }
+
+  @Override
+  public Optional<ReplicaSource> preferringIpv6() {
+    return Optional.of(new PodQuery(source, selector, port, true));
   }
 
   PodSource.OwnPod ownPod() {

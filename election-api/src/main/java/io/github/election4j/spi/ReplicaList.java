@@ -7,16 +7,18 @@ package io.github.election4j.spi;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Member;
-import io.github.election4j.settings.AddressCache;
+import io.github.election4j.address.HostPort;
 import io.github.election4j.settings.OwnAddresses;
+import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.WrittenList;
 import io.github.election4j.settings.WrittenText;
-import io.github.election4j.wire.WireLimits;
+import io.github.election4j.spi.ReplicaSource.DnsName;
+import io.github.election4j.spi.ReplicaSource.Fixed;
+import io.github.election4j.spi.ReplicaSource.Supplied;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -24,13 +26,10 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The source of the addresses of all replicas: a DNS name, a fixed list, the pods of a label
@@ -43,32 +42,21 @@ import java.util.regex.Pattern;
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
 public final class ReplicaList {
 
-  /** A host name, which is no IPv4 literal, and a port. */
-  private static final Pattern NAME_AND_PORT = Pattern.compile("(?![\\d.]+:)([\\w.-]+):(\\d{1,5})");
-
-  private final String description;
-  private final Supplier<? extends Collection<String>> addresses;
-  private final boolean fixed;
-
-  /** The port of all replicas, for a DNS name and for pods. */
-  private final Optional<String> sharedPort;
-
-  private final Optional<PodQuery> podQuery;
+  private final ReplicaSource source;
   private final Optional<Duration> staleness;
+  private final Function<List<Member>, Optional<String>> checks;
+
+  private ReplicaList(ReplicaSource source, Optional<Duration> staleness) {
+    this(source, staleness, listed -> Optional.empty());
+  }
 
   private ReplicaList(
-      String description,
-      Supplier<? extends Collection<String>> addresses,
-      boolean fixed,
-      Optional<String> sharedPort,
-      Optional<PodQuery> podQuery,
-      Optional<Duration> staleness) {
-    this.description = description;
-    this.addresses = addresses;
-    this.fixed = fixed;
-    this.sharedPort = sharedPort;
-    this.podQuery = podQuery;
+      ReplicaSource source,
+      Optional<Duration> staleness,
+      Function<List<Member>, Optional<String>> checks) {
+    this.source = source;
     this.staleness = staleness;
+    this.checks = checks;
   }
 
   /**
@@ -89,22 +77,12 @@ public final class ReplicaList {
               + " end each line that continues with \\; for one name or address, remove the comma");
     }
     List<String> entries = WrittenList.entries(text);
-    return PodQuery.parse(String.join(",", entries))
-        .map(ReplicaList::of)
-        .orElseGet(() -> ofAddresses(entries));
+    ReplicaSource source =
+        PodQuery.parse(String.join(",", entries)).orElseGet(() -> ofAddresses(entries));
+    return new ReplicaList(source, Optional.empty());
   }
 
-  private static ReplicaList of(PodQuery pods) {
-    return new ReplicaList(
-        pods.toString(),
-        () -> pods.lookUp().stream().map(PodSource.Pod::address).toList(),
-        false,
-        Optional.of(Integer.toString(pods.port())),
-        Optional.of(pods),
-        Optional.of(Duration.ZERO));
-  }
-
-  private static ReplicaList ofAddresses(List<String> entries) {
+  private static ReplicaSource ofAddresses(List<String> entries) {
     Set<String> ids = new HashSet<>();
     for (String entry : entries) {
       Optional<String> punctuation = WrittenList.punctuationRule(entry);
@@ -123,26 +101,7 @@ public final class ReplicaList {
             "expected each address once, but %s occurs twice".formatted(entry));
       }
     }
-    String description = String.join(",", entries);
-    Matcher name = NAME_AND_PORT.matcher(description);
-    if (!name.matches()) {
-      return new ReplicaList(
-          description,
-          () -> entries,
-          true,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.of(Duration.ZERO));
-    }
-    String host = name.group(1);
-    String port = name.group(2);
-    return new ReplicaList(
-        description,
-        () -> resolve(host, port),
-        false,
-        Optional.of(port),
-        Optional.empty(),
-        Optional.empty());
+    return DnsName.parse(String.join(",", entries)).orElseGet(() -> new Fixed(entries));
   }
 
   /**
@@ -152,37 +111,7 @@ public final class ReplicaList {
    * @return the source of addresses, with the staleness of a DNS name
    */
   public static ReplicaList of(Supplier<? extends Collection<String>> supplier) {
-    return new ReplicaList(
-        "the supplier of replicas",
-        requireNonNull(supplier, "supplier"),
-        false,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  private static List<String> resolve(String host, String port) {
-    return resolve(host, port, Inet4Address.class);
-  }
-
-  private static List<String> resolve(
-      String host, String port, Class<? extends InetAddress> preferred) {
-    // A hosts file may lack the other spellings of localhost.
-    String name = ReplicaListRules.isLocalhost(host + ":" + port) ? "localhost" : host;
-    try {
-      return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(name)), preferred)
-          .stream()
-          .map(each -> text(each, port))
-          .toList();
-    } catch (UnknownHostException unknown) {
-      throw new UncheckedIOException(
-          "cannot resolve '%s': %s".formatted(host, unknown.getMessage()), unknown);
-    }
-  }
-
-  private static String text(InetAddress address, String port) {
-    String host = address.getHostAddress().replaceFirst("%.*", "");
-    return (address instanceof Inet6Address ? "[" + host + "]" : host) + ":" + port;
+    return new ReplicaList(new Supplied(requireNonNull(supplier, "supplier")), Optional.empty());
   }
 
   /**
@@ -193,14 +122,16 @@ public final class ReplicaList {
    * @return a member with the default priority
    */
   public static Member memberAt(String address) {
-    String id = address.toLowerCase(Locale.ROOT);
-    if (!WireLimits.isName(id)) {
-      String plain = id.replaceAll("[^a-z0-9._:-]", "-").replaceFirst("^[._:-]+", "");
-      String hash = "%08x".formatted(id.hashCode());
-      int room = WireLimits.MAX_NAME_BYTES - hash.length() - 1;
-      id = plain.isEmpty() ? hash : plain.substring(0, Math.min(room, plain.length())) + "-" + hash;
-    }
-    return Member.of(id, address);
+    return Member.of(ReplicaIds.idOf(address), address);
+  }
+
+  /**
+   * Returns the addresses as the user has written them. Looks nothing up.
+   *
+   * @return those of a fixed list, or the DNS name with its port; none for pods and for a supplier
+   */
+  public List<String> entries() {
+    return source.entries();
   }
 
   /**
@@ -212,11 +143,17 @@ public final class ReplicaList {
    */
   public List<Member> members() {
     Set<String> ids = new HashSet<>();
-    return requireNonNull(addresses.get(), "the addresses that the supplier returned").stream()
-        .map(ReplicaList::memberAt)
-        .filter(member -> ids.add(member.id()))
-        .sorted(Comparator.comparing(Member::id))
-        .toList();
+    List<Member> listed =
+        source.addresses().stream()
+            .map(ReplicaList::memberAt)
+            .filter(member -> ids.add(member.id()))
+            .sorted(Comparator.comparing(Member::id))
+            .toList();
+    Optional<String> fault = checks.apply(listed);
+    if (fault.isPresent()) {
+      throw new UncheckedIOException(fault.get(), new IOException(fault.get()));
+    }
+    return listed;
   }
 
   /**
@@ -227,7 +164,7 @@ public final class ReplicaList {
    * @throws java.util.NoSuchElementException unless this {@linkplain #isPods lists pods}
    */
   public List<PodSource.Pod> pods() {
-    return podQuery.orElseThrow().lookUp();
+    return podQuery().orElseThrow().lookUp();
   }
 
   /**
@@ -237,7 +174,11 @@ public final class ReplicaList {
    * @throws UncheckedIOException if this process runs in no pod, or its pod has no credentials
    */
   public Optional<PodSource.OwnPod> ownPod() {
-    return podQuery.map(PodQuery::ownPod);
+    return podQuery().map(PodQuery::ownPod);
+  }
+
+  private Optional<PodQuery> podQuery() {
+    return source instanceof PodQuery pods ? Optional.of(pods) : Optional.empty();
   }
 
   /**
@@ -252,13 +193,17 @@ public final class ReplicaList {
    */
   public String spell(String address) {
     String text = WrittenList.unquote(address);
-    int colon = text.lastIndexOf(':');
-    boolean hasPort = colon > 0 && (text.indexOf(':') == colon || text.charAt(colon - 1) == ']');
-    String host = hasPort ? text.substring(0, colon) : text;
-    Optional<String> port = hasPort ? Optional.of(text.substring(colon + 1)) : sharedPort;
-    return sharedPort.isPresent()
-        ? resolve(host, port.orElseThrow()).getFirst()
-        : ReplicaListRules.of(this).onlyEntryAt(host, port).orElse(address);
+    // The last colon of an IPv6 address without brackets does not begin a port.
+    Optional<HostPort> withPort =
+        HostPort.split(text)
+            .filter(each -> !each.host().contains(":") || each.host().endsWith("]"));
+    String host = withPort.map(HostPort::host).orElse(text);
+    Optional<String> port = withPort.map(HostPort::port).or(source::sharedPort);
+    return source.sharedPort().isPresent()
+        ? new DnsName(new HostPort(host, port.orElseThrow()), Inet4Address.class)
+            .addresses()
+            .getFirst()
+        : ReplicaListRules.of(entries(), false).onlyEntryAt(host, port).orElse(address);
   }
 
   /**
@@ -272,14 +217,14 @@ public final class ReplicaList {
   public List<Member> onThisMachine(List<Member> listed) {
     List<Member> local =
         listed.stream().filter(member -> OwnAddresses.isLocal(member.address())).toList();
-    if (!local.isEmpty() || sharedPort.isEmpty()) {
+    if (!local.isEmpty() || source.sharedPort().isEmpty()) {
       return local;
     }
     try {
       InetAddress host = InetAddress.getLocalHost();
       return host.isLoopbackAddress()
           ? List.of()
-          : List.of(memberAt(text(host, sharedPort.orElseThrow())));
+          : List.of(memberAt(DnsName.text(host, source.sharedPort().orElseThrow())));
     } catch (UnknownHostException unknown) {
       throw new UncheckedIOException(
           "cannot resolve the host name: " + unknown.getMessage(), unknown);
@@ -292,7 +237,7 @@ public final class ReplicaList {
    * @return false for a fixed list, for pods and for a supplier
    */
   public boolean isDnsName() {
-    return sharedPort.isPresent() && !isPods();
+    return source instanceof DnsName;
   }
 
   /**
@@ -301,7 +246,7 @@ public final class ReplicaList {
    * @return true for {@code kubernetes:SELECTOR:PORT}
    */
   public boolean isPods() {
-    return podQuery.isPresent();
+    return source instanceof PodQuery;
   }
 
   /**
@@ -310,7 +255,7 @@ public final class ReplicaList {
    * @return false for a DNS name, for pods and for a supplier
    */
   public boolean isFixed() {
-    return fixed;
+    return source instanceof Fixed;
   }
 
   /**
@@ -323,24 +268,7 @@ public final class ReplicaList {
    *     end
    */
   public Duration staleness() {
-    if (!isDnsName()) {
-      return staleness.orElse(
-          AddressCache.NAME_SERVICE_LAG.plusSeconds(AddressCache.DEFAULT_SECONDS));
-    }
-    if (ReplicaListRules.isLocalhost(description)) {
-      return staleness.orElse(Duration.ZERO);
-    }
-    AddressCache cache = AddressCache.ofThisJvm();
-    return cache
-        .stated()
-        .flatMap(
-            finite -> staleness.or(() -> cache.longest().map(AddressCache.NAME_SERVICE_LAG::plus)))
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "the JVM caches addresses without an end, so it would never see a new replica;"
-                        + " set the security property networkaddress.cache.ttl to 30 or less, and"
-                        + " remove a negative sun.net.inetaddr.ttl"));
+    return source.staleness(staleness);
   }
 
   /**
@@ -351,21 +279,7 @@ public final class ReplicaList {
    * @return the changed source; this one for a fixed list and for a supplier
    */
   public ReplicaList preferringIpv6() {
-    if (isPods()) {
-      return of(podQuery.orElseThrow().preferringIpv6()).withStaleness(staleness());
-    }
-    // With localhost, a replica at ::1 and one at 127.0.0.1 would each see only itself, and lead.
-    if (!isDnsName() || ReplicaListRules.isLocalhost(description)) {
-      return this;
-    }
-    String host = description.substring(0, description.lastIndexOf(':'));
-    return new ReplicaList(
-        description,
-        () -> resolve(host, sharedPort.orElseThrow(), Inet6Address.class),
-        fixed,
-        sharedPort,
-        podQuery,
-        staleness);
+    return source.preferringIpv6().map(ipv6 -> new ReplicaList(ipv6, staleness)).orElse(this);
   }
 
   /**
@@ -376,16 +290,8 @@ public final class ReplicaList {
    */
   public ReplicaList checkedBy(Function<List<Member>, Optional<String>> check) {
     requireNonNull(check, "check");
-    Supplier<List<String>> checked =
-        () -> {
-          List<Member> listed = members();
-          Optional<String> fault = check.apply(listed);
-          if (fault.isPresent()) {
-            throw new UncheckedIOException(fault.get(), new IOException(fault.get()));
-          }
-          return listed.stream().map(Member::address).toList();
-        };
-    return new ReplicaList(description, checked, fixed, sharedPort, podQuery, staleness);
+    return new ReplicaList(
+        source, staleness, listed -> checks.apply(listed).or(() -> check.apply(listed)));
   }
 
   /**
@@ -395,13 +301,12 @@ public final class ReplicaList {
    * @return the changed source
    */
   public ReplicaList withStaleness(Duration longest) {
-    return new ReplicaList(
-        description, addresses, fixed, sharedPort, podQuery, Optional.of(longest));
+    return new ReplicaList(source, Optional.of(longest), checks);
   }
 
   /** Returns the name or the list, for messages. */
   @Override
   public String toString() {
-    return description;
+    return source.toString();
   }
 }

@@ -50,8 +50,9 @@ class ReplicaListRulesTest {
     }
   }
 
-  private ReplicaListRules rules(String list) {
-    return new ReplicaListRules(ReplicaList.parse(list), lookups, () -> hostName);
+  private ReplicaListRules rules(String text) {
+    ReplicaList list = ReplicaList.parse(text);
+    return new ReplicaListRules(list.entries(), list.isDnsName(), lookups, () -> hostName);
   }
 
   private static List<Member> listed(String... addresses) {

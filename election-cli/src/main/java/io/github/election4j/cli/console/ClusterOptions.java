@@ -7,7 +7,6 @@ package io.github.election4j.cli.console;
 import io.github.election4j.Member;
 import io.github.election4j.MembershipRules;
 import io.github.election4j.cli.console.Options.Option;
-import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.WrittenList;
@@ -143,8 +142,7 @@ public final class ClusterOptions {
       // A client founds no cluster, so a comma after the only entry does no harm.
       ReplicaList list = ReplicaList.parse(String.join(",", WrittenList.entries(text)));
       SocketTransport transport = new SocketTransport();
-      if (ReplicaListRules.entriesOf(list).stream()
-          .allMatch(entry -> transport.addressFault(entry).isEmpty())) {
+      if (list.entries().stream().allMatch(entry -> transport.addressFault(entry).isEmpty())) {
         return list;
       }
     } catch (IllegalArgumentException invalid) {

@@ -61,7 +61,7 @@ final class Replicas {
           "%s is '%s'; expected to run in one of the pods, as with kubectl exec: %s"
               .formatted(arguments.source("replicas"), list, noPod.getMessage()));
     }
-    ReplicaListRules rules = ReplicaListRules.of(list);
+    ReplicaListRules rules = ReplicaListRules.of(list.entries(), list.isDnsName());
     Optional<String> fault =
         rules
             .fault(false)

@@ -1,0 +1,154 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spi;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.address.HostPort;
+import io.github.election4j.settings.AddressCache;
+import io.github.election4j.settings.ReplicaListRules;
+import java.io.UncheckedIOException;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The kinds of a {@link ReplicaList}. The {@code toString()} of each kind appears in messages. */
+sealed interface ReplicaSource
+    permits ReplicaSource.Fixed, ReplicaSource.DnsName, ReplicaSource.Supplied, PodQuery {
+
+  /** Looks the addresses up. May block. */
+  Collection<String> addresses();
+
+  /** See {@link ReplicaList#entries}. */
+  default List<String> entries() {
+    return List.of();
+  }
+
+  /** The port of all replicas, if the source has only their IP addresses. */
+  default Optional<String> sharedPort() {
+    return Optional.empty();
+  }
+
+  /** How far an answer may lag. {@code given} is the user's setting. */
+  default Duration staleness(Optional<Duration> given) {
+    return given.orElse(Duration.ZERO);
+  }
+
+  /** Empty if the source has no choice between the families of addresses. */
+  default Optional<ReplicaSource> preferringIpv6() {
+    return Optional.empty();
+  }
+
+  record Fixed(List<String> entries) implements ReplicaSource {
+
+    @Override
+    public List<String> addresses() {
+      return entries;
+    }
+
+    @Override
+    public String toString() {
+      return String.join(",", entries);
+    }
+  }
+
+  record DnsName(HostPort name, Class<? extends InetAddress> family) implements ReplicaSource {
+
+    /** Empty unless the text is one host name with a port. */
+    static Optional<ReplicaSource> parse(String text) {
+      return HostPort.parse(text)
+          .filter(name -> !name.hasBrackets() && !name.isNumeric())
+          .map(name -> new DnsName(name, Inet4Address.class));
+    }
+
+    @Override
+    public List<String> addresses() {
+      // A hosts file may lack the other spellings of localhost.
+      String host = isLocalhost() ? "localhost" : name.host();
+      try {
+        return ReplicaListRules.ofOneFamily(List.of(InetAddress.getAllByName(host)), family)
+            .stream()
+            .map(each -> text(each, name.port()))
+            .toList();
+      } catch (UnknownHostException unknown) {
+        throw new UncheckedIOException(
+            "cannot resolve '%s': %s".formatted(name.host(), unknown.getMessage()), unknown);
+      }
+    }
+
+    static String text(InetAddress address, String port) {
+      return HostPort.of(address.getHostAddress().replaceFirst("%.*", ""), port).toString();
+    }
+
+    @Override
+    public List<String> entries() {
+      return List.of(toString());
+    }
+
+    @Override
+    public Optional<String> sharedPort() {
+      return Optional.of(name.port());
+    }
+
+    @Override
+    public Duration staleness(Optional<Duration> given) {
+      if (isLocalhost()) {
+        return given.orElse(Duration.ZERO);
+      }
+      AddressCache cache = AddressCache.ofThisJvm();
+      return cache
+          .stated()
+          .flatMap(
+              finite -> given.or(() -> cache.longest().map(AddressCache.NAME_SERVICE_LAG::plus)))
+          .orElseThrow(
+              () ->
+                  new IllegalStateException(
+                      "the JVM caches addresses without an end, so it would never see a new"
+                          + " replica; set the security property networkaddress.cache.ttl to 30 or"
+                          + " less, and remove a negative sun.net.inetaddr.ttl"));
+    }
+
+    /**
+     * With localhost, a replica at ::1 and one at 127.0.0.1 would each see only itself, and lead.
+     */
+    @Override
+    public Optional<ReplicaSource> preferringIpv6() {
+      return isLocalhost() ? Optional.empty() : Optional.of(new DnsName(name, Inet6Address.class));
+    }
+
+    private boolean isLocalhost() {
+      return ReplicaListRules.isLocalhost(toString());
+    }
+
+    @Override
+    public String toString() {
+      return name.toString();
+    }
+  }
+
+  record Supplied(Supplier<? extends Collection<String>> supplier) implements ReplicaSource {
+
+    @Override
+    public Collection<String> addresses() {
+      return requireNonNull(supplier.get(), "the addresses that the supplier returned");
+    }
+
+    @Override
+    public Duration staleness(Optional<Duration> given) {
+      return given.orElse(AddressCache.NAME_SERVICE_LAG.plusSeconds(AddressCache.DEFAULT_SECONDS));
+    }
+
+    @Override
+    public String toString() {
+      return "the supplier of replicas";
+    }
+  }
+}
