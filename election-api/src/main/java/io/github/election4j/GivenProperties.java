@@ -12,7 +12,6 @@ import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.SettingPart;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.Spellings;
-import io.github.election4j.settings.WrittenList;
 import io.github.election4j.settings.WrittenText;
 import io.github.election4j.spi.ElectionProperties;
 import io.github.election4j.spi.PropertySource;
@@ -229,7 +228,7 @@ final class GivenProperties implements PropertySource {
   }
 
   private static boolean isList(Optional<Setting> setting) {
-    return setting.map(row -> WrittenList.appliesTo(row.key())).orElse(true);
+    return setting.map(row -> Settings.hasList(row.key())).orElse(true);
   }
 
   private static String joined(Found found) {
@@ -258,7 +257,7 @@ final class GivenProperties implements PropertySource {
                         "expected indexes from 0 without a gap"));
       }
       // Frameworks return one value for several spellings, and a list also as a text.
-      if (!WrittenList.valuesOf(key, joined(other)).equals(WrittenList.valuesOf(key, value))) {
+      if (!Settings.valuesOf(key, joined(other)).equals(Settings.valuesOf(key, value))) {
         String kind = other instanceof Elements ? "the list " + other.key() + "[...]" : other.key();
         refuseForm(key, "given with " + kind, "expected one of the two keys");
       }

@@ -6,11 +6,11 @@ package io.github.election4j.settings;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.spi.PropertySource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** One row of {@link Settings}. Only that table changes it, while it builds the row. */
@@ -40,7 +40,7 @@ public final class Setting {
   private String variable = "";
   private String defaultText = "";
   private Optional<Function<ElectionBuilder, String>> inForce = Optional.empty();
-  private BiConsumer<PropertySource, ElectionBuilder> reader = (properties, builder) -> {};
+  private Optional<Function<String, Consumer<ElectionBuilder>>> reader = Optional.empty();
 
   /** {@code synopsis} is the key and a placeholder of the value, which a switch does not have. */
   Setting(Kind kind, String synopsis, String help) {
@@ -51,11 +51,9 @@ public final class Setting {
     this.help = help;
   }
 
-  /** {@code parser} fails like those of {@code PropertyValues}. */
+  /** {@code parser} fails like those of {@link SettingValues}. */
   <T> Setting reads(Function<String, T> parser, BiConsumer<ElectionBuilder, T> setter) {
-    reader =
-        (properties, builder) ->
-            properties.read(key, parser).ifPresent(value -> setter.accept(builder, value));
+    reader = Optional.of(parser.andThen(value -> builder -> setter.accept(builder, value)));
     return this;
   }
 
@@ -91,9 +89,9 @@ public final class Setting {
     return this;
   }
 
-  /** Gives the builder the value, if the properties have a valid one. */
-  public void read(PropertySource properties, ElectionBuilder builder) {
-    reader.accept(properties, builder);
+  /** Parses a value into the change of a builder; empty if the row has no parser of its own. */
+  public Optional<Function<String, Consumer<ElectionBuilder>>> reader() {
+    return reader;
   }
 
   public Kind kind() {

@@ -13,7 +13,6 @@ import static io.github.election4j.settings.Setting.Kind.TRANSPORT;
 
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Member;
-import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.wire.WireLimits;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +80,7 @@ public final class Settings {
                       + " addresses, so usually 70s in a Java program and 41s with election run"),
           new Setting(
                   BEHAVIOUR, "minimum-founders N", "fewest replicas that can bootstrap a cluster")
-              .reads(PropertyValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)
+              .reads(SettingValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)
               .byDefault("1")
               .variable("ELECTION_MINIMUM_FOUNDERS"),
           new Setting(
@@ -127,7 +126,7 @@ public final class Settings {
               .reads(SettingValues::ceiling, ElectionBuilder::stretchUpTo)
               .shows(builder -> SettingValues.text(builder.stretchUpTo())),
           new Setting(TIMING, "heartbeat TIME", "interval between the leader's heartbeats")
-              .reads(PropertyValues::duration, ElectionBuilder::heartbeatInterval)
+              .reads(SettingValues::duration, ElectionBuilder::heartbeatInterval)
               .shows(builder -> SettingValues.text(builder.settings().timing().heartbeatInterval()))
               .alsoNamed("heartbeatInterval"),
           new Setting(
@@ -135,29 +134,29 @@ public final class Settings {
                   "election-timeout MIN..MAX",
                   "time without a heartbeat before an election starts")
               .reads(
-                  PropertyValues::durationRange,
-                  (builder, range) -> builder.electionTimeout(range.shortest(), range.longest()))
+                  SettingValues::durationRange,
+                  (builder, range) -> builder.electionTimeout(range.getFirst(), range.getLast()))
               .shows(builder -> SettingValues.electionTimeouts(builder.settings().timing())),
           new Setting(
                   TIMING,
                   "lease TIME",
                   "how long after a heartbeat no other member can become the active leader")
-              .reads(PropertyValues::duration, ElectionBuilder::lease)
+              .reads(SettingValues::duration, ElectionBuilder::lease)
               .shows(builder -> SettingValues.text(builder.settings().lease().promise())),
           new Setting(TIMING, "drift FRACTION", "largest error of a clock's rate")
-              .reads(PropertyValues::fraction, ElectionBuilder::maxClockDrift)
+              .reads(SettingValues::fraction, ElectionBuilder::maxClockDrift)
               .shows(builder -> Double.toString(builder.settings().lease().maxClockDrift()))
               .alsoNamed("maxClockDrift"),
           new Setting(TIMING, "rpc-timeout TIME", "timeout of one request")
-              .reads(PropertyValues::duration, ElectionBuilder::rpcTimeout)
+              .reads(SettingValues::duration, ElectionBuilder::rpcTimeout)
               .shows(builder -> SettingValues.text(builder.settings().timing().rpcTimeout())),
           new Setting(BEHAVIOUR, "priority N", "preference as leader, higher first; 0 never leads")
               .reads(
-                  PropertyValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
+                  SettingValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
               .shows(builder -> Integer.toString(Member.DEFAULT_PRIORITY)),
           new Setting(BEHAVIOUR, "minimum-quorum N", "fewest voters that can elect a leader")
               .reads(
-                  PropertyValues.wholeNumber(1, WireLimits.MAX_MEMBERS),
+                  SettingValues.wholeNumber(1, WireLimits.MAX_MEMBERS),
                   ElectionBuilder::minimumQuorum)
               .shows(builder -> Integer.toString(builder.settings().minimumQuorum())),
           new Setting(
@@ -234,6 +233,16 @@ public final class Settings {
 
   public static List<Setting> of(Setting.Kind kind) {
     return ALL.stream().filter(setting -> setting.kind() == kind).toList();
+  }
+
+  /** Whether a key has a {@link WrittenList}, as replicas does although it is not repeatable. */
+  public static boolean hasList(String key) {
+    return key.equals("replicas") || named(key).filter(Setting::isList).isPresent();
+  }
+
+  /** Only commas separate the values of other keys, such as groups or those of a transport. */
+  public static List<String> valuesOf(String key, String text) {
+    return hasList(key) ? WrittenList.entries(text) : WrittenList.splitAtCommas(text);
   }
 
   /** The key for the subject of a fault; empty if only the builder has that setting. */

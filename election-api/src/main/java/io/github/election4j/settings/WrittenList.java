@@ -4,7 +4,6 @@
  */
 package io.github.election4j.settings;
 
-import io.github.election4j.spi.PropertyValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -34,19 +33,16 @@ public final class WrittenList {
 
   private WrittenList() {}
 
-  /** Whether a key has such a list. The option replicas has one, although it is not repeatable. */
-  public static boolean appliesTo(String key) {
-    return key.equals("replicas") || Settings.named(key).filter(Setting::isList).isPresent();
-  }
-
-  /** Only commas separate the values of other keys, such as groups or those of a transport. */
-  public static List<String> valuesOf(String key, String text) {
-    return appliesTo(key) ? entries(text) : PropertyValues.list(text);
+  /** A comma may follow the last element. */
+  public static List<String> splitAtCommas(String text) {
+    List<String> elements = Stream.of(text.split(",", -1)).map(WrittenText::strip).toList();
+    boolean endsWithComma = elements.size() > 1 && elements.getLast().isEmpty();
+    return endsWithComma ? elements.subList(0, elements.size() - 1) : elements;
   }
 
   /** At least one entry. Each keeps its spelling, which for a replica is its id on the wire. */
   public static List<String> entries(String text) {
-    return PropertyValues.list(unwrap(text)).stream().flatMap(WrittenList::splitAtBlanks).toList();
+    return splitAtCommas(unwrap(text)).stream().flatMap(WrittenList::splitAtBlanks).toList();
   }
 
   /**

@@ -145,7 +145,12 @@ public final class ElectionProperties {
   }
 
   private static void read(Setting.Kind kind, PropertySource properties, ElectionBuilder builder) {
-    Settings.of(kind).forEach(setting -> setting.read(properties, builder));
+    for (Setting setting : Settings.of(kind)) {
+      setting
+          .reader()
+          .flatMap(parser -> properties.read(setting.key(), parser))
+          .ifPresent(change -> change.accept(builder));
+    }
   }
 
   private static boolean refuseCutMembers(PropertySource properties) {

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.spi;
 
-import io.github.election4j.settings.WrittenList;
+import io.github.election4j.settings.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -53,7 +53,7 @@ public interface PropertySource {
    * @return empty if it is not given
    */
   default List<String> values(String key) {
-    return value(key).map(text -> WrittenList.valuesOf(key, text)).orElse(List.of());
+    return value(key).map(text -> Settings.valuesOf(key, text)).orElse(List.of());
   }
 
   /**

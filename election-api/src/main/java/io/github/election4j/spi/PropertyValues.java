@@ -5,21 +5,16 @@
 package io.github.election4j.spi;
 
 import io.github.election4j.Member;
+import io.github.election4j.settings.SettingValues;
 import io.github.election4j.settings.WrittenList;
-import io.github.election4j.settings.WrittenText;
 import io.github.election4j.wire.WireLimits;
-import java.math.BigDecimal;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Parsers for the values of a {@link PropertySource}. Each throws an {@link
@@ -28,10 +23,6 @@ import java.util.stream.Stream;
  * @since 0.1
  */
 public final class PropertyValues {
-
-  /** Only ASCII digits. Java also accepts those of other scripts, which look alike in a log. */
-  private static final Pattern DURATION =
-      Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,9})?) ?((?i:us|ms|s|m|h))");
 
   /** An unexpanded variable in a path, such as {@code $HOME}. {@code WrittenText} refuses more. */
   private static final String VARIABLE = "\\$[{(A-Z_]|\\{\\{|^%[A-Za-z](?:/|$)";
@@ -58,8 +49,7 @@ public final class PropertyValues {
    * @return the duration, in whole nanoseconds
    */
   public static Duration duration(String text) {
-    String range = "1us to 60m, such as 50ms, 0.5s or 2s";
-    return duration(Duration.ofNanos(1), Duration.ofHours(1), range).apply(text);
+    return SettingValues.duration(text);
   }
 
   /**
@@ -71,39 +61,7 @@ public final class PropertyValues {
    * @return the parser
    */
   public static Function<String, Duration> duration(Duration least, Duration most, String range) {
-    return text -> {
-      Optional<BigDecimal> nanos =
-          nanos(text)
-              .filter(value -> value.compareTo(BigDecimal.valueOf(least.toNanos())) >= 0)
-              .filter(value -> value.compareTo(BigDecimal.valueOf(most.toNanos())) <= 0);
-      return Duration.ofNanos(
-          nanos
-              .orElseThrow(() -> new IllegalArgumentException("a duration from " + range))
-              .longValue());
-    };
-  }
-
-  private static Optional<BigDecimal> nanos(String text) {
-    if (text.equals("0")) {
-      return Optional.of(BigDecimal.ZERO);
-    }
-    Matcher matcher = DURATION.matcher(text);
-    if (!matcher.matches()) {
-      try {
-        return Optional.of(BigDecimal.valueOf(Duration.parse(text).toNanos()));
-      } catch (DateTimeParseException | ArithmeticException notIso) {
-        return Optional.empty();
-      }
-    }
-    long unit =
-        switch (matcher.group(2).toLowerCase(Locale.ROOT)) {
-          case "us" -> 1_000;
-          case "ms" -> 1_000_000;
-          case "s" -> 1_000_000_000;
-          case "m" -> 60_000_000_000L;
-          default -> 3_600_000_000_000L;
-        };
-    return Optional.of(new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)));
+    return SettingValues.duration(least, most, range);
   }
 
   /**
@@ -113,18 +71,8 @@ public final class PropertyValues {
    * @return the range
    */
   public static DurationRange durationRange(String text) {
-    String[] ends = text.split("\\.\\.", 2);
-    try {
-      DurationRange range =
-          new DurationRange(duration(ends[0].strip()), duration(ends[ends.length - 1].strip()));
-      if (ends.length == 2 && range.shortest().compareTo(range.longest()) <= 0) {
-        return range;
-      }
-    } catch (IllegalArgumentException notDurations) {
-      // The exception below names the expected form.
-    }
-    throw new IllegalArgumentException(
-        "a range of durations such as 150ms..300ms, the shorter first");
+    List<Duration> ends = SettingValues.durationRange(text);
+    return new DurationRange(ends.getFirst(), ends.getLast());
   }
 
   /**
@@ -135,15 +83,7 @@ public final class PropertyValues {
    * @return the parser
    */
   public static Function<String, Integer> wholeNumber(int least, int most) {
-    return text -> {
-      if (text.matches("[-+]?[0-9]{1,9}")) {
-        int number = Integer.parseInt(text);
-        if (number >= least && number <= most) {
-          return number;
-        }
-      }
-      throw new IllegalArgumentException("a whole number from %d to %d".formatted(least, most));
-    };
+    return SettingValues.wholeNumber(least, most);
   }
 
   /**
@@ -163,13 +103,7 @@ public final class PropertyValues {
    * @return at least 0 and less than 1
    */
   public static double fraction(String text) {
-    if (text.matches("[+-]?[0-9]{0,9}\\.?[0-9]{0,17}") && text.matches(".*[0-9].*")) {
-      double fraction = Double.parseDouble(text);
-      if (fraction >= 0 && fraction < 1) {
-        return fraction;
-      }
-    }
-    throw new IllegalArgumentException("a fraction from 0 to below 1, such as 0.1");
+    return SettingValues.fraction(text);
   }
 
   /**
@@ -238,9 +172,7 @@ public final class PropertyValues {
    * @return the elements
    */
   public static List<String> list(String text) {
-    List<String> elements = Stream.of(text.split(",", -1)).map(WrittenText::strip).toList();
-    boolean endsWithComma = elements.size() > 1 && elements.getLast().isEmpty();
-    return endsWithComma ? elements.subList(0, elements.size() - 1) : elements;
+    return WrittenList.splitAtCommas(text);
   }
 
   /**

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("Of the classes of the library,")
 class ArchitectureTest {
 
+  private static final String API = "io.github.election4j.";
   private static final String CORE = "io.github.election4j.core.";
   private static final String SOCKET = "io.github.election4j.transport.socket.";
   private static final Pattern USE = Pattern.compile("(?m)^   (\\S+) +-> (\\S+) ");
@@ -123,6 +124,29 @@ class ArchitectureTest {
   void noPackageCycle() {
     assertAcyclic(
         graph(type -> packageOf(type).replaceFirst("election4j\\.(spi|settings)", "election4j")));
+  }
+
+  @Test
+  @DisplayName("the settings use nothing of the SPI, and only their table leads back to it")
+  void settingsBelowSpi() {
+    assertFalse(
+        requireNonNull(graph(ArchitectureTest::packageOf).get(API + "settings"))
+            .contains(API + "spi"));
+
+    Map<String, Set<String>> graph = graph(ArchitectureTest::topLevel);
+    Set<String> reached = new TreeSet<>(graph.keySet());
+    reached.removeIf(type -> !type.startsWith(API + "settings."));
+    reached.removeAll(Set.of(API + "settings.Setting", API + "settings.Settings"));
+    assertTrue(reached.size() > 5, reached::toString);
+    Deque<String> open = new ArrayDeque<>(reached);
+    for (String user = open.poll(); user != null; user = open.poll()) {
+      for (String used : graph.getOrDefault(user, Set.of())) {
+        assertFalse(used.startsWith(API + "spi."), user + " uses " + used);
+        if (reached.add(used)) {
+          open.add(used);
+        }
+      }
+    }
   }
 
   @ParameterizedTest

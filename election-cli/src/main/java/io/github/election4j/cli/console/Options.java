@@ -7,7 +7,6 @@ package io.github.election4j.cli.console;
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.Spellings;
-import io.github.election4j.settings.WrittenList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -71,7 +70,7 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
     }
 
     List<String> split(String text) {
-      return repeatable ? WrittenList.valuesOf(name, text) : List.of(text);
+      return repeatable ? Settings.valuesOf(name, text) : List.of(text);
     }
 
     String synopsis() {

@@ -6,7 +6,7 @@ package io.github.election4j.cli.console;
 
 import io.github.election4j.cli.console.Arguments.Source;
 import io.github.election4j.cli.console.Options.Option;
-import io.github.election4j.settings.WrittenList;
+import io.github.election4j.settings.Settings;
 import io.github.election4j.settings.WrittenText;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -172,7 +172,7 @@ public final class OptionsFile {
     }
     // A bracket may begin a list of addresses, or an IPv6 address.
     boolean takesBracket =
-        WrittenList.appliesTo(option.name()) || option.placeholder().endsWith(":PORT");
+        Settings.hasList(option.name()) || option.placeholder().endsWith(":PORT");
     if (!plain.isEmpty() && (takesBracket ? "=|>" : "=[|>").indexOf(plain.charAt(0)) >= 0) {
       return Optional.of(
           "expected KEY = VALUE, not YAML or JSON; separate list items with commas only");
