@@ -24,7 +24,7 @@ public final class StartOptions {
   public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
   /** Changed only by {@link #with}, before the final field that publishes them is set. */
-  private static final class Values {
+  private static final class Values implements Cloneable {
     Duration yieldAfter = Duration.ZERO;
     Duration stretchUpTo = Duration.ZERO;
     Duration jobGrace = Duration.ZERO;
@@ -34,6 +34,14 @@ public final class StartOptions {
     int minimumFounders = 1;
     Optional<String> replicaZone = Optional.empty();
     boolean choosesAddress;
+
+    Values copy() {
+      try {
+        return (Values) clone();
+      } catch (CloneNotSupportedException impossible) {
+        throw new AssertionError(impossible);
+      }
+    }
   }
 
   private final Values values;
@@ -43,16 +51,7 @@ public final class StartOptions {
   }
 
   private StartOptions with(Consumer<Values> change) {
-    Values copy = new Values();
-    copy.yieldAfter = values.yieldAfter;
-    copy.stretchUpTo = values.stretchUpTo;
-    copy.eligible = values.eligible;
-    copy.replicas = values.replicas;
-    copy.firstTermFromClock = values.firstTermFromClock;
-    copy.minimumFounders = values.minimumFounders;
-    copy.replicaZone = values.replicaZone;
-    copy.choosesAddress = values.choosesAddress;
-    copy.jobGrace = values.jobGrace;
+    Values copy = values.copy();
     change.accept(copy);
     return new StartOptions(copy);
   }
