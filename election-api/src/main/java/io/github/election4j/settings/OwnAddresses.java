@@ -9,6 +9,8 @@ import io.github.election4j.address.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +57,32 @@ public final class OwnAddresses {
         .filter(each -> onLoopback || !ReplicaListRules.isLoopback(each.address()))
         .filter(each -> isLocal(each.address()))
         .toList();
+  }
+
+  /**
+   * Whether the interfaces that are up have more than one address that is neither loopback nor
+   * link-local. True if the interfaces cannot be listed.
+   */
+  public static boolean hasSeveral() {
+    try {
+      List<InetAddress> addresses = new ArrayList<>();
+      for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
+        if (each.isUp()) {
+          each.inetAddresses().forEach(addresses::add);
+        }
+      }
+      return hasSeveral(addresses);
+    } catch (SocketException unknown) {
+      return true;
+    }
+  }
+
+  static boolean hasSeveral(List<InetAddress> addresses) {
+    return addresses.stream()
+            .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
+            .distinct()
+            .count()
+        > 1;
   }
 
   /** Whether a {@code HOST:PORT} belongs to this machine. Blocks for the lookup of a host name. */

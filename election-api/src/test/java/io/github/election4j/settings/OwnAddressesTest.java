@@ -8,9 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.ReplicaList;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The addresses that a replica may take")
 class OwnAddressesTest {
@@ -25,6 +30,24 @@ class OwnAddressesTest {
     assertEquals(
         List.of(OTHER_PORT), OwnAddresses.alternatives(LOCAL, List.of(REMOTE, OTHER_PORT)));
     assertEquals(List.of(), OwnAddresses.alternatives(REMOTE, List.of(LOCAL)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "127.0.0.1 ::1,                                  false",
+    "127.0.0.1 ::1 169.254.0.1 fe80::1 203.0.113.1,  false",
+    "203.0.113.1 203.0.113.1,                        false",
+    "203.0.113.1 203.0.113.2,                        true",
+    "203.0.113.1 2001:db8::1,                        true"
+  })
+  @DisplayName("count as several only without those on loopback and the link-local ones")
+  void several(String literals, boolean expected) throws UnknownHostException {
+    List<InetAddress> addresses = new ArrayList<>();
+    for (String literal : literals.split(" ", -1)) {
+      addresses.add(InetAddress.getByName(literal));
+    }
+
+    assertEquals(expected, OwnAddresses.hasSeveral(addresses));
   }
 
   @Test
