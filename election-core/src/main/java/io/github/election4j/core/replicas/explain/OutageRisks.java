@@ -14,11 +14,13 @@ import io.github.election4j.core.replicas.members.MemberFacts;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Finds what would leave the cluster of one leadership without a leader, before it happens. */
@@ -75,25 +77,40 @@ public final class OutageRisks {
                 running.size(), votersOf(running), votersOf(wanted), book.listSize()));
   }
 
-  /** A single range of addresses says nothing: it may be a network of many machines. */
+  /** Ranges of addresses count beside nodes, but not beside zones that the user has named. */
   private Optional<Risk> oneDomain(List<ConfigurationMember> running, int spareVoters) {
-    Map<List<Integer>, List<String>> votersByDomain = new LinkedHashMap<>();
-    boolean zones = running.stream().anyMatch(member -> Location.of(book.of(member)).hasZone());
-    for (ConfigurationMember member : running) {
-      List<String> voters =
-          votersByDomain.computeIfAbsent(
-              Location.of(book.of(member)).failureDomain(), domain -> new ArrayList<>());
-      if (member.voter()) {
-        voters.add(member.address());
+    if (running.stream().anyMatch(member -> Location.of(book.of(member)).hasZone())) {
+      Optional<Risk> ofZone = fatal(votersBy(Location::zone, running), spareVoters, true);
+      if (ofZone.isPresent() || settings.zone().isPresent()) {
+        return ofZone;
       }
     }
-    if (!zones && votersByDomain.size() == 1) {
-      return Optional.empty();
+    Collection<List<String>> ranges = votersBy(Location::range, running);
+    // A single range says nothing: it may be a network of many machines.
+    return ranges.size() == 1 ? Optional.empty() : fatal(ranges, spareVoters, false);
+  }
+
+  /** The addresses of the voters in each domain that has a member. */
+  private Collection<List<String>> votersBy(
+      Function<Location, Object> domain, List<ConfigurationMember> members) {
+    Map<Object, List<String>> voters = new LinkedHashMap<>();
+    for (ConfigurationMember member : members) {
+      List<String> here =
+          voters.computeIfAbsent(
+              domain.apply(Location.of(book.of(member))), any -> new ArrayList<>());
+      if (member.voter()) {
+        here.add(member.address());
+      }
     }
-    return votersByDomain.values().stream()
+    return voters.values();
+  }
+
+  private static Optional<Risk> fatal(
+      Collection<List<String>> domains, int spareVoters, boolean areZones) {
+    return domains.stream()
         .filter(voters -> voters.size() > spareVoters)
         .findFirst()
-        .map(voters -> new Risk.OneFailureDomain(voters, zones));
+        .map(voters -> new Risk.OneFailureDomain(voters, areZones));
   }
 
   /** A stale list includes a process that has ended for the staleness, which is no fault. */

@@ -280,7 +280,7 @@ public final class Wording {
     String voters = String.join(", ", risk.voters());
     return risk.isZone()
         ? new Explanation(
-            "The voters %s are in one zone.".formatted(voters),
+            "The voters %s are in one zone or on one node.".formatted(voters),
             "Its loss would leave the cluster without a leader. Run replicas in three zones or"
                 + " more.")
         : new Explanation(

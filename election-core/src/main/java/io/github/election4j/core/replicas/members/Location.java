@@ -4,34 +4,30 @@
  */
 package io.github.election4j.core.replicas.members;
 
+import io.github.election4j.address.HostPort;
+import io.github.election4j.address.IpAddress;
 import io.github.election4j.core.replicas.facts.Contact;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /**
- * Where a replica runs, as a path from its zone down to its host: the zone, the kind of address,
- * and the bits of an IP address. Nodes, racks and subnets have ranges of addresses, so replicas
- * with a long common path are likely to fail together. Host names say only whether they are equal.
+ * Where a replica runs. Nodes, racks and subnets have ranges of addresses, so replicas with a long
+ * common prefix are likely to fail together. Host names say only whether they are equal.
+ *
+ * @param zone stands for the zone that the user has named, or else for the node of a pod
+ * @param path the kind of address, followed by its bits
  */
-public record Location(List<Integer> path) {
+public record Location(int zone, List<Integer> path) {
 
   private static final int NO_ZONE = 0;
   private static final int NAME = 0;
-  private static final int IPV4 = 4;
-  private static final int IPV6 = 6;
 
-  /** The length of the path before the bits. */
-  private static final int HEAD = 2;
-
-  private static final Pattern IPV4_HOST = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
-  private static final Pattern IPV6_HOST =
-      Pattern.compile("\\[((?:[0-9a-f]{0,4}:){2,7}[0-9a-f]{0,4})(%.*)?]");
+  /** More than the longest path, so that a common zone outweighs any common prefix. */
+  private static final int SAME_ZONE = 1_000;
 
   public static Location of(Contact contact) {
     return of(
@@ -40,36 +36,31 @@ public record Location(List<Integer> path) {
   }
 
   public static Location of(String address, int zone) {
-    String host = address.toLowerCase(Locale.ROOT).replaceFirst(":\\d+$", "");
-    Matcher ipv6 = IPV6_HOST.matcher(host);
-    List<Integer> path = new ArrayList<>(List.of(zone));
-    if (IPV4_HOST.matcher(host).matches()) {
-      path.add(IPV4);
-      Stream.of(host.split("\\.", -1)).forEach(octet -> addBits(Integer.parseInt(octet), 8, path));
-    } else if (ipv6.matches()) {
-      path.add(IPV6);
-      groupsOf(ipv6.group(1))
-          .forEach(group -> addBits(Integer.parseInt("0" + group, 16), 16, path));
-    } else {
-      path.addAll(List.of(NAME, host.hashCode()));
+    Optional<HostPort> parts = HostPort.parse(address.toLowerCase(Locale.ROOT));
+    Optional<IpAddress> ip = parts.flatMap(HostPort::ip);
+    if (ip.isEmpty()) {
+      return new Location(
+          zone, List.of(NAME, parts.map(HostPort::host).orElse(address).hashCode()));
     }
-    return new Location(List.copyOf(path));
-  }
-
-  /** An empty group counts as 0, so {@code ::} needs only the missing colons. */
-  private static List<String> groupsOf(String literal) {
-    int missing = 8 - literal.split(":", -1).length;
-    return List.of(literal.replaceFirst("::", ":".repeat(2 + missing)).split(":", -1));
-  }
-
-  private static void addBits(int value, int count, List<Integer> path) {
-    for (int bit = count - 1; bit >= 0; bit--) {
-      path.add((value >> bit) & 1);
+    List<Integer> bytes = ip.get().bytes();
+    List<Integer> path = new ArrayList<>(List.of(bytes.size()));
+    for (int bit = 0; bit < 8 * bytes.size(); bit++) {
+      path.add((bytes.get(bit / 8) >> (7 - bit % 8)) & 1);
     }
+    return new Location(zone, List.copyOf(path));
   }
 
-  /** The length of the common path. */
-  public int sharedWith(Location other) {
+  /**
+   * How likely it is that all of some replicas fail together; higher is more likely. The addresses
+   * count in different zones too, because a "zone" may be one of many nodes in a subnet.
+   */
+  static int closeness(List<Location> all) {
+    Location first = all.getFirst();
+    int prefix = all.stream().mapToInt(first::commonPrefix).min().orElseThrow();
+    return all.stream().allMatch(each -> each.zone == first.zone) ? SAME_ZONE + prefix : prefix;
+  }
+
+  private int commonPrefix(Location other) {
     int length = 0;
     while (length < Math.min(path.size(), other.path.size())
         && path.get(length).equals(other.path.get(length))) {
@@ -79,12 +70,12 @@ public record Location(List<Integer> path) {
   }
 
   public boolean hasZone() {
-    return path.getFirst() != NO_ZONE;
+    return zone != NO_ZONE;
   }
 
-  /** For warnings: the zone, or else the range of a typical node, which is a /24 or a /64. */
-  public List<Integer> failureDomain() {
-    int bits = path.get(1) == IPV4 ? 24 : 64;
-    return path.subList(0, hasZone() ? 1 : Math.min(path.size(), HEAD + bits));
+  /** For warnings: the range of a typical node or subnet, which is a /24 or a /64. */
+  public List<Integer> range() {
+    int bits = path.getFirst() == 4 ? 24 : 64;
+    return path.subList(0, Math.min(path.size(), 1 + bits));
   }
 }

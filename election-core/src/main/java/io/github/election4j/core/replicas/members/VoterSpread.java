@@ -65,16 +65,13 @@ final class VoterSpread {
     return voters - voters / 2;
   }
 
-  /**
-   * For each smallest set of voters whose loss is fatal, the length of its common path; longest
-   * first.
-   */
+  /** For each smallest set of voters whose loss is fatal, its closeness; the closest set first. */
   private int[] risk(List<String> voters) {
     List<Location> places =
         voters.stream().map(each -> Objects.requireNonNull(locations.get(each))).toList();
     return IntStream.range(0, 1 << places.size())
         .filter(set -> Integer.bitCount(set) == fatalLosses(places.size()))
-        .mapToObj(set -> commonPath(set, places))
+        .mapToObj(set -> closeness(set, places))
         .sorted(Comparator.reverseOrder())
         .mapToInt(Integer::intValue)
         .toArray();
@@ -84,12 +81,13 @@ final class VoterSpread {
    * {@code set} has a bit for each index of {@code places}. A set of one voter is equally risky
    * everywhere.
    */
-  private static int commonPath(int set, List<Location> places) {
-    int first = Integer.numberOfTrailingZeros(set);
-    return IntStream.range(first + 1, places.size())
-        .filter(index -> (set & (1 << index)) != 0)
-        .map(index -> places.get(first).sharedWith(places.get(index)))
-        .min()
-        .orElse(0);
+  private static int closeness(int set, List<Location> places) {
+    return Integer.bitCount(set) == 1
+        ? 0
+        : Location.closeness(
+            IntStream.range(0, places.size())
+                .filter(index -> (set & (1 << index)) != 0)
+                .mapToObj(places::get)
+                .toList());
   }
 }

@@ -7,6 +7,7 @@ package io.github.election4j.core.replicas.members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -70,8 +71,24 @@ class VoterSpreadTest {
   void zonesComeFirst() {
     Location one = Location.of("10.0.0.1:7400", 1);
     assertTrue(
-        one.sharedWith(Location.of("10.0.0.2:7400", 2))
-            < one.sharedWith(Location.of("192.168.0.1:7400", 1)));
+        Location.closeness(List.of(one, Location.of("10.0.0.2:7400", 2)))
+            < Location.closeness(List.of(one, Location.of("192.168.0.1:7400", 1))));
+  }
+
+  @Test
+  @DisplayName("are at most two in each of three subnets, although each pod has a node of its own")
+  void nodesHideNoSubnet() {
+    List<VoterChoice.Candidate> pods = new ArrayList<>();
+    for (int node = 0; node < 9; node++) {
+      String address = "10.0.%d.10:7400".formatted(16 * (1 + node / 3) + node % 3);
+      pods.add(
+          new VoterChoice.Candidate(
+              "pod" + node, Location.of(address, 1 + node), true, false, false));
+    }
+    Map<Integer, Long> bySubnet =
+        VoterChoice.choose(pods, 5).stream()
+            .collect(Collectors.groupingBy(id -> (id.charAt(3) - '0') / 3, Collectors.counting()));
+    assertEquals(List.of(1L, 2L, 2L), bySubnet.values().stream().sorted().toList());
   }
 
   @ParameterizedTest
@@ -89,6 +106,6 @@ class VoterSpreadTest {
       })
   @DisplayName("have a location at any address")
   void haveLocations(String address) {
-    assertTrue(Location.of(address, 0).failureDomain().size() > 2);
+    assertTrue(Location.of(address, 0).range().size() > 1);
   }
 }
