@@ -20,6 +20,7 @@ import io.github.election4j.core.replicas.facts.OwnPod;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.store.FileVoteStore;
 import io.github.election4j.core.store.NonBlockingVoteStore;
+import io.github.election4j.settings.OwnAddresses;
 import io.github.election4j.settings.ReplicaListRules;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
@@ -140,11 +141,15 @@ public final class CoreElectionEngine implements ElectionEngine {
       ElectionPlan plan, StartOptions options, DefaultElection election, ReplicaList list) {
     Components parts = election.parts();
     Optional<OwnPod> pod = list.ownPod().map(own -> new OwnPod(own.uid(), own.name()));
+    boolean mayMove = options.choosesAddress() && !list.isFixed();
+    // The list of pods has a stricter rule of its own, and a move takes its address from the list.
+    boolean guessed = mayMove && !list.isPods() && OwnAddresses.hasSeveral();
     Function<Member, ReplicaPolicy> policies =
         self ->
             new ReplicaPolicy(
                 new ReplicaSettings(
                     self,
+                    guessed && self.equals(plan.self()),
                     sourceOf(list),
                     list.toString(),
                     list.staleness().toNanos(),
@@ -161,7 +166,7 @@ public final class CoreElectionEngine implements ElectionEngine {
                 parts.driver(), parts.view(), parts.transport(), parts.log(), lookups));
     parts.driver().setSteering(replica);
     parts.monitor().setReplica(replica);
-    if (options.choosesAddress() && !list.isFixed()) {
+    if (mayMove) {
       ReplicaMover mover =
           new ReplicaMover(
               election, replica, plan.seams().transport(), policies, list.staleness().toNanos());

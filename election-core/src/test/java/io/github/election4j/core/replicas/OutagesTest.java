@@ -187,6 +187,23 @@ class OutagesTest extends PlayedReplicas {
     assertEquals(3, all.stream().filter(Decision.Warn.class::isInstance).count());
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  @DisplayName("that has guessed its address joins only when its list has included that address")
+  void waitsAtGuessedAddress(boolean guessed, boolean joinsUnlisted) {
+    policy = policy(ReplicaSettings.Source.DNS_NAME, 1, guessed);
+    reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
+    listed = "b";
+    search(3);
+    assertEquals(joinsUnlisted, policy.accepts(cluster("Ab"), "b", without(Configuration.NONE)));
+    listed = "ab";
+    search(2);
+    // A stale cache may omit the address again.
+    listed = "b";
+    search(20);
+    assertTrue(policy.accepts(cluster("Ab"), "b", without(Configuration.NONE)));
+  }
+
   @Test
   @DisplayName("waits for its list, even if a leader of an earlier release invites it")
   void waitsForList() {

@@ -67,9 +67,15 @@ abstract class PlayedReplicas {
   }
 
   static ReplicaPolicy policy(ReplicaSettings.Source source, int minimumFounders) {
+    return policy(source, minimumFounders, false);
+  }
+
+  static ReplicaPolicy policy(
+      ReplicaSettings.Source source, int minimumFounders, boolean guessedAddress) {
     return new ReplicaPolicy(
         new ReplicaSettings(
             member('a'),
+            guessedAddress,
             source,
             "the list",
             STALENESS,

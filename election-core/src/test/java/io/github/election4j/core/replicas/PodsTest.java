@@ -41,6 +41,7 @@ class PodsTest extends PlayedReplicas {
         new ReplicaPolicy(
             new ReplicaSettings(
                 member('a'),
+                false,
                 ReplicaSettings.Source.PODS,
                 "the list",
                 0,

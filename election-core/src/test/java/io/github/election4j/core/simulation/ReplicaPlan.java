@@ -56,8 +56,8 @@ public record ReplicaPlan(
     /** Names the pods of a moment within the staleness. */
     NAME,
     /**
-     * As {@link #NAME}, but each process starts at an address that nobody reaches, and moves when a
-     * lookup names its host. Only the simulation of messages does that.
+     * As {@link #NAME}, but each process starts at a second address of its host that is never
+     * listed, and moves when a lookup names its host. Only the simulation of messages does that.
      */
     LATE_NAME,
 
@@ -344,6 +344,7 @@ public record ReplicaPlan(
     boolean hasZone = !listsPods() && (has(Quirk.ZONES) || self.address().startsWith("10.0.0."));
     return new ReplicaSettings(
         self,
+        self.address().startsWith(SimulatedReplica.GUESSED),
         switch (source) {
           case FIXED -> ReplicaSettings.Source.FIXED_LIST;
           case PODS -> ReplicaSettings.Source.PODS;

@@ -172,11 +172,13 @@ final class ReplicaRun implements Run, ReplicaHosts {
   }
 
   int hostOf(Member member) {
-    return roster.index(member.id());
+    return member.id().startsWith(SimulatedReplica.GUESSED)
+        ? Integer.parseInt(member.id().substring(SimulatedReplica.GUESSED.length()))
+        : roster.index(member.id());
   }
 
-  Optional<SimulatedReplica> processAt(int host) {
-    return processes.get(host).filter(SimulatedReplica::isListening);
+  Optional<SimulatedReplica> processAt(Member address) {
+    return processes.get(hostOf(address)).filter(process -> process.isListeningAt(address));
   }
 
   /** Runs {@code arrival} when a message has crossed the network, if it does. */

@@ -40,7 +40,8 @@ import java.util.function.Consumer;
 /** One process of a {@link ReplicaRun}: the real machine, driver, policy and close. */
 final class SimulatedReplica implements ReplicaHosts.Replica {
 
-  private static final String UNREACHABLE = "192.168.0.";
+  /** Followed by the number of the host. */
+  static final String GUESSED = "192.168.0.";
 
   private final ReplicaRun run;
   private final int host;
@@ -53,7 +54,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
 
   private boolean listening = true;
 
-  /** Whether it is still at the address of its start, where no call arrives. */
+  /** Whether it is still at the address of its start, which no list includes. */
   private boolean moving;
 
   SimulatedReplica(ReplicaRun run, ReplicaHosts.Launch launch) {
@@ -61,7 +62,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     host = launch.host();
     exclusivity = run.exclusivities.get(launch.application());
     moving = run.plan.source() == ReplicaPlan.Source.LATE_NAME;
-    Member self = moving ? ReplicaList.memberAt(UNREACHABLE + host) : run.memberAt(host);
+    Member self = moving ? ReplicaList.memberAt(GUESSED + host) : run.memberAt(host);
     platform = new SimulatedPlatform(run.timeline(), run.clocks.get(host), run.random.split());
     platform.jumpWallClock(launch.wallOffsetNanos());
     jobs = run.jobs.map(history -> history.newProcess(self.id(), platform));
@@ -172,8 +173,8 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     wired.driver().abandon();
   }
 
-  boolean isListening() {
-    return listening && !moving;
+  boolean isListeningAt(Member address) {
+    return listening && moving == address.id().startsWith(GUESSED);
   }
 
   @Override
@@ -255,9 +256,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
           .after(
               timeout.toNanos(),
               () -> result.complete(() -> receiver.failed(new SocketTimeoutException("no reply"))));
-      if (member.id().startsWith(UNREACHABLE)) {
-        return;
-      }
+
       int to = run.hostOf(member);
       Consumer<Runnable> back = outcome -> run.carry(to, host, () -> result.complete(outcome));
       RequestHandler.Answer answer =
@@ -276,7 +275,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
           host,
           to,
           () ->
-              run.processAt(to)
+              run.processAt(member)
                   .ifPresentOrElse(
                       peer -> peer.receive((PeerRequest) request, answer),
                       () ->

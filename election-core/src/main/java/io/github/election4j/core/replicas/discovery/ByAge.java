@@ -38,15 +38,21 @@ final class ByAge implements ListRules {
   private final AddressBook book;
   private final Answers answers;
 
+  /** Whether this replica's address is a guess that no answer has included yet. */
+  private boolean mayBeAtWrongAddress;
+
   ByAge(ReplicaSettings settings, AddressBook book, Answers answers) {
     this.book = book;
     this.answers = answers;
     times = settings.times();
+    mayBeAtWrongAddress = settings.guessedAddress();
   }
 
   /** An empty answer is a fault of the name service, because this process runs. */
   @Override
   public Optional<Listing> interpret(Listing listing) {
+    mayBeAtWrongAddress &=
+        listing.members().stream().noneMatch(each -> each.id().equals(book.self().id()));
     return listing.members().isEmpty() ? Optional.empty() : Optional.of(listing);
   }
 
@@ -56,7 +62,7 @@ final class ByAge implements ListRules {
       return Ownership.UNKNOWN;
     }
     InquiryReply reply = contact.reply().get();
-    if (contact.entry().isListed() && wasNamedAsOurs(reply)) {
+    if (mayTakePart() && contact.entry().isListed() && wasNamedAsOurs(reply)) {
       return Ownership.OURS;
     }
     return isProvedAbsent(contact) && hadRunForStaleness(reply, book.latestAnswer().orElseThrow())
@@ -114,9 +120,13 @@ final class ByAge implements ListRules {
         || (contact.freshReport(nowNanos).isPresent() && judge(contact) == Ownership.OURS);
   }
 
+  /**
+   * A replica can move to its listed address only until it has a configuration. As a member at an
+   * unlisted address it would be healthy, but no new process would find it.
+   */
   @Override
   public boolean mayTakePart() {
-    return true;
+    return !mayBeAtWrongAddress;
   }
 
   /** Another application may have taken an address that only earlier answers include. */

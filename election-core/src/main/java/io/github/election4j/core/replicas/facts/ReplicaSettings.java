@@ -11,6 +11,8 @@ import java.util.Optional;
 /**
  * What the policy of a replica is given.
  *
+ * @param guessedAddress whether the address of {@code self} was chosen among several of this
+ *     machine
  * @param listName what messages call the list
  * @param minimumFounders the fewest replicas that bootstrap a cluster
  * @param zone the failure domain that the user has named
@@ -18,6 +20,7 @@ import java.util.Optional;
  */
 public record ReplicaSettings(
     Member self,
+    boolean guessedAddress,
     Source source,
     String listName,
     long stalenessNanos,

@@ -46,6 +46,7 @@ class OutageRisksTest {
     ReplicaSettings settings =
         new ReplicaSettings(
             Member.of(voters.getFirst().id(), voters.getFirst().address()),
+            false,
             ReplicaSettings.Source.SUPPLIER,
             "the list",
             0,
