@@ -31,6 +31,7 @@ final class Leading implements Phase {
   private final OutageRisks outages;
   private final Since<Boolean> eligible = new Since<>();
   private MemberChoice.History history = MemberChoice.History.NONE;
+  private boolean hasWarned;
 
   Leading(Parts parts, long term) {
     this.parts = parts;
@@ -54,7 +55,12 @@ final class Leading implements Phase {
     NodeStatus.Leading leading = status.leading().orElseThrow();
     parts.lookups.lookUp(review);
     MemberFacts facts = observer.observe(status, parts.state.isLeaving(), review.nowNanos);
-    MemberChoice.Result choice = MemberChoice.next(status.configuration(), facts, history);
+    Optional<ConfigurationMember> successor = parts.doubt.successor(term, facts);
+    MemberChoice.Result choice =
+        MemberChoice.next(
+            status.configuration(),
+            successor.isPresent() ? facts.withIneligibleLeader() : facts,
+            history);
     history = choice.history();
     List<ConfigurationMember> wanted = choice.members();
     parts.inquiries.askAsLeader(notices(facts, review), review);
@@ -67,11 +73,25 @@ final class Leading implements Phase {
     if (parts.restarts.isPending()
         || (!status.eligible() && (leading.canHandOver() || !isNeeded(wanted, review)))) {
       review.submit(new Input.ResignRequested(Optional.empty()));
+    } else {
+      successor.ifPresent(member -> handOver(member, review));
     }
     return OptionalLong.of(
         differs || !status.eligible() || observer.awaitsReply(status, review.nowNanos)
             ? Times.CHANGING_REVIEW_INTERVAL
             : Times.LOOKUP_INTERVAL);
+  }
+
+  /** With a named successor, the machine changes nothing unless that member is ready. */
+  private void handOver(ConfigurationMember successor, Review review) {
+    if (!hasWarned) {
+      hasWarned = true;
+      review.actions.add(
+          new Decision.Warn("may be unlisted", parts.wording.warningOfDoubt(successor.address())));
+    }
+    if (successor.voter()) {
+      review.submit(new Input.ResignRequested(Optional.of(successor.id())));
+    }
   }
 
   /**

@@ -24,7 +24,8 @@ final class Lookups {
   private final Wording wording;
 
   /**
-   * Twice what the latest lookup has taken or was given, so a list that is only slow gets through.
+   * Twice the timeout that has last expired, or three times what the latest lookup has taken. A
+   * list that is only slow then gets through, even if it doubles a deadline of its own.
    */
   private long timeoutNanos = Times.MIN_LOOKUP_TIMEOUT;
 
@@ -63,10 +64,14 @@ final class Lookups {
     }
   }
 
-  /** Whether this replica leads, and the latest answer has its members and no other address. */
+  /**
+   * Whether this replica leads, and its latest lookup has returned its members and no other
+   * address.
+   */
   private boolean isAtRest(NodeStatus status) {
     List<ConfigurationMember> members = status.configuration().members();
     return status.leading().isPresent()
+        && book.lookupFailure().isEmpty()
         && book.listSize() == members.size()
         && members.stream().allMatch(member -> book.of(member).entry().isNamed());
   }
@@ -78,7 +83,7 @@ final class Lookups {
         review.actions.add(new Decision.Warn("lookup hangs", wording.warningOfHang(timeoutNanos)));
       }
       onFailure(new LookupFailure.TimedOut(timeoutNanos));
-      adjustTimeout(timeoutNanos);
+      setTimeout(2 * timeoutNanos);
     }
     if (!inFlight
         && (startedNanos.isEmpty()
@@ -97,12 +102,12 @@ final class Lookups {
     warnedFailure = failure;
   }
 
-  private void adjustTimeout(long tookNanos) {
-    timeoutNanos = Math.clamp(2 * tookNanos, Times.MIN_LOOKUP_TIMEOUT, Times.MAX_LOOKUP_TIMEOUT);
+  private void setTimeout(long nanos) {
+    timeoutNanos = Math.clamp(nanos, Times.MIN_LOOKUP_TIMEOUT, Times.MAX_LOOKUP_TIMEOUT);
   }
 
   void onListed(Listing listing, long nowNanos) {
-    adjustTimeout(nowNanos - startedNanos.orElseThrow());
+    setTimeout(3 * (nowNanos - startedNanos.orElseThrow()));
     Optional<Listing> answer = rules.interpret(listing);
     if (answer.isEmpty()) {
       onFailure(new LookupFailure.Empty());
@@ -116,7 +121,13 @@ final class Lookups {
     book.onAnswer(answer.get(), startedNanos.orElseThrow(), nowNanos);
   }
 
-  void onFailure(LookupFailure failure) {
+  void onThrown(LookupFailure.Thrown failure, long nowNanos) {
+    // A quick failure does not prove that the next answer will be quick.
+    setTimeout(Math.max(timeoutNanos, 3 * (nowNanos - startedNanos.orElseThrow())));
+    onFailure(failure);
+  }
+
+  private void onFailure(LookupFailure failure) {
     inFlight = false;
     book.onLookupFailed(failure);
   }

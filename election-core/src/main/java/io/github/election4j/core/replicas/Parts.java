@@ -6,6 +6,7 @@ package io.github.election4j.core.replicas;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.NodeStatus;
+import io.github.election4j.core.replicas.cluster.ListingDoubt;
 import io.github.election4j.core.replicas.cluster.OwnClusters;
 import io.github.election4j.core.replicas.cluster.ReplicaBootstrap;
 import io.github.election4j.core.replicas.cluster.Restarts;
@@ -28,6 +29,7 @@ final class Parts {
   final OwnClusters clusters;
   final ReplicaBootstrap bootstrap;
   final Restarts restarts;
+  final ListingDoubt doubt;
   final Wording wording;
   final Lookups lookups;
   final Inquiries inquiries;
@@ -40,6 +42,7 @@ final class Parts {
     clusters = new OwnClusters(settings, book, rules);
     bootstrap = new ReplicaBootstrap(settings, book, rules);
     restarts = new Restarts(state, book, rules);
+    doubt = new ListingDoubt(book, rules);
     wording = new Wording(settings, book, rules);
     lookups = new Lookups(book, rules, wording);
     inquiries = new Inquiries(settings.times(), state, book, rules, clusters);

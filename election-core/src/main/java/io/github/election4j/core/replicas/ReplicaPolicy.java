@@ -73,8 +73,8 @@ public final class ReplicaPolicy {
     parts.podNames.onListed(answer);
   }
 
-  public void onLookupFailed(String reason) {
-    parts.lookups.onFailure(new LookupFailure.Thrown(reason));
+  public void onLookupFailed(LookupFailure.Thrown failure, long nowNanos) {
+    parts.lookups.onThrown(failure, nowNanos);
   }
 
   public void onReply(Member peer, PeerReply reply, long wallMillis, long nowNanos) {
@@ -252,6 +252,7 @@ public final class ReplicaPolicy {
                 : OptionalLong.empty(),
             nowNanos);
     parts.restarts.update(situation);
+    parts.doubt.update(situation);
     // A new reason to restart ends the phase Following.
     enterPhase(status, nowNanos);
     return situation;

@@ -142,8 +142,8 @@ public final class CoreElectionEngine implements ElectionEngine {
     Components parts = election.parts();
     Optional<OwnPod> pod = list.ownPod().map(own -> new OwnPod(own.uid(), own.name()));
     boolean mayMove = options.choosesAddress() && !list.isFixed();
-    // The list of pods has a stricter rule of its own, and a move takes its address from the list.
-    boolean guessed = mayMove && !list.isPods() && OwnAddresses.hasSeveral();
+    // Only the first address can be a guess, because a move takes its address from the list.
+    boolean guessed = mayMove && OwnAddresses.hasSeveral();
     Function<Member, ReplicaPolicy> policies =
         self ->
             new ReplicaPolicy(

@@ -26,6 +26,7 @@ import io.github.election4j.core.replicas.explain.Caution;
 import io.github.election4j.core.replicas.explain.Explanation;
 import io.github.election4j.core.replicas.facts.Inquiry;
 import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.replicas.facts.LookupFailure;
 import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
@@ -35,6 +36,7 @@ import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -312,7 +314,10 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
     if (failure == null) {
       policy.onListed(listed, platform.nanoTime());
     } else {
-      policy.onLookupFailed(String.valueOf(failure.getMessage()));
+      boolean isRefusal = failure.getCause() instanceof AccessDeniedException;
+      policy.onLookupFailed(
+          new LookupFailure.Thrown(String.valueOf(failure.getMessage()), isRefusal),
+          platform.nanoTime());
     }
   }
 

@@ -10,17 +10,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.replicas.facts.Inquiry;
 import io.github.election4j.core.replicas.facts.ListedPod;
 import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.replicas.facts.LookupFailure;
 import io.github.election4j.core.replicas.facts.OwnPod;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
 import io.github.election4j.wire.Configuration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -54,7 +59,8 @@ class PodsTest extends PlayedReplicas {
   @Override
   void answerLookup() {
     if (failure.isPresent()) {
-      policy.onLookupFailed(failure.get());
+      policy.onLookupFailed(
+          new LookupFailure.Thrown(failure.get(), failure.get().equals("401")), now + 1);
       return;
     }
     List<ListedPod> pods =
@@ -263,6 +269,97 @@ class PodsTest extends PlayedReplicas {
     calls('d', true, Inquiry.Notice.NONE, leading("abc", "bc", now));
     review(leading("abc", "bc", now));
     assertEquals(5, count(Decision.LookUp.class));
+  }
+
+  @Test
+  @DisplayName("makes a request each second as a leader without other members")
+  void doesNotRestAlone() {
+    listed = "a1";
+    pass(60, time -> leading("a", "", time));
+    assertEquals(60, count(Decision.LookUp.class));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 5", "25, 2", "50, 1"})
+  @DisplayName("makes fewer requests while it waits, the more pods are listed")
+  void slowsDownWithSize(int pods, long requests) {
+    listed =
+        IntStream.range(0, pods)
+            .mapToObj(index -> Character.toString(0x100 + index) + "1")
+            .collect(Collectors.joining(" "));
+    search(5);
+    assertEquals(requests, count(Decision.LookUp.class));
+  }
+
+  private List<Optional<String>> successors() {
+    return actions.stream()
+        .flatMap(
+            action ->
+                action instanceof Decision.Submit(Input.ResignRequested resign)
+                    ? Stream.of(resign.successor())
+                    : Stream.empty())
+        .distinct()
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // members, those that answer, failure, seconds, successor, wanted members
+    "abc, bc, 401, 3, b, ''",
+    "abc, c, 401, 3, c, ''",
+    "aB, b, 401, 3, '', Ab",
+    "a, '', 401, 30, '', ''",
+    "abc, bc, 401, 2, '', ''",
+    "abc, bc, 503, 30, '', ''"
+  })
+  @DisplayName("hands over if its token is refused for two seconds, and another member can lead")
+  void handsOverWithoutToken(
+      String members,
+      String answering,
+      String reason,
+      int seconds,
+      String successor,
+      String wanted) {
+    failure = Optional.of(reason);
+    pass(seconds, time -> leading(members, answering, time));
+    assertEquals(successor.isEmpty() ? List.of() : List.of(Optional.of(successor)), successors());
+    assertEquals(wanted, wanted());
+    assertEquals(0, count(Decision.Restart.class));
+  }
+
+  @Test
+  @DisplayName("hands over if its lookups fail, and the list of an applicant omits it")
+  void handsOverForApplicant() {
+    failure = Optional.of("503");
+    reports(
+        'd',
+        Report.State.EMPTY,
+        Configuration.UNKNOWN_ORIGIN,
+        Optional.empty(),
+        () ->
+            Optional.of(
+                new ReportDetails(HOUR, HOUR, wallMillis(), false, false, 0, Optional.of("d1"))));
+    pass(
+        3,
+        time -> {
+          calls('d', true, Inquiry.Notice.NONE, leading("abc", "bc", time));
+          return leading("abc", "bc", time);
+        });
+    assertEquals(List.of(Optional.of("b")), successors());
+  }
+
+  @Test
+  @DisplayName("gives a list that fails slowly more time than twice its deadline")
+  void outlastsGrowingDeadline() {
+    NodeStatus outside = without(Configuration.NONE);
+    Decision unused = policy.review(outside, false, wallMillis(), now);
+    now += 4 * SECOND;
+    policy.onLookupFailed(new LookupFailure.Thrown("no list within 4 s", false), now);
+    List<Decision.Action> later = new ArrayList<>();
+    for (long end = now + 9 * SECOND; now < end; now += STEP) {
+      later.addAll(policy.review(outside, false, wallMillis(), now).actions());
+    }
+    assertEquals(1, later.stream().filter(Decision.LookUp.class::isInstance).count());
   }
 
   @ParameterizedTest

@@ -140,7 +140,12 @@ final class PlatformFaults {
       case INELIGIBLE -> makeIneligible(target, pod, nanos);
       case BREAK_LOOKUPS -> {
         if (plan.listsPods() && random.nextBoolean()) {
-          target.list.breakFor(pod.host, nanos);
+          switch (random.nextInt(3)) {
+            case 0 -> target.list.breakFor(pod.host, nanos);
+            case 1 -> target.list.refuseTokenFor(pod.host, nanos);
+            default ->
+                target.pods.all().forEach(each -> target.list.refuseTokenFor(each.host, nanos));
+          }
           target.pods.roll(1);
         } else {
           target.list.breakFor(nanos);

@@ -132,7 +132,7 @@ public record ReplicaPlan(
     /** A pod gets SIGTERM, and SIGKILL at any moment of its close. */
     CUT_CLOSE_SHORT,
 
-    /** Lookups fail, return nothing, or never return. */
+    /** Lookups fail, are refused, return nothing, or never return. */
     BREAK_LOOKUPS,
 
     /** The name answers with the caller alone. Only with {@link Quirk#TWO_FOUNDERS}. */

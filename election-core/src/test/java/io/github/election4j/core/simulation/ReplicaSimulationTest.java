@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.wire.Configuration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -122,9 +125,7 @@ class ReplicaSimulationTest {
   @Test
   @DisplayName("with a list of pods, make a few requests a minute at rest, and elect without any")
   void restWithoutApiServer() {
-    ReplicaRun run =
-        new ReplicaRun(
-            ReplicaPlan.of(ReplicaPlan.Source.PODS, 0, Set.of(), ReplicaPlan.Fault.ROLL), 1);
+    ReplicaRun run = podsRun(1);
     run.play(
         application -> {
           application.pods.scale(7);
@@ -152,9 +153,7 @@ class ReplicaSimulationTest {
   @ValueSource(booleans = {true, false})
   @DisplayName("leave their cluster if their pod is deleted by force while they run")
   void leaveWithoutRecord(boolean leads) {
-    ReplicaRun run =
-        new ReplicaRun(
-            ReplicaPlan.of(ReplicaPlan.Source.PODS, 0, Set.of(), ReplicaPlan.Fault.ROLL), 1);
+    ReplicaRun run = podsRun(1);
     run.play(
         application -> {
           application.pods.scale(4);
@@ -171,6 +170,63 @@ class ReplicaSimulationTest {
           assertEquals(3, members.members().size(), run::report);
           assertFalse(members.names(deleted.id), run::report);
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 1", "3, 1", "3, 2", "5, 3", "7, 1"})
+  @DisplayName("pass the leadership on to a listed pod if the leader's pod is deleted by force")
+  void handOverWithoutToken(int pods, int deleted) {
+    for (long seed = 1; seed <= 4; seed++) {
+      ReplicaRun run = podsRun(seed);
+      run.play(
+          application -> {
+            application.pods.scale(pods);
+            run.timeline().runUntil(10 * Nanos.SECOND);
+            Configuration before = application.leader().orElseThrow().configuration();
+            List<Pods.Pod> gone =
+                application.pods.all().stream()
+                    .sorted(Comparator.comparing(pod -> !pod.isLeader()))
+                    .limit(deleted)
+                    .toList();
+            for (Pods.Pod pod : gone) {
+              application.list.records.delete(pod.record);
+              application.list.refuseTokenFor(pod.host, 600 * Nanos.SECOND);
+            }
+            run.timeline().runUntil(45 * Nanos.SECOND);
+            Pods.Pod leader = application.leader().orElseThrow();
+            assertFalse(gone.contains(leader), run::report);
+            assertEquals(before.origin(), leader.configuration().origin(), run::report);
+          });
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 7})
+  @DisplayName("keep their cluster, with at most one hand-over by each, while all tokens are late")
+  void outlastLateTokens(int pods) {
+    ReplicaRun run = podsRun(1);
+    run.play(
+        application -> {
+          application.pods.scale(pods);
+          run.timeline().runUntil(10 * Nanos.SECOND);
+          long origin = application.leader().orElseThrow().configuration().origin();
+          int before = application.leaderships();
+          application
+              .pods
+              .all()
+              .forEach(pod -> application.list.refuseTokenFor(pod.host, 120 * Nanos.SECOND));
+          application.watchGaps();
+          run.timeline().runUntil(160 * Nanos.SECOND);
+          assertTrue(application.areMembersRight(), run::report);
+          assertEquals(origin, application.leader().orElseThrow().configuration().origin());
+          int moves = application.leaderships() - before;
+          assertTrue(pods == 1 ? moves == 0 : moves >= 1 && moves <= pods, run::report);
+        });
+  }
+
+  private static ReplicaRun podsRun(long seed) {
+    return new ReplicaRun(
+        ReplicaPlan.of(ReplicaPlan.Source.PODS, 0, Set.of(), ReplicaPlan.Fault.ROLL), seed);
   }
 
   @Test

@@ -8,6 +8,8 @@ import static io.github.election4j.core.simulation.Nanos.MILLISECOND;
 
 import io.github.election4j.core.replicas.facts.Listing;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ final class StaleList {
 
   private long brokenUntil;
   private final Map<Integer, Long> brokenUntilByHost = new HashMap<>();
+  private final Map<Integer, Long> refusedUntilByHost = new HashMap<>();
   private long callerAloneUntil;
   private List<StaleList> alsoListed = List.of();
   private long alsoListedUntil;
@@ -63,6 +66,11 @@ final class StaleList {
   /** As for a pod that has lost its permission, or its way to the API server. */
   void breakFor(int host, long nanos) {
     brokenUntilByHost.merge(host, timeline.now() + nanos, Math::max);
+  }
+
+  /** As for a pod that was deleted by force, or whose token is late in rotating. */
+  void refuseTokenFor(int host, long nanos) {
+    refusedUntilByHost.merge(host, timeline.now() + nanos, Math::max);
   }
 
   long brokenUntil() {
@@ -106,7 +114,9 @@ final class StaleList {
 
   /** While the list is broken, one lookup in eight never returns. */
   private void complete(CompletableFuture<Listing> result, Listing answer, int host) {
-    if (timeline.now() >= Math.max(brokenUntil, brokenUntilByHost.getOrDefault(host, 0L))) {
+    if (timeline.now() < refusedUntilByHost.getOrDefault(host, 0L)) {
+      result.completeExceptionally(new UncheckedIOException(new AccessDeniedException("401")));
+    } else if (timeline.now() >= Math.max(brokenUntil, brokenUntilByHost.getOrDefault(host, 0L))) {
       result.complete(answer);
     } else if (!plan.listsPods() && random.nextBoolean()) {
       result.complete(Listing.ofAddresses(List.of()));

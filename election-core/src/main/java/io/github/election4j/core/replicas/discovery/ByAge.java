@@ -9,7 +9,6 @@ import io.github.election4j.core.replicas.facts.Contact;
 import io.github.election4j.core.replicas.facts.InquiryReply;
 import io.github.election4j.core.replicas.facts.ListAnswer;
 import io.github.election4j.core.replicas.facts.Listing;
-import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Situation;
 import io.github.election4j.core.replicas.facts.Times;
 import java.util.Optional;
@@ -41,11 +40,12 @@ final class ByAge implements ListRules {
   /** Whether this replica's address is a guess that no answer has included yet. */
   private boolean mayBeAtWrongAddress;
 
-  ByAge(ReplicaSettings settings, AddressBook book, Answers answers) {
+  ByAge(Times times, AddressBook book, Answers answers, boolean guessedAddress) {
+    this.times = times;
     this.book = book;
     this.answers = answers;
-    times = settings.times();
-    mayBeAtWrongAddress = settings.guessedAddress();
+
+    mayBeAtWrongAddress = guessedAddress;
   }
 
   /** An empty answer is a fault of the name service, because this process runs. */
@@ -146,6 +146,12 @@ final class ByAge implements ListRules {
     return times.stalenessNanos() > 0
         ? judge(contact) != Ownership.FOREIGN
         : contact.entry().isListed();
+  }
+
+  /** A name service answers a process whether or not it lists that process. */
+  @Override
+  public boolean mayBeUnlisted(long nowNanos) {
+    return false;
   }
 
   @Override

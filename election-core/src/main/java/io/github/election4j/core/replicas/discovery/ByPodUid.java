@@ -4,10 +4,13 @@
  */
 package io.github.election4j.core.replicas.discovery;
 
+import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.replicas.facts.AddressBook;
 import io.github.election4j.core.replicas.facts.Contact;
+import io.github.election4j.core.replicas.facts.Inquiry;
 import io.github.election4j.core.replicas.facts.ListedPod;
 import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.replicas.facts.LookupFailure;
 import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.Situation;
@@ -38,7 +41,7 @@ final class ByPodUid implements ListRules {
   ByPodUid(ReplicaSettings settings, AddressBook book) {
     this.book = book;
     ownUid = settings.pod().orElseThrow().uid();
-    byAge = new ByAge(settings, book, ByAge.Answers.COMPLETE);
+    byAge = new ByAge(settings.times(), book, ByAge.Answers.COMPLETE, false);
   }
 
   /**
@@ -118,6 +121,23 @@ final class ByPodUid implements ListRules {
     return contact.freshReport(nowNanos).isPresent() && judge(contact) == Ownership.OURS;
   }
 
+  /**
+   * The API server refuses the token of a deleted pod. If it cannot even be reached, the sign is an
+   * applicant whose list includes a member of this cluster, but not this replica.
+   */
+  @Override
+  public boolean mayBeUnlisted(long nowNanos) {
+    if (book.lookupFailure().isEmpty()) {
+      return false;
+    }
+    return (book.lookupFailure().get() instanceof LookupFailure.Thrown thrown && thrown.isRefusal())
+        || book.others()
+            .filter(
+                each ->
+                    each.inquiryOfReporter(nowNanos).filter(Inquiry::wantsMembership).isPresent())
+            .anyMatch(applicant -> podUidOf(applicant).isPresent() && !mayAdmit(applicant));
+  }
+
   @Override
   public boolean followsProcesses() {
     return true;
@@ -148,19 +168,31 @@ final class ByPodUid implements ListRules {
     return ownPodAddress;
   }
 
-  /** No cache protects the API server, and each answer grows with the number of replicas. */
+  /**
+   * No cache protects the API server, and each answer grows with the number of pods. So however
+   * many replicas wait, together they make about ten requests a second.
+   */
   @Override
   public long lookupIntervalNanos(Situation situation, OptionalLong waitingNanos) {
-    if (hasNewCaller(situation.nowNanos())) {
+    NodeStatus status = situation.status();
+    boolean leads = status.leading().isPresent();
+    // Safety: if a sole leader loses its label, its replacement finds no member to call. Only a
+    // lookup within the replacement's bootstrap wait keeps the two from leading together.
+    if (leads && status.configuration().members().size() == 1) {
       return Times.LOOKUP_INTERVAL;
+    }
+    long shortestNanos =
+        Math.max(
+            Times.LOOKUP_INTERVAL, leads ? 0 : book.listSize() * Times.LOOKUP_INTERVAL_PER_POD);
+    if (hasNewCaller(situation.nowNanos())) {
+      return shortestNanos;
     }
     if (waitingNanos.isEmpty()) {
       return Times.RESTING_LOOKUP_INTERVAL;
     }
-    return Math.clamp(
-        waitingNanos.getAsLong() / BACKOFF_SHARE,
-        Times.LOOKUP_INTERVAL,
-        Times.MAX_WAITING_LOOKUP_INTERVAL);
+    return Math.max(
+        shortestNanos,
+        Math.min(waitingNanos.getAsLong() / BACKOFF_SHARE, Times.MAX_WAITING_LOOKUP_INTERVAL));
   }
 
   /** Whether a process calls, and the latest answer lacks its pod or this replica's. */

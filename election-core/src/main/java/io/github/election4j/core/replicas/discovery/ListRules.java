@@ -21,8 +21,10 @@ public sealed interface ListRules permits ByAge, ByPodUid {
 
   static ListRules of(ReplicaSettings settings, AddressBook book) {
     return switch (settings.source()) {
-      case FIXED_LIST -> new ByAge(settings, book, ByAge.Answers.FIXED);
-      case DNS_NAME, SUPPLIER -> new ByAge(settings, book, ByAge.Answers.MAY_BE_TRUNCATED);
+      case FIXED_LIST -> new ByAge(settings.times(), book, ByAge.Answers.FIXED, false);
+      case DNS_NAME, SUPPLIER ->
+          new ByAge(
+              settings.times(), book, ByAge.Answers.MAY_BE_TRUNCATED, settings.guessedAddress());
       case PODS -> new ByPodUid(settings, book);
     };
   }
@@ -63,6 +65,9 @@ public sealed interface ListRules permits ByAge, ByPodUid {
 
   /** Whether a process of ours may still run at an address that only recent answers include. */
   boolean mayStillRun(Contact contact, long nowNanos);
+
+  /** Whether lookups fail in a way that suggests that the list has dropped this replica. */
+  boolean mayBeUnlisted(long nowNanos);
 
   // ---- properties of the list
 

@@ -189,6 +189,11 @@ public final class Wording {
         .formatted(list, of(failure));
   }
 
+  public String warningOfDoubt(String successor) {
+    return "This leader hands over to %s, because it cannot look up %s, and its pod may have been deleted by force. If so, stop this process."
+        .formatted(successor, list);
+  }
+
   /** A clause that follows "because". */
   public String of(RestartReason reason) {
     return switch (reason) {
@@ -281,7 +286,7 @@ public final class Wording {
     return risk.isZone()
         ? new Explanation(
             "The voters %s are in one zone or on one node.".formatted(voters),
-            "Its loss would leave the cluster without a leader. Run replicas in three zones or"
+            "Its loss would leave the cluster without a leader. Spread the replicas over three or"
                 + " more.")
         : new Explanation(
             "The voters %s are in one range of addresses.".formatted(voters),

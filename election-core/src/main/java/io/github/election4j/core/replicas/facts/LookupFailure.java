@@ -7,8 +7,12 @@ package io.github.election4j.core.replicas.facts;
 /** Why a lookup has brought no answer. */
 public sealed interface LookupFailure {
 
-  /** The list has thrown an exception with this message. */
-  record Thrown(String message) implements LookupFailure {}
+  /**
+   * The list has thrown an exception.
+   *
+   * @param isRefusal whether it has refused this process's credentials, as after its pod's deletion
+   */
+  record Thrown(String message, boolean isRefusal) implements LookupFailure {}
 
   /** The lookup was abandoned after its timeout. */
   record TimedOut(long timeoutNanos) implements LookupFailure {}

@@ -43,6 +43,9 @@ public record Times(long stalenessNanos, MachineSettings machine) {
   /** The limit of the back-off of a replica that waits for a change in the list of pods. */
   public static final long MAX_WAITING_LOOKUP_INTERVAL = 10 * SECOND;
 
+  /** A replica that does not lead waits this long for each listed pod between two lookups. */
+  public static final long LOOKUP_INTERVAL_PER_POD = 100 * MILLISECOND;
+
   /** For a leader whose list of pods agrees with its members. A new pod calls, which ends it. */
   public static final long RESTING_LOOKUP_INTERVAL = 20 * SECOND;
 
@@ -77,6 +80,9 @@ public record Times(long stalenessNanos, MachineSettings machine) {
 
   /** Votes move only after the members and their eligibility have been the same for this long. */
   public static final long SETTLED = SECOND;
+
+  /** A leader hands over when it has had reason for this long to think that its pod is deleted. */
+  public static final long DOUBT = 2 * SECOND;
 
   /** An admission or a bootstrap that needs the whole bootstrap wait ends within this much more. */
   public static final long STALL_MARGIN = 5 * SECOND;

@@ -74,6 +74,25 @@ public record MemberFacts(
     }
   }
 
+  /** For a leader that wants an observer to take over, and so to get a vote. */
+  public MemberFacts withIneligibleLeader() {
+    List<Observed> changed =
+        members.stream()
+            .map(
+                each ->
+                    each.isSelf()
+                        ? new Observed(
+                            each.member,
+                            each.state,
+                            false,
+                            each.foreign,
+                            each.hasReported,
+                            each.location)
+                        : each)
+            .toList();
+    return new MemberFacts(changed, applicants, leaving, nowNanos);
+  }
+
   /** The members that fulfil a condition. */
   public List<ConfigurationMember> select(Predicate<Observed> condition) {
     return members.stream().filter(condition).map(Observed::member).toList();
