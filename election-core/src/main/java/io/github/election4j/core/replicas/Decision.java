@@ -18,8 +18,9 @@ import java.util.OptionalLong;
  *
  * @param delayNanos when to review again if nothing happens; empty for never
  * @param left whether a closing member is no longer needed
- * @param progress what a replica without a cluster waits for; otherwise {@link Explanation#NONE}
- * @param stalled whether waiting will not make it a member with a leader, unless other pods go
+ * @param progress what this replica waits for; {@link Explanation#NONE} if nothing
+ * @param stalled whether waiting will not give it a leader. A readiness probe then passes, so that
+ *     a rollout removes the old pods that block a bootstrap
  * @param podNames the name of the pod at each address, as far as it is known
  */
 public record Decision(

@@ -24,9 +24,9 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Chooses whom a replica asks for a report, and what it tells each. Only the leader and the
- * proposer ask all addresses at a fixed pace, so the inquiries of a cluster grow with its size and
- * not with the square of it.
+ * Chooses whom a replica asks for a report, and what it tells each. Only the proposer asks all
+ * addresses at a fixed pace, and the leader those that are no members. So the inquiries of a
+ * cluster grow with its size and not with the square of it.
  */
 final class Inquiries {
 
@@ -77,7 +77,7 @@ final class Inquiries {
       }
       if (calls
           || notices.containsKey(contact)
-          || (contact.entry().isNamed() && !current.names(contact.id()))) {
+          || (contact.entry().isInLatestAnswer() && !current.names(contact.id()))) {
         chosen.add(contact);
       }
     }
@@ -114,7 +114,7 @@ final class Inquiries {
         && review.nowNanos - searchedNanos.getAsLong() < Times.SEARCH_STEP) {
       return;
     }
-    List<Contact> listed = book.all().filter(each -> each.entry().isListed()).toList();
+    List<Contact> listed = book.all().filter(each -> each.entry().isInRecentAnswer()).toList();
     long intervalNanos = Math.max(Times.INQUIRY_INTERVAL, listed.size() * Times.SEARCH_STEP);
     if (send(
         listed,
@@ -158,7 +158,7 @@ final class Inquiries {
     NodeStatus status = review.status;
     // A young process cannot know yet whether it is listed.
     boolean mayBeListed =
-        book.self().entry().isListed()
+        book.self().entry().isInRecentAnswer()
             || book.latestAnswer().isEmpty()
             || review.nowNanos - state.identitySinceNanos() < bootstrapWaitNanos;
     // The leaders of two applications would call each other back for as long as both asked to join.

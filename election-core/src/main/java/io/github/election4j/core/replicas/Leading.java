@@ -14,7 +14,7 @@ import io.github.election4j.core.replicas.facts.Since;
 import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.core.replicas.members.MemberChoice;
 import io.github.election4j.core.replicas.members.MemberFacts;
-import io.github.election4j.core.replicas.members.MemberObserver;
+import io.github.election4j.core.replicas.members.MemberMonitor;
 import io.github.election4j.wire.ConfigurationMember;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Leading implements Phase {
 
   private final Parts parts;
   private final long term;
-  private final MemberObserver observer;
+  private final MemberMonitor monitor;
   private final OutageRisks outages;
   private final Since<Boolean> eligible = new Since<>();
   private MemberChoice.History history = MemberChoice.History.NONE;
@@ -36,7 +36,7 @@ final class Leading implements Phase {
   Leading(Parts parts, long term) {
     this.parts = parts;
     this.term = term;
-    observer = new MemberObserver(parts.book, parts.rules);
+    monitor = new MemberMonitor(parts.book, parts.rules);
     outages = new OutageRisks(parts.settings, parts.book, parts.rules);
   }
 
@@ -54,7 +54,7 @@ final class Leading implements Phase {
     NodeStatus status = review.status;
     NodeStatus.Leading leading = status.leading().orElseThrow();
     parts.lookups.lookUp(review);
-    MemberFacts facts = observer.observe(status, parts.state.isLeaving(), review.nowNanos);
+    MemberFacts facts = monitor.observe(status, parts.state.isLeaving(), review.nowNanos);
     Optional<ConfigurationMember> successor = parts.doubt.successor(term, facts);
     MemberChoice.Result choice =
         MemberChoice.next(
@@ -77,7 +77,7 @@ final class Leading implements Phase {
       successor.ifPresent(member -> handOver(member, review));
     }
     return OptionalLong.of(
-        differs || !status.eligible() || observer.awaitsReply(status, review.nowNanos)
+        differs || !status.eligible() || monitor.awaitsReply(status, review.nowNanos)
             ? Times.CHANGING_REVIEW_INTERVAL
             : Times.LOOKUP_INTERVAL);
   }
@@ -132,18 +132,23 @@ final class Leading implements Phase {
   private boolean isNeeded(List<ConfigurationMember> wanted, Review review) {
     NodeStatus status = review.status;
     boolean othersChange = !others(wanted).equals(others(status.configuration().members()));
-    long ledNanos = review.nowNanos - eligible.nanos();
-    boolean early = ledNanos < status.timing().maxElectionNanos();
-    boolean awaitsReply = observer.awaitsReply(status, review.nowNanos);
+    long ineligibleNanos = review.nowNanos - eligible.nanos();
+    boolean early = ineligibleNanos < status.timing().maxElectionNanos();
+    boolean awaitsReply = monitor.awaitsReply(status, review.nowNanos);
     if (status.leading().orElseThrow().active()) {
       return early && (othersChange || awaitsReply);
     }
-    // With stretched times, a leader that leaves would use up the time for which its vote is kept.
-    return othersChange
-        || (parts.state.isLeaving()
-            ? ledNanos < parts.settings.machine().timing().maxElectionNanos()
-                || (early && awaitsReply)
-            : early || status.caretakerWanted());
+    if (othersChange) {
+      return true;
+    }
+    if (!parts.state.isLeaving()) {
+      return early || status.caretakerWanted();
+    }
+    // A closing caretaker waits only for the configured timeout, unless a reply is due. With
+    // stretched
+    // times it would otherwise use up the time for which its close keeps its vote.
+    return ineligibleNanos < parts.settings.machine().timing().maxElectionNanos()
+        || (early && awaitsReply);
   }
 
   private List<ConfigurationMember> others(List<ConfigurationMember> all) {

@@ -73,7 +73,7 @@ final class Lookups {
     return status.leading().isPresent()
         && book.lookupFailure().isEmpty()
         && book.listSize() == members.size()
-        && members.stream().allMatch(member -> book.of(member).entry().isNamed());
+        && members.stream().allMatch(member -> book.of(member).entry().isInLatestAnswer());
   }
 
   private void lookUpEvery(long intervalNanos, Review review) {

@@ -18,8 +18,8 @@ import java.util.OptionalLong;
  * (initial)   or proposes founders.                           founder has won the first election
  *                                                 Leading     it has won the first election
  *
- * Following   Rests: no lookups, no inquiries.    Leaderless  it no longer hears the leader
- *                                                 Leading     the leader has handed over to it
+ * Following   Rests. A voter only looks up the    Leaderless  it no longer hears the leader
+ *             names of new pods.                  Leading     the leader has handed over to it
  *                                                 Unsettled   it closes, was dropped, must restart,
  *                                                             or the leader's list omits it
  *

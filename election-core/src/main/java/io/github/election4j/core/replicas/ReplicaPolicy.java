@@ -143,8 +143,8 @@ public final class ReplicaPolicy {
   private Report report(Member caller, NodeStatus status, long wallMillis, long nowNanos) {
     long identityNanos = nowNanos - state.identitySinceNanos();
     boolean listsBoth =
-        book.self().entry().isNamed()
-            && book.find(caller).filter(contact -> contact.entry().isNamed()).isPresent();
+        book.self().entry().isInLatestAnswer()
+            && book.find(caller).filter(contact -> contact.entry().isInLatestAnswer()).isPresent();
     return new Report(
         status.sender().identity(),
         reportedState(caller, status, identityNanos),
@@ -158,7 +158,7 @@ public final class ReplicaPolicy {
                 identityNanos,
                 wallMillis,
                 listsBoth,
-                false,
+                /* unconfirmed= */ false,
                 settings.zoneHash(parts.rules.ownNode()),
                 settings.pod().map(OwnPod::uid))));
   }
@@ -260,11 +260,12 @@ public final class ReplicaPolicy {
 
   /**
    * Whether the cluster is full, or this replica has heard no leader for the bootstrap wait. A
-   * replica that its own list omits is set up wrongly, and must not replace pods that work.
+   * replica that its own list omits is set up wrongly. It never counts as stalled, or a rollout
+   * would replace working pods by such pods.
    */
   private boolean isStalled(Situation situation) {
     boolean waitedInVain =
-        book.self().entry().isListed()
+        book.self().entry().isInRecentAnswer()
             && situation.nowNanos() - state.leaderSinceNanos()
                 > bootstrapWaitNanos() + Times.STALL_MARGIN;
     return situation.status().leader().isEmpty()

@@ -30,9 +30,27 @@
  * <p><b>A new kind of list</b> that only returns addresses needs no rule: it is a supplier with a
  * staleness. A list that proves more needs a constant in {@code ReplicaSettings.Source}, an
  * implementation of {@code ListRules}, and its remedies in {@code ListWording}; the compiler
- * demands both. Outside this package it needs a kind of {@code ReplicaList} in the API, its cases
- * in {@code CoreElectionEngine} and {@code ReplicaLookups}, and a source in the simulation's {@code
- * ReplicaPlan}. Evidence that replicas exchange, such as a pod's UID, travels in {@code
- * ReportDetails}.
+ * demands both. If it has a unique id for each process, that id can take the path of a pod's UID:
+ * {@code OwnPod}, {@code ListedPod} and {@code ReportDetails}, which allows no dot in it. The
+ * sentences in {@code Wording} that speak of pods then need variants. No phase changes, and nothing
+ * in {@code members} or {@code cluster}. Outside this package it needs a kind of {@code
+ * ReplicaList} in the API, its cases in {@code CoreElectionEngine} and {@code ReplicaLookups}, and
+ * a source in the simulation's {@code ReplicaPlan}.
+ *
+ * <p><b>Words.</b>
+ *
+ * <ul>
+ *   <li>A replica's <em>id</em> is its address. Its <em>identity</em> is a random number that is
+ *       new at each start and restart. Its <em>incarnation</em> is its wall clock at its start.
+ *   <li>The <em>origin</em> is a number that all configurations of one cluster share. The
+ *       <em>group</em> is the election's name, which two applications may share by mistake.
+ *   <li>A replica <em>is bootstrapping</em> while its configuration is the list of founders. It
+ *       <em>has a cluster</em> once a leader was elected with that list, so both can hold.
+ *   <li>An <em>observer</em> is a member without a vote. A configuration is <em>staged</em> while
+ *       the leader writes it.
+ *   <li>A follower's <em>promise</em> not to vote is what a lease rests on. The machine
+ *       <em>stretches</em> it, and the other times, after delays.
+ *   <li>A <em>fence</em> is a resource that refuses a term below the highest that it has seen.
+ * </ul>
  */
 package io.github.election4j.core.replicas;

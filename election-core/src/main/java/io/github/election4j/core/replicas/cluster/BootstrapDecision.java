@@ -51,7 +51,7 @@ public sealed interface BootstrapDecision {
 
   record NobodyEligible() implements BootstrapDecision {}
 
-  /** Another replica has the lowest address, and proposes. */
+  /** Another replica has the first id, and proposes. */
   record NotProposer() implements BootstrapDecision {}
 
   /** All that is missing is a lookup that begins after all processes were seen to be empty. */

@@ -21,7 +21,8 @@ import java.util.OptionalLong;
  * would bootstrap a second cluster.
  *
  * <p>The cause may also be a token that is late in rotating, on all replicas. So the leader neither
- * restarts nor resigns without a successor, and hands over only once until a lookup succeeds.
+ * restarts nor resigns without a successor, and hands over only once until a lookup succeeds. A
+ * sole leader therefore continues, even beside its replacement. That is a documented limit.
  */
 public final class ListingDoubt {
 

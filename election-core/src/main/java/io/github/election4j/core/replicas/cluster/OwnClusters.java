@@ -35,15 +35,15 @@ public final class OwnClusters {
   public OwnClusters(ReplicaSettings settings, AddressBook book, ListRules rules) {
     this.book = book;
     this.rules = rules;
-    // The listed member may close at once. A list that is right includes the leader after this
-    // time.
+    // The listed member may close at once, so the proof is kept until a correct list must include
+    // the cluster's leader.
     keptNanos = settings.times().bootstrapWaitNanos();
   }
 
   public void update(long nowNanos) {
     provedNanos.values().removeIf(nanos -> nowNanos - nanos > keptNanos);
     book.others()
-        .filter(rules::isOursAndNamed)
+        .filter(rules::isOursAndInLatestAnswer)
         .flatMap(contact -> contact.freshReport(nowNanos).stream())
         .filter(Report::hasCluster)
         .forEach(report -> provedNanos.put(report.origin(), nowNanos));
@@ -75,7 +75,7 @@ public final class OwnClusters {
   public Optional<Contact> listedLeader(long nowNanos) {
     return reportedLeader(report -> true, nowNanos)
         .map(book::of)
-        .filter(leader -> leader.entry().isNamed());
+        .filter(leader -> leader.entry().isInLatestAnswer());
   }
 
   private Optional<Member> reportedLeader(Predicate<Report> counts, long nowNanos) {

@@ -14,7 +14,7 @@ import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.Silence;
 import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.core.replicas.members.Location;
-import io.github.election4j.core.replicas.members.MemberObserver;
+import io.github.election4j.core.replicas.members.MemberMonitor;
 import io.github.election4j.core.replicas.members.VoterChoice;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
@@ -50,13 +50,13 @@ public final class ReplicaBootstrap {
 
   /**
    * Permits a proposal if all of the conditions below hold. The phase {@code Outside} asks, so this
-   * replica has no cluster. A proposal becomes a cluster only when each founder {@link #accepts}
-   * it.
+   * replica has no cluster. The first leader becomes active only when each founder has stored the
+   * members, which it {@link #accepts} without repeating these checks.
    */
   public BootstrapDecision decide(long nowNanos) {
     List<Contact> needed = neededAddresses(nowNanos);
     // 1. The latest answer includes this replica, and has an allowed size.
-    if (!book.self().entry().isNamed()) {
+    if (!book.self().entry().isInLatestAnswer()) {
       return new BootstrapDecision.NotListed();
     }
     if (needed.size() > WireLimits.MAX_MEMBERS) {
@@ -65,7 +65,7 @@ public final class ReplicaBootstrap {
     if (book.listSize() < settings.minimumFounders()) {
       return new BootstrapDecision.TooFewAddresses(book.listSize());
     }
-    // 2. Every needed address answers.
+    // 2. No needed address is silent. An address that was not called yet fails condition 3.
     List<Silence> silent = Silence.among(needed.stream(), nowNanos);
     if (!silent.isEmpty()) {
       return new BootstrapDecision.Silent(silent, needed.size());
@@ -78,14 +78,15 @@ public final class ReplicaBootstrap {
         return obstacle.get();
       }
     }
-    if (!allReplies(needed, InquiryReply::isEmpty)) {
+    if (!allReplies(needed, InquiryReply::isProvedEmpty)) {
       return new BootstrapDecision.NotEmpty();
     }
     // 4. A leader that had ended before the first answer, and so was never listed, has no lease.
     if (rules.followsProcesses() && nowNanos - book.firstAnswerNanos() < times.leaseWaitNanos()) {
       return new BootstrapDecision.LeaseMayLast();
     }
-    // 5. A founder can lead, and this replica has the lowest address. Both only avoid useless work.
+    // 5. A founder can lead, and this replica has the first id. Both only avoid useless work: two
+    // proposals would share their founders, and a founder binds itself to only one.
     if (needed.stream().noneMatch(ReplicaBootstrap::isEligible)) {
       return new BootstrapDecision.NobodyEligible();
     }
@@ -96,7 +97,7 @@ public final class ReplicaBootstrap {
     // all processes ran without a cluster. An earlier answer could include a process that has since
     // passed its cluster on to a process that the answer omits.
     long lookupNanos = book.latestAnswer().orElseThrow().startedNanos();
-    if (!allReplies(needed, reply -> reply.wasEmptyAt(lookupNanos))) {
+    if (!allReplies(needed, reply -> reply.wasProvedEmptyAt(lookupNanos))) {
       return new BootstrapDecision.NeedsLookup();
     }
     return new BootstrapDecision.Permitted(founders(needed));
@@ -108,19 +109,22 @@ public final class ReplicaBootstrap {
   }
 
   /**
-   * The argument needs only the addresses of the latest answer. Safety: a leader at an omitted
+   * Condition 6 needs only the addresses of the latest answer. Safety: a leader at an omitted
    * address may have shown a lease until just before that answer. And if the answer is partial, a
    * process there may still run.
    */
   public boolean isNeeded(Contact contact, long nowNanos) {
     ListEntry entry = contact.entry();
-    return entry.isNamed()
+    return entry.isInLatestAnswer()
         || entry.omittedNanos().stream()
             .anyMatch(nanos -> nowNanos - nanos < times.leaseWaitNanos())
-        || (entry.isListed() && rules.mayStillRun(contact, nowNanos));
+        || (entry.isInRecentAnswer() && rules.mayStillRun(contact, nowNanos));
   }
 
-  /** Whether this replica has the lowest needed address. Only the proposer calls all others. */
+  /**
+   * Whether this replica has the first of the needed ids, in the order of strings. Only the
+   * proposer calls all others.
+   */
   public boolean isProposer(long nowNanos) {
     return neededAddresses(nowNanos).indexOf(book.self()) == 0;
   }
@@ -130,7 +134,7 @@ public final class ReplicaBootstrap {
     String address = contact.address();
     if (!rules.mayFound(contact)) {
       return Optional.of(
-          contact.entry().isNamed()
+          contact.entry().isInLatestAnswer()
               ? new BootstrapDecision.OtherProcess(address)
               : new BootstrapDecision.JustOmitted(address));
     }
@@ -172,7 +176,7 @@ public final class ReplicaBootstrap {
                 .toList(),
             VoterChoice.voterCount(contacts.size()));
     return contacts.stream()
-        .map(each -> MemberObserver.memberAt(each, voters.contains(each.id())))
+        .map(each -> MemberMonitor.memberAt(each, voters.contains(each.id())))
         .toList();
   }
 

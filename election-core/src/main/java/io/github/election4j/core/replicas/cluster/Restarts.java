@@ -97,7 +97,7 @@ public final class Restarts {
     boolean searching = situation.isLeaderlessForLong();
     if (led.get().hasOtherCluster(situation.status().configuration())) {
       boolean yields = searching || led.get().term() > situation.status().term();
-      return yields && rules.isOursAndNamed(contact)
+      return yields && rules.isOursAndInLatestAnswer(contact)
           ? Optional.of(new RestartReason.OtherCluster(contact.address()))
           : Optional.empty();
     }
@@ -114,9 +114,9 @@ public final class Restarts {
 
   /**
    * Whether both lists prove that this replica and its leader are of different applications. One
-   * wrong list must not split a sound cluster, nor must names that all answer with the caller
-   * alone. The leader must have replied after an answer that omitted it, because a right list also
-   * omits a leader that has ended.
+   * wrong list must not split a sound cluster, nor must a DNS name that returns only the caller.
+   * The leader must have replied after an answer that omitted it, because a right list also omits a
+   * leader that has ended.
    */
   private boolean isForeignLeader(Contact leader, Situation situation) {
     if (rules.judge(leader) != Ownership.FOREIGN) {

@@ -41,7 +41,7 @@ public record WallClocks(AddressBook book, long wallMillis, long nowNanos) {
   /** The listed replicas whose clocks have recently differed from this replica's. */
   public List<Contact> differing() {
     return book.others()
-        .filter(each -> each.entry().isNamed())
+        .filter(each -> each.entry().isInLatestAnswer())
         .filter(
             each -> Math.abs(offsetMillis(each).orElse(0)) > Times.MAX_CLOCK_OFFSET / MILLISECOND)
         .filter(

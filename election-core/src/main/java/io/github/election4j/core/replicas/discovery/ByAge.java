@@ -62,7 +62,7 @@ final class ByAge implements ListRules {
       return Ownership.UNKNOWN;
     }
     InquiryReply reply = contact.reply().get();
-    if (mayTakePart() && contact.entry().isListed() && wasNamedAsOurs(reply)) {
+    if (mayTakePart() && contact.entry().isInRecentAnswer() && wasNamedAsOurs(reply)) {
       return Ownership.OURS;
     }
     return isProvedAbsent(contact) && hadRunForStaleness(reply, book.latestAnswer().orElseThrow())
@@ -106,12 +106,14 @@ final class ByAge implements ListRules {
 
   /** Whether a complete answer includes this replica, and no recent answer includes an address. */
   private boolean isProvedAbsent(Contact contact) {
-    return book.self().entry().isNamed() && !mayBeTruncated() && !contact.entry().isListed();
+    return book.self().entry().isInLatestAnswer()
+        && !mayBeTruncated()
+        && !contact.entry().isInRecentAnswer();
   }
 
   /** A truncated answer proves no absence, and keeps the omitted addresses among the founders. */
   private boolean mayBeTruncated() {
-    return answers != Answers.COMPLETE && TRUNCATED_SIZES.contains(book.listSize());
+    return answers == Answers.MAY_BE_TRUNCATED && TRUNCATED_SIZES.contains(book.listSize());
   }
 
   @Override
@@ -121,8 +123,9 @@ final class ByAge implements ListRules {
   }
 
   /**
-   * A replica can move to its listed address only until it has a configuration. As a member at an
-   * unlisted address it would be healthy, but no new process would find it.
+   * {@code ReplicaMover}, in the runtime, moves a replica to its listed address only until it has a
+   * configuration. As a member at an unlisted address it would be healthy, but no new process would
+   * find it.
    */
   @Override
   public boolean mayTakePart() {
@@ -132,12 +135,12 @@ final class ByAge implements ListRules {
   /** Another application may have taken an address that only earlier answers include. */
   @Override
   public boolean mayFound(Contact contact) {
-    return contact.entry().isNamed() || judge(contact) == Ownership.OURS;
+    return contact.entry().isInLatestAnswer() || judge(contact) == Ownership.OURS;
   }
 
   @Override
   public boolean mayPropose(Contact contact) {
-    return contact.entry().isListed();
+    return contact.entry().isInRecentAnswer();
   }
 
   /** A stale list need not include a new process yet. That process has checked its own list. */
@@ -145,7 +148,7 @@ final class ByAge implements ListRules {
   public boolean mayAdmit(Contact contact) {
     return times.stalenessNanos() > 0
         ? judge(contact) != Ownership.FOREIGN
-        : contact.entry().isListed();
+        : contact.entry().isInRecentAnswer();
   }
 
   /** A name service answers a process whether or not it lists that process. */

@@ -69,7 +69,8 @@ final class ByPodUid implements ListRules {
     if (ofAge == Ownership.FOREIGN) {
       return ofAge;
     }
-    boolean isOurs = podUidOf(contact).isPresent() ? isNamed(contact) : ofAge == Ownership.OURS;
+    boolean isOurs =
+        podUidOf(contact).isPresent() ? isPodInLatestAnswer(contact) : ofAge == Ownership.OURS;
     return isOurs && mayTakePart() ? Ownership.OURS : Ownership.UNKNOWN;
   }
 
@@ -78,10 +79,10 @@ final class ByPodUid implements ListRules {
   }
 
   /** Whether the latest answer has an address, and there the pod that has reported, if any. */
-  private static boolean isNamed(Contact contact) {
+  private static boolean isPodInLatestAnswer(Contact contact) {
     return podUidOf(contact)
         .map(uid -> contact.entry().pods().stream().anyMatch(pod -> pod.uid().equals(uid)))
-        .orElse(contact.entry().isNamed());
+        .orElse(contact.entry().isInLatestAnswer());
   }
 
   @Override
@@ -92,12 +93,14 @@ final class ByPodUid implements ListRules {
   /** A pod that is not recorded is in nobody's list, so others could bootstrap beside it. */
   @Override
   public boolean mayTakePart() {
-    return book.self().entry().isNamed();
+    return book.self().entry().isInLatestAnswer();
   }
 
   @Override
   public boolean mayFound(Contact contact) {
-    return contact.entry().isNamed() ? isNamed(contact) : judge(contact) == Ownership.OURS;
+    return contact.entry().isInLatestAnswer()
+        ? isPodInLatestAnswer(contact)
+        : judge(contact) == Ownership.OURS;
   }
 
   @Override
@@ -111,7 +114,7 @@ final class ByPodUid implements ListRules {
    */
   @Override
   public boolean mayAdmit(Contact contact) {
-    return isNamed(contact)
+    return isPodInLatestAnswer(contact)
         || (book.lookupFailure().isPresent()
             && contact.report().filter(Report::listsBoth).isPresent());
   }
@@ -199,6 +202,6 @@ final class ByPodUid implements ListRules {
   private boolean hasNewCaller(long nowNanos) {
     return book.others()
         .filter(contact -> contact.freshInquiry(nowNanos).isPresent())
-        .anyMatch(caller -> !(mayTakePart() && isNamed(caller)));
+        .anyMatch(caller -> !(mayTakePart() && isPodInLatestAnswer(caller)));
   }
 }

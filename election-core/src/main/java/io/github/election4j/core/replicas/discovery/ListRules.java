@@ -29,7 +29,10 @@ public sealed interface ListRules permits ByAge, ByPodUid {
     };
   }
 
-  /** The addresses that count in the result of a lookup. Empty if the lookup counts as failed. */
+  /**
+   * Notes what the result of a lookup says about this replica, and returns the addresses that
+   * count. Empty if the lookup counts as failed.
+   */
   Optional<Listing> interpret(Listing listing);
 
   // ---- the verdict
@@ -45,8 +48,8 @@ public sealed interface ListRules permits ByAge, ByPodUid {
   Ownership judgeMember(Contact contact, long sinceNanos);
 
   /** Whether a process is ours, and the latest answer still includes its address. */
-  default boolean isOursAndNamed(Contact contact) {
-    return contact.entry().isNamed() && judge(contact) == Ownership.OURS;
+  default boolean isOursAndInLatestAnswer(Contact contact) {
+    return contact.entry().isInLatestAnswer() && judge(contact) == Ownership.OURS;
   }
 
   // ---- what a process may do. Safety: a wrong yes can give an application two clusters.
@@ -62,6 +65,8 @@ public sealed interface ListRules permits ByAge, ByPodUid {
 
   /** Whether a leader may admit a process that has reported, and asks to join. */
   boolean mayAdmit(Contact contact);
+
+  // ---- what must be feared. Safety: here a wrong no can do that.
 
   /** Whether a process of ours may still run at an address that only recent answers include. */
   boolean mayStillRun(Contact contact, long nowNanos);

@@ -9,7 +9,7 @@ public enum Ownership {
   /** The list proves that it does. Only such a process may lead this replica into a cluster. */
   OURS,
 
-  /** The list would include the process if it did, and has omitted it for the bootstrap wait. */
+  /** No recent answer includes the process, although it is old enough to be listed. */
   FOREIGN,
 
   /** Neither is proved, as for a process that is younger than the staleness. */

@@ -3,7 +3,7 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * What the facts prove about a process. {@code ListRules} is the only place where the rules differ
- * by the kind of list (design, section 8 rules 7 and 8).
+ * What the facts prove about a process. {@code ListRules} is the only place where a decision
+ * differs by the kind of list (design, section 8 rules 7 and 8).
  */
 package io.github.election4j.core.replicas.discovery;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.replicas.explain;
 
-/** A danger that a replica with a cluster knows of. It is reported for as long as it lasts. */
+/** A danger that a replica knows of. It is reported for as long as it lasts. */
 public record Caution(Kind kind, Explanation explanation) {
 
   Caution(Kind kind, String message) {

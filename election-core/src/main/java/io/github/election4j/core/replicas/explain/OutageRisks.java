@@ -119,7 +119,9 @@ public final class OutageRisks {
     List<Silence> silent =
         Silence.among(
             book.others()
-                .filter(each -> each.entry().isNamed() && each.hasFailedFor(forNanos, nowNanos)),
+                .filter(
+                    each ->
+                        each.entry().isInLatestAnswer() && each.hasFailedFor(forNanos, nowNanos)),
             nowNanos);
     return silent.isEmpty()
         ? Optional.empty()
@@ -129,7 +131,7 @@ public final class OutageRisks {
   /** The other leader gives way only if its own list includes this leader, so this may last. */
   public Optional<Risk> secondCluster(Configuration ours, long nowNanos) {
     return book.others()
-        .filter(rules::isOursAndNamed)
+        .filter(rules::isOursAndInLatestAnswer)
         .filter(
             contact ->
                 contact

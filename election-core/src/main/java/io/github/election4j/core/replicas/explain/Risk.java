@@ -7,9 +7,7 @@ package io.github.election4j.core.replicas.explain;
 import io.github.election4j.core.replicas.facts.Silence;
 import java.util.List;
 
-/**
- * A danger that a replica with a cluster has found. {@code Wording} makes a {@link Caution} of it.
- */
+/** A danger that a replica has found. {@code Wording} makes a {@link Caution} of it. */
 public sealed interface Risk {
 
   /** The list of this leader has omitted a member for the staleness. */

@@ -89,7 +89,7 @@ public final class Waits {
     return bootstrap.neededAddresses(nowNanos).stream()
         .filter(contact -> contact.silence(nowNanos).isEmpty())
         .flatMap(contact -> contact.reply().stream())
-        .filter(reply -> !reply.isEmpty() && !reply.report().hasCluster())
+        .filter(reply -> !reply.isProvedEmpty() && !reply.report().hasCluster())
         .mapToLong(reply -> reply.identityNanos() + (nowNanos - reply.receivedNanos()))
         .map(identityNanos -> times.bootstrapWaitNanos() - identityNanos)
         .max()

@@ -185,7 +185,7 @@ public final class Wording {
   }
 
   public String warningOf(LookupFailure failure) {
-    return "A running cluster goes on, but this replica can neither join nor bootstrap one, because a lookup of %s has failed: %s"
+    return "A running cluster goes on, but this replica may be unable to join or bootstrap one, because a lookup of %s has failed: %s"
         .formatted(list, of(failure));
   }
 

@@ -90,7 +90,7 @@ public final class AddressBook {
   /** Whether an answer to a lookup that began after a moment has this replica, but not another. */
   public boolean isOmittedSince(Contact contact, long nanos) {
     return latest.filter(last -> last.startedNanos() - nanos >= 0 && last.namesSelf()).isPresent()
-        && !contact.entry().isNamed();
+        && !contact.entry().isInLatestAnswer();
   }
 
   // ---- the processes

@@ -150,7 +150,7 @@ public final class Contact {
 
   /** Whether no call, inquiry or recent answer makes this address matter. */
   boolean isUnused(long nowNanos) {
-    return !entry.isListed()
+    return !entry.isInRecentAnswer()
         && !callInFlight
         // A new contact would be due at once, so an address that refuses would be asked in a loop.
         && nanosSinceAsked(nowNanos) >= Times.FRESH

@@ -59,11 +59,11 @@ public record InquiryReply(
         emptySinceNanos);
   }
 
-  public boolean isEmpty() {
+  public boolean isProvedEmpty() {
     return emptySinceNanos.isPresent();
   }
 
-  public boolean wasEmptyAt(long nanos) {
-    return isEmpty() && emptySinceNanos.getAsLong() - nanos <= 0;
+  public boolean wasProvedEmptyAt(long nanos) {
+    return isProvedEmpty() && emptySinceNanos.getAsLong() - nanos <= 0;
   }
 }

@@ -47,13 +47,13 @@ public record ListEntry(
 
   ListEntry omittedBy(ListAnswer answer, long bootstrapWaitNanos) {
     boolean recent =
-        isListed()
+        isInRecentAnswer()
             && answer.startedNanos() - naming.orElseThrow().receivedNanos() < bootstrapWaitNanos;
     return new ListEntry(
         recent ? Presence.RECENTLY_NAMED : Presence.OMITTED,
         naming,
         List.of(),
-        isNamed() ? OptionalLong.of(answer.receivedNanos()) : omittedNanos);
+        isInLatestAnswer() ? OptionalLong.of(answer.receivedNanos()) : omittedNanos);
   }
 
   /** Safety: the time of an omission stays, because a lease from before it may still be valid. */
@@ -62,12 +62,12 @@ public record ListEntry(
   }
 
   /** Whether the latest answer includes the address. */
-  public boolean isNamed() {
+  public boolean isInLatestAnswer() {
     return presence == Presence.NAMED;
   }
 
   /** Whether the latest answer or a recent one includes the address. */
-  public boolean isListed() {
-    return isNamed() || presence == Presence.RECENTLY_NAMED;
+  public boolean isInRecentAnswer() {
+    return isInLatestAnswer() || presence == Presence.RECENTLY_NAMED;
   }
 }

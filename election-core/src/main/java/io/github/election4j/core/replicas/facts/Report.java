@@ -34,7 +34,10 @@ public record Report(
 
   /** The verdicts are the codes on the wire. */
   public enum State {
-    /** It has no cluster, but not for long enough to bootstrap one. */
+    /**
+     * It has no cluster, but not for long enough to bootstrap one, or its list does not let it take
+     * part.
+     */
     STARTING(Verdict.UNAVAILABLE),
     /** It has had no cluster for its bootstrap wait (design, section 8 rule 5). */
     EMPTY(Verdict.NOT_A_VOTER),

@@ -9,7 +9,9 @@ import io.github.election4j.core.machine.NodeStatus;
 
 /**
  * All times of the policy of replicas, in nanoseconds. Safety depends only on the waits that the
- * methods compute from the settings, and on no constant.
+ * methods compute from the settings, and on no constant. {@link #LOOKUP_INTERVAL} and {@link
+ * #DOUBT} limit the damage when a running pod is unlisted, which the design assumes does not
+ * happen.
  *
  * @param stalenessNanos how far an answer of the list may lag behind the running processes
  */
@@ -20,10 +22,13 @@ public record Times(long stalenessNanos, MachineSettings machine) {
 
   // ---- how often
 
-  /** Between the reviews of a replica that follows no leader. */
+  /** Between the reviews of a replica that neither leads nor rests. */
   public static final long SEARCHING_REVIEW_INTERVAL = 250 * MILLISECOND;
 
-  /** Between a leader's reviews while the members change, because no review follows a reply. */
+  /**
+   * Between a leader's reviews while the members change, because the reply to a heartbeat causes no
+   * review.
+   */
   public static final long CHANGING_REVIEW_INTERVAL = 20 * MILLISECOND;
 
   /** Between two inquiries to one address. */
@@ -106,8 +111,9 @@ public record Times(long stalenessNanos, MachineSettings machine) {
 
   /**
    * The bootstrap wait: how long a replica must have been without a cluster to found one. Safety:
-   * it covers the staleness, and the longest lease that the leader of an ended cluster may have
-   * shown.
+   * it is at least the staleness, so that it includes the moment that an answer describes. It is
+   * also at least the longest lease, which a leader of an ended cluster may have shown just before
+   * the wait began. Both run from the same start, so they are not added.
    */
   public long bootstrapWaitNanos() {
     return withDrift(Math.max(stalenessNanos, machine.maxPromiseNanos()));

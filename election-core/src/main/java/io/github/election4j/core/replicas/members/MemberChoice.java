@@ -143,33 +143,49 @@ public final class MemberChoice {
     return listed;
   }
 
-  /** Empty if nothing may change until a voter has replied (design, section 8 rule 3). */
+  /**
+   * Empty if nothing may change yet (design, section 8 rule 3). The script closing.txt has
+   * examples.
+   */
   private Optional<Quota> quota(List<Observed> staying) {
     int available = staying.size() + facts.applicants().size();
-    List<ConfigurationMember> closing = votersIn(State.CLOSING);
     if (staying.stream().noneMatch(Observed::isSelf) && available > 0) {
-      // This leader may be killed at any moment, and the others must then have the majority that a
-      // crash would have left them. So it only replaces voters, or makes one if there is no other.
-      return Optional.of(
-          new Quota(Math.max(1, otherVotersAtClose.orElseThrow()), List.of(), closing));
+      return Optional.of(quotaOfClosingLeader());
     }
     List<ConfigurationMember> silent =
         votersIn(State.SILENT).stream()
             .limit(available == MIN_REDUNDANT_VOTERS - 1 ? 1 : 0)
             .toList();
-    int count = VoterChoice.voterCount(available + silent.size()) - silent.size();
-    if (!closing.isEmpty()) {
-      // A closing voter may be killed at any moment, so it goes before any other vote is taken or
-      // given: an observer may be closing too. Only a majority that needs a newcomer gets one
-      // first.
-      List<Observed> voters = staying.stream().filter(Observed::votes).toList();
-      if (voters.stream().anyMatch(each -> each.state() == State.AWAITED)) {
-        return Optional.empty();
-      }
-      boolean allReply = voters.stream().allMatch(Observed::isResponsive);
-      count = allReply ? voters.size() : Math.max(count, voters.size());
+    int usual = VoterChoice.voterCount(available + silent.size()) - silent.size();
+    Optional<Integer> count =
+        votersIn(State.CLOSING).isEmpty()
+            ? Optional.of(usual)
+            : countBesideClosingVoter(staying, usual);
+    return count.map(voters -> new Quota(voters, silent, List.of()));
+  }
+
+  /**
+   * This leader may be killed at any moment, and the others must then have the majority that a
+   * crash would have left them. So it keeps their number of votes, or makes one voter if there is
+   * none. A closing voter keeps its vote until another member can take it.
+   */
+  private Quota quotaOfClosingLeader() {
+    return new Quota(
+        Math.max(1, otherVotersAtClose.orElseThrow()), List.of(), votersIn(State.CLOSING));
+  }
+
+  /**
+   * A closing voter may be killed at any moment, so it is removed before any other vote is taken or
+   * given: an observer may be closing too. Only if a voter does not reply does the majority need a
+   * new voter first. Empty while that is unknown, because a voter's first reply is due.
+   */
+  private static Optional<Integer> countBesideClosingVoter(List<Observed> staying, int usual) {
+    List<Observed> voters = staying.stream().filter(Observed::votes).toList();
+    if (voters.stream().anyMatch(each -> each.state() == State.AWAITED)) {
+      return Optional.empty();
     }
-    return Optional.of(new Quota(count, silent, List.of()));
+    boolean allReply = voters.stream().allMatch(Observed::isResponsive);
+    return Optional.of(allReply ? voters.size() : Math.max(usual, voters.size()));
   }
 
   private List<ConfigurationMember> votersIn(State state) {

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Finds the {@link MemberFacts} during one leadership. */
-public final class MemberObserver {
+public final class MemberMonitor {
 
   private final AddressBook book;
   private final ListRules rules;
@@ -34,7 +34,7 @@ public final class MemberObserver {
   /** When this leader first saw each member, by its identity. */
   private final Map<Long, Long> knownSinceNanos = new HashMap<>();
 
-  public MemberObserver(AddressBook book, ListRules rules) {
+  public MemberMonitor(AddressBook book, ListRules rules) {
     this.book = book;
     this.rules = rules;
   }
