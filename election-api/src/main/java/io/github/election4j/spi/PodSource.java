@@ -54,10 +54,16 @@ public interface PodSource {
    * <p>Safety: the answer must describe one moment during this call. A pod that an answer has shown
    * must be in each later one, for as long as a process can run in it at that address.
    *
+   * <p>A source that limits the time of a call raises the limit after a call that has exceeded it
+   * or was interrupted, so that a slow list succeeds when it is repeated.
+   *
    * @param selector a label selector, as {@code kubectl --selector} takes it
    * @param port that of each address
    * @return one entry for each address of each pod
-   * @throws IOException if there is no such answer
+   * @throws java.nio.file.AccessDeniedException if the API server refuses the pod's token (status
+   *     401), as it does after the pod was deleted. No other failure has this type, not even a
+   *     missing permission (403) or an unreadable token file, because a leader may hand over on it
+   * @throws IOException if there is no such answer for another reason
    */
   List<Pod> list(String selector, int port) throws IOException;
 }

@@ -9,14 +9,13 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.github.election4j.wire.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
 import java.security.cert.CertificateException;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -27,9 +26,6 @@ import javax.net.ssl.SSLSocket;
 
 /** Sends each request over a connection of its own, and explains each failure. Thread-safe. */
 final class ApiServer {
-
-  /** For all pages of a list. Below the caller's 5 s, so that the user learns the cause. */
-  static final Duration TIMEOUT = Duration.ofSeconds(4);
 
   /** A wrong {@code Retry-After} must not keep replicas from electing for longer than this. */
   static final int MAX_RETRY_AFTER_SECONDS = 60;
@@ -55,8 +51,13 @@ final class ApiServer {
     this.nanoClock = nanoClock;
   }
 
-  /** Sends a GET for a path with its query. The deadline is a reading of the clock. */
-  <T> T get(Endpoint endpoint, String target, long deadline, BodyReader<T> reader)
+  /**
+   * Sends a GET for a path with its query.
+   *
+   * @throws InterruptedIOException if the reply misses the deadline, or the thread is interrupted
+   * @throws AccessDeniedException if the status is 401
+   */
+  <T> T get(Endpoint endpoint, String target, Deadline deadline, BodyReader<T> reader)
       throws IOException {
     Optional<Backoff> asked = backoff;
     if (asked.isPresent() && nanoClock.getAsLong() - asked.get().end() < 0) {
@@ -65,37 +66,79 @@ final class ApiServer {
     Token token = account.token();
     SSLContext context = account.tls();
     // Only the TCP socket is closed, because SSLSocket.close() can wait for the server.
-    try (Socket tcp = new DeadlineSocket(deadline, nanoClock)) {
+    DeadlineSocket tcp = new DeadlineSocket(deadline);
+    try (tcp) {
+      connect(tcp, endpoint);
+      return exchange(handshake(context, tcp, endpoint), endpoint, target, token, reader);
+    } catch (IOException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw cutShort("the request to " + describe(endpoint) + " was interrupted", e);
+      }
+      if (tcp.hasExpired()) {
+        throw cutShort(
+            (describe(endpoint) + " is slow: it accepted the connection, but sent no complete list")
+                + (" within " + deadline.timeout().toSeconds() + " s.")
+                + " If this lasts, check the load of the API server and its etcd",
+            e);
+      }
+      throw e;
+    }
+  }
+
+  private static void connect(Socket tcp, Endpoint endpoint) throws IOException {
+    try {
       tcp.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_TIMEOUT_MILLIS);
       tcp.setTcpNoDelay(true);
-      SSLSocket tls = handshake(context, tcp, endpoint);
+    } catch (IOException e) {
+      throw new IOException(
+          (describe(endpoint) + " does not answer: there is no connection" + quote(e) + ".")
+              + " Check that it runs, and that no NetworkPolicy or proxy keeps this pod from it",
+          e);
+    }
+  }
+
+  private static SSLSocket handshake(SSLContext context, Socket tcp, Endpoint endpoint)
+      throws IOException {
+    try {
+      SSLSocket tls =
+          (SSLSocket)
+              context.getSocketFactory().createSocket(tcp, endpoint.host(), endpoint.port(), true);
+      // Without this check, any certificate of the cluster's authority would pass, even a node's.
+      SSLParameters parameters = tls.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      tls.setSSLParameters(parameters);
+      tls.startHandshake();
+      return tls;
+    } catch (IOException e) {
+      // TLS providers differ in how they refuse a certificate, so every failure gets the remedy.
+      String problem =
+          e.getCause() instanceof CertificateException
+              ? "the certificate of " + describe(endpoint) + " is not trusted"
+              : "the TLS handshake with " + describe(endpoint) + " has failed";
+      throw new IOException(
+          (problem + quote(e) + ". Check that the server's certificate is valid for that address,")
+              + " and is signed by an authority in the pod's ca.crt. If it is valid only for the"
+              + " service's name, set KUBERNETES_SERVICE_HOST=kubernetes.default.svc",
+          e);
+    }
+  }
+
+  private <T> T exchange(
+      SSLSocket tls, Endpoint endpoint, String target, Token token, BodyReader<T> reader)
+      throws IOException {
+    try {
       tls.getOutputStream().write(request(endpoint, target, token));
       HttpResponse response = HttpResponse.read(tls.getInputStream());
       if (response.status() != 200) {
         throw refusal(response, token);
       }
       return reader.read(response.body());
-    } catch (ProtocolException e) {
+    } catch (ProtocolException | SocketException | SSLException e) {
       throw new IOException(
-          ("the reply of the API server is not a complete list of pods (" + e.getMessage() + ").")
+          ("the reply of the API server is not a complete list of pods" + quote(e) + ".")
               + " Check the API server, and any proxy in front of it",
           e);
-    } catch (SocketException | SocketTimeoutException | UnknownHostException | SSLException e) {
-      throw new IOException(describe(e, endpoint), e);
     }
-  }
-
-  private static SSLSocket handshake(SSLContext context, Socket tcp, Endpoint endpoint)
-      throws IOException {
-    SSLSocket tls =
-        (SSLSocket)
-            context.getSocketFactory().createSocket(tcp, endpoint.host(), endpoint.port(), true);
-    // Without this check any certificate of the cluster's authority, such as a node's, would pass.
-    SSLParameters parameters = tls.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    tls.setSSLParameters(parameters);
-    tls.startHandshake();
-    return tls;
   }
 
   private static byte[] request(Endpoint endpoint, String target, Token token) {
@@ -111,18 +154,18 @@ final class ApiServer {
         .getBytes(US_ASCII);
   }
 
-  private static String describe(IOException failure, Endpoint endpoint) {
-    String server = "the API server at " + endpoint.host();
-    String cause =
-        failure instanceof SocketTimeoutException
-            ? "timed out"
-            : PlainText.line(String.valueOf(failure.getMessage()));
-    if (failure.getCause() instanceof CertificateException) {
-      return ("the certificate of " + server + " is not trusted (" + cause + ").")
-          + " It must be valid for that address, and be signed by an authority in the pod's ca.crt";
-    }
-    return (server + " does not answer (" + cause + ").")
-        + " Check that it runs, and that no NetworkPolicy or proxy keeps this pod from it";
+  private static String describe(Endpoint endpoint) {
+    return "the API server at " + endpoint.host();
+  }
+
+  private static String quote(IOException failure) {
+    return " (" + PlainText.line(String.valueOf(failure.getMessage())) + ")";
+  }
+
+  private static InterruptedIOException cutShort(String message, IOException cause) {
+    InterruptedIOException failure = new InterruptedIOException(message);
+    failure.initCause(cause);
+    return failure;
   }
 
   private IOException refusal(HttpResponse response, Token token) {
@@ -135,7 +178,7 @@ final class ApiServer {
         backoff = Optional.of(new Backoff(end, reason));
       }
     }
-    return new IOException(reason);
+    return status == 401 ? new AccessDeniedException(null, null, reason) : new IOException(reason);
   }
 
   /** Only a 400 quotes the server, whose other messages can differ from one attempt to the next. */

@@ -9,30 +9,26 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
 import java.net.Socket;
-import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /**
- * A direct TCP socket that waits no longer than until a deadline. It lies below TLS, because a
- * timeout applies to a single read: a peer that sends byte by byte could prolong a handshake or a
+ * A direct TCP socket whose reads wait no longer than until a deadline. It lies below TLS, because
+ * a timeout applies to a single read: a peer that sends byte by byte could prolong a handshake or a
  * record without end. Writes do not wait, since a request fits into the send buffer.
  */
 final class DeadlineSocket extends Socket {
 
-  private final long deadline;
-  private final LongSupplier nanoClock;
+  private final Deadline deadline;
+  private boolean expired;
 
-  DeadlineSocket(long deadline, LongSupplier nanoClock) {
+  DeadlineSocket(Deadline deadline) {
     super(Proxy.NO_PROXY);
     this.deadline = deadline;
-    this.nanoClock = nanoClock;
   }
 
-  @Override
-  public void connect(SocketAddress address, int timeoutMillis) throws IOException {
-    super.connect(address, Math.min(timeoutMillis, remainingMillis()));
+  /** Whether a read has timed out. A TLS provider may report that as any other exception. */
+  boolean hasExpired() {
+    return expired;
   }
 
   @Override
@@ -40,21 +36,26 @@ final class DeadlineSocket extends Socket {
     return new FilterInputStream(super.getInputStream()) {
       @Override
       public int read() throws IOException {
-        setSoTimeout(remainingMillis());
-        return in.read();
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
       }
 
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
-        setSoTimeout(remainingMillis());
-        return in.read(bytes, offset, length);
+        try {
+          setSoTimeout(remainingMillis());
+          return in.read(bytes, offset, length);
+        } catch (SocketTimeoutException e) {
+          expired = true;
+          throw e;
+        }
       }
     };
   }
 
   /** Never returns 0, which a socket takes as no timeout. */
   private int remainingMillis() throws SocketTimeoutException {
-    long millis = TimeUnit.NANOSECONDS.toMillis(deadline - nanoClock.getAsLong());
+    long millis = deadline.remaining().toMillis();
     if (millis <= 0) {
       throw new SocketTimeoutException("the deadline has passed");
     }

@@ -8,7 +8,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.election4j.spi.PodSource;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.URLEncoder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -18,6 +20,12 @@ public final class KubernetesPodSource implements PodSource {
 
   private static final int PAGE_SIZE = 500;
 
+  /** Below the 5 s after which the core interrupts a lookup, so that the user learns the cause. */
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(4);
+
+  /** By default, the API server itself ends a request after this time. */
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
+
   /** Finished pods can pile up by the thousand, and would count against the limits of a list. */
   private static final String UNFINISHED = "status.phase!=Succeeded,status.phase!=Failed";
 
@@ -25,6 +33,12 @@ public final class KubernetesPodSource implements PodSource {
   private final ServiceAccount account;
   private final LongSupplier nanoClock;
   private final ApiServer server;
+
+  /**
+   * Twice what the latest list took, or twice what it was given if it was too slow. A consistent
+   * read is safe however long it takes, and a fixed limit would keep every pod from joining.
+   */
+  private volatile Duration timeout = MIN_TIMEOUT;
 
   /** For {@code ServiceLoader}. */
   public KubernetesPodSource() {
@@ -50,7 +64,24 @@ public final class KubernetesPodSource implements PodSource {
 
   @Override
   public List<Pod> list(String selector, int port) throws IOException {
-    long deadline = nanoClock.getAsLong() + ApiServer.TIMEOUT.toNanos();
+    Deadline deadline = new Deadline(timeout, nanoClock);
+    try {
+      List<Pod> pods = readPages(selector, port, deadline);
+      allowTwice(deadline.elapsed());
+      return pods;
+    } catch (InterruptedIOException slow) {
+      allowTwice(deadline.timeout());
+      throw slow;
+    }
+  }
+
+  private void allowTwice(Duration time) {
+    timeout =
+        Duration.ofNanos(
+            Math.clamp(2 * time.toNanos(), MIN_TIMEOUT.toNanos(), MAX_TIMEOUT.toNanos()));
+  }
+
+  private List<Pod> readPages(String selector, int port, Deadline deadline) throws IOException {
     Endpoint endpoint = Endpoint.from(environment);
     // Safety: the request has no resourceVersion, which makes it a consistent read. With one, even
     // "0", a cache of any age may answer, and omit a pod whose replica leads. Later pages come from

@@ -16,6 +16,7 @@
  * <p>Malformed input is a {@link java.net.ProtocolException}, whose message never quotes the input,
  * because that may hold the token. The message of every {@code IOException} that leaves this
  * package is the end of a sentence for the user, and stays the same while its cause does, so that
- * the log can count repetitions.
+ * the log can count repetitions. Only the deadline in the message about a slow reply changes, until
+ * it has reached its limit.
  */
 package io.github.election4j.kubernetes;

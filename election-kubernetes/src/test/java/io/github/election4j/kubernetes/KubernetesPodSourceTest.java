@@ -30,6 +30,8 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -268,8 +270,27 @@ class KubernetesPodSourceTest {
   @DisplayName("sends no token to a server whose certificate is for another address")
   void otherAddress() throws Exception {
     server.present(authority.issue("127.0.0.2"));
-    assertFails("is not trusted", this::list);
+    String message = assertFails("is not trusted", this::list);
+    assertTrue(message.contains("KUBERNETES_SERVICE_HOST=kubernetes.default.svc"), message);
     assertEquals(List.of(), server.requests());
+  }
+
+  @Test
+  @DisplayName("gives the remedy for a certificate after any failure of the handshake")
+  void handshakeFails() throws Exception {
+    try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getAllByName(LOOPBACK)[0])) {
+      String port = "" + plain.getLocalPort();
+      source =
+          sourceWith(Map.of("KUBERNETES_SERVICE_HOST", LOOPBACK, "KUBERNETES_SERVICE_PORT", port));
+      FutureTask<String> lookup = new FutureTask<>(() -> assertFails("TLS handshake", this::list));
+      Thread.ofVirtual().start(lookup);
+      try (Socket accepted = plain.accept()) {
+        accepted.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
+        String message = lookup.get();
+        assertTrue(message.contains("ca.crt"), message);
+        assertTrue(message.contains("KUBERNETES_SERVICE_HOST=kubernetes.default.svc"), message);
+      }
+    }
   }
 
   @Test
@@ -307,6 +328,15 @@ class KubernetesPodSourceTest {
             + " 'kubectl -n shop create rolebinding report-list-pods --role=list-pods"
             + " --serviceaccount=shop:report'",
         assertFails("403", this::list));
+  }
+
+  @Test
+  @DisplayName("reports a refused token as denied access, even on a later page")
+  void unauthorized() {
+    server.reply(200, page("next"));
+    server.reply(401, status("Unauthorized"));
+    String message = assertThrows(AccessDeniedException.class, this::list).getMessage();
+    assertTrue(message.startsWith("the API server answered 401: it does not accept"), message);
   }
 
   @ParameterizedTest
@@ -371,12 +401,39 @@ class KubernetesPodSourceTest {
     for (int i = 0; i < 3; i++) {
       server.reply(
           out -> {
-            advance(ApiServer.TIMEOUT.dividedBy(2));
+            advance(Duration.ofSeconds(2));
             out.write(Samples.response(200, page("next")).getBytes(UTF_8));
           });
     }
-    assertFails("timed out", this::list);
+    assertFails("no complete list within 4 s", this::list);
     assertEquals(2, server.requests().size());
+  }
+
+  @Test
+  @DisplayName("doubles its deadline after each slow reply, up to 60 s, and blames no network")
+  void deadlineGrows() {
+    for (int seconds : List.of(4, 8, 16, 32, 60, 60)) {
+      assertDeadline(seconds);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 4", "5, 10", "31, 60"})
+  @DisplayName("gives the next list twice what the last one took, between 4 s and 60 s")
+  void deadlineFollowsSuccess(int took, int next) throws IOException {
+    List.of(4, 8, 16).forEach(this::assertDeadline);
+    replyAfter(took);
+    assertEquals(List.of(A), list());
+    assertDeadline(next);
+  }
+
+  @Test
+  @DisplayName("keeps its deadline after a failure that is not a slow reply")
+  void deadlineStays() {
+    assertDeadline(4);
+    server.reply(500, status("etcd"));
+    assertFails("500", this::list);
+    assertDeadline(8);
   }
 
   @Test
@@ -384,14 +441,14 @@ class KubernetesPodSourceTest {
   void silent() throws IOException {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getAllByName(LOOPBACK)[0])) {
       String port = "" + silent.getLocalPort();
-      long almostAll = ApiServer.TIMEOUT.minusMillis(100).toNanos();
+      long almostAll = Duration.ofSeconds(4).minusMillis(100).toNanos();
       clock.set(0);
       source =
           new KubernetesPodSource(
               Map.of("KUBERNETES_SERVICE_HOST", LOOPBACK, "KUBERNETES_SERVICE_PORT", port),
               directory.toString(),
               () -> clock.getAndSet(almostAll));
-      assertFails("timed out", this::list);
+      assertFails("no complete list within 4 s", this::list);
     }
   }
 
@@ -399,11 +456,11 @@ class KubernetesPodSourceTest {
   @DisplayName("says that a stopped server does not answer")
   void stopped() throws Exception {
     server.stop();
-    assertFails("the API server at 127.0.0.1 does not answer", this::list);
+    assertFails("the API server at 127.0.0.1 does not answer: there is no connection", this::list);
   }
 
   @Test
-  @DisplayName("ends when its virtual thread is interrupted")
+  @DisplayName("ends when its virtual thread is interrupted, and counts that as a slow reply")
   void interrupted() throws Exception {
     CountDownLatch asked = new CountDownLatch(1);
     server.reply(out -> asked.countDown());
@@ -414,15 +471,38 @@ class KubernetesPodSourceTest {
 
     Throwable failure = assertThrows(ExecutionException.class, lookup::get).getCause();
     assertInstanceOf(IOException.class, failure);
-    assertFalse(failure.getMessage().contains("timed out"), failure::getMessage);
+    assertTrue(failure.getMessage().contains("was interrupted"), failure::getMessage);
+    assertDeadline(8);
   }
 
-  /** Also asserts the form of each message, and that no cause shows a part of the token. */
+  /** Lets one list miss its deadline, which must be of that length. */
+  private void assertDeadline(int seconds) {
+    replyAfter(seconds);
+    String message = assertFails("no complete list within " + seconds + " s", this::list);
+    assertFalse(message.contains("NetworkPolicy"), message);
+  }
+
+  private void replyAfter(int seconds) {
+    server.reply(
+        out -> {
+          advance(Duration.ofSeconds(seconds));
+          out.write(Samples.response(200, ONE_POD).getBytes(UTF_8));
+        });
+  }
+
+  /**
+   * Also asserts the form of each message, that no cause shows a part of the token, and that a 401
+   * is the only {@code AccessDeniedException}.
+   */
   private static String assertFails(String expected, Executable call) {
     IOException failure = assertThrows(IOException.class, call);
     String message = failure.getMessage();
     assertTrue(message.contains(expected), message);
     assertTrue(message.matches("[a-z].*[^.]"), message);
+    assertEquals(
+        message.startsWith("the API server answered 401"),
+        failure instanceof AccessDeniedException,
+        failure::toString);
     StringWriter trace = new StringWriter();
     failure.printStackTrace(new PrintWriter(trace));
     for (String part : TOKEN.split("\\.")) {
