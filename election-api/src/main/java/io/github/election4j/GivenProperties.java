@@ -154,7 +154,7 @@ final class GivenProperties implements PropertySource {
                 new Fault(
                     unread.getKey(),
                     "not a setting",
-                    Spellings.suggest(unread.getValue(), keys)
+                    Settings.suggest(unread.getValue(), keys)
                         .map(key -> "did you mean " + key + "?")
                         .orElse(
                             unread.getKey().startsWith(",")

@@ -14,6 +14,7 @@ import static io.github.election4j.settings.Setting.Kind.TRANSPORT;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.Member;
 import io.github.election4j.wire.WireLimits;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
@@ -243,6 +244,14 @@ public final class Settings {
   /** Only commas separate the values of other keys, such as groups or those of a transport. */
   public static List<String> valuesOf(String key, String text) {
     return hasList(key) ? WrittenList.entries(text) : WrittenList.splitAtCommas(text);
+  }
+
+  /** The known name that was probably meant: another name of a setting, or a typo. */
+  public static Optional<String> suggest(String name, Collection<String> known) {
+    return named(name)
+        .map(Setting::key)
+        .filter(known::contains)
+        .or(() -> Spellings.nearest(name, known));
   }
 
   /** The key for the subject of a fault; empty if only the builder has that setting. */

@@ -87,9 +87,9 @@ public final class Spellings {
     return word.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1);
   }
 
-  /** The known name that was probably meant: another name of a setting, or a typo. */
-  public static Optional<String> suggest(String name, Collection<String> known) {
-    Optional<String> key = Settings.named(name).map(Setting::key).filter(known::contains);
+  /** The known name that differs by the fewest typos. */
+  static Optional<String> nearest(String name, Collection<String> known) {
+    Optional<String> key = Optional.empty();
     String written = normalize(name);
     for (int typos = 0; key.isEmpty() && typos <= MAX_TYPOS && typos < written.length(); typos++) {
       int allowed = typos;

@@ -6,7 +6,6 @@ package io.github.election4j.cli.console;
 
 import io.github.election4j.settings.Setting;
 import io.github.election4j.settings.Settings;
-import io.github.election4j.settings.Spellings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -214,7 +213,7 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
 
   /** Suggests a similar known word; {@code other} if there is none. */
   public static String guess(String prefix, String word, Collection<String> known, String other) {
-    return Spellings.suggest(word, known)
+    return Settings.suggest(word, known)
         .map(meant -> "; did you mean " + prefix + meant + "?")
         .orElse(other);
   }
