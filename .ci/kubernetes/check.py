@@ -10,6 +10,7 @@ from pathlib import Path
 import pod_list
 from cluster import Cluster
 from comparison import comparison
+from processes import wait_until
 from statefulset import StatefulSetSteps
 from steps import Steps
 
@@ -77,6 +78,8 @@ def main():
     cluster = Cluster(FOLDER, images, plan)
     steps = StatefulSetSteps(cluster, plan.dns_cache) if plan.statefulset else Steps(cluster, plan)
     try:
+        wait_until('Pod Security to refuse an unrestricted pod', cluster.refuses_unrestricted_pod, 10)
+        print('Pod Security enforces "restricted": a pod without the security fields of the manifest is refused.')
         failures = steps.run() if plan.statefulset else steps.run([SCENARIOS[each] for each in plan.scenarios])
     except TimeoutError as stuck:
         failures = [str(stuck), *cluster.activity.violations()]

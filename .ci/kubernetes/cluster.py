@@ -5,7 +5,7 @@ import time
 
 import manual
 from activity import Activity
-from control_plane import ControlPlane
+from control_plane import ControlPlane, Refused
 from kubelet import CRASHES, Kubelet
 from names import Names
 from processes import wait_until
@@ -30,6 +30,19 @@ class Cluster:
         self.kubelet = Kubelet(self.api, runtime)
         self.names = Names(self.api, folder, HOST_ADDRESS, plan.dns_cache)
         self.activity = Activity(runtime.activity)
+
+    def refuses_unrestricted_pod(self):
+        """Whether Pod Security refuses the manifest's pod without the fields that only the level `restricted` requires."""
+        spec = self.objects()['Deployment']['spec']['template']['spec']
+        del spec['securityContext']['seccompProfile'], spec['containers'][0]['securityContext']
+        spec['serviceAccountName'] = 'default'
+        try:
+            self.api.call('POST', f'{PODS}?dryRun=All', {'metadata': {'name': 'unrestricted'}, 'spec': spec})
+            return False
+        except Refused as refusal:
+            if 'violates PodSecurity' not in str(refusal):
+                raise
+            return True
 
     def apply(self):
         """Without a staleness, the manifest is applied as it is."""

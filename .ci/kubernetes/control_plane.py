@@ -1,4 +1,4 @@
-"""The real etcd, API server and controller manager, with authentication and RBAC, and a client for them."""
+"""The real etcd, API server and controller manager, with authentication, RBAC and Pod Security, and a client for them."""
 
 import http.client
 import json
@@ -57,6 +57,7 @@ class ControlPlane:
                    f'--root-ca-file={folder}/ca.pem', '--leader-elect=false', '--secure-port=0')
         wait_until('the controller manager', lambda: self.call('GET', f'{NAMESPACE}/serviceaccounts/default')
                    and self.call('GET', f'{NAMESPACE}/configmaps/kube-root-ca.crt'))
+        self.kubectl('label', 'namespaces', '--all', 'pod-security.kubernetes.io/enforce=restricted')
 
     def make_credentials(self):
         """RSA keys and an authority of the cluster, as kubeadm makes them."""

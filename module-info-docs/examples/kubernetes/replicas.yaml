@@ -36,7 +36,7 @@ spec:
       serviceAccountName: report
       # Covers the close (13 s) and one failover (7 s). A pod that is killed cannot give up its vote.
       terminationGracePeriodSeconds: 30
-      securityContext: {runAsNonRoot: true, runAsUser: 1000}
+      securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
       topologySpreadConstraints:
         - topologyKey: kubernetes.io/hostname
           maxSkew: 1
@@ -45,6 +45,7 @@ spec:
       containers:
         - name: report
           image: registry.example.org/report:1.0.0
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
             # Safety: the selector must match every pod of this Deployment, in all its versions.
