@@ -107,6 +107,10 @@ final class Lookups {
   }
 
   void onListed(Listing listing, long nowNanos) {
+    if (startedNanos.isEmpty()) {
+      // The lookup has timed out, and this replica has paused since.
+      return;
+    }
     setTimeout(3 * (nowNanos - startedNanos.orElseThrow()));
     Optional<Listing> answer = rules.interpret(listing);
     if (answer.isEmpty()) {
@@ -122,6 +126,9 @@ final class Lookups {
   }
 
   void onThrown(LookupFailure.Thrown failure, long nowNanos) {
+    if (startedNanos.isEmpty()) {
+      return;
+    }
     // A quick failure does not prove that the next answer will be quick.
     setTimeout(Math.max(timeoutNanos, 3 * (nowNanos - startedNanos.orElseThrow())));
     onFailure(failure);

@@ -24,6 +24,7 @@ import io.github.election4j.core.replicas.facts.ReplicaSettings;
 import io.github.election4j.core.replicas.facts.ReplicaState;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
+import io.github.election4j.core.replicas.facts.Since;
 import io.github.election4j.core.replicas.facts.Situation;
 import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.core.replicas.members.MemberChoice;
@@ -47,6 +48,9 @@ public final class ReplicaPolicy {
   private final AddressBook book;
   private final Waits waits;
   private Phase phase;
+
+  /** Whether the list includes this replica. One that is listed late still needs time to join. */
+  private final Since<Boolean> listed = new Since<>();
 
   /** Why this replica has started again, until it is a member. */
   private Optional<RestartReason> restartedBecause = Optional.empty();
@@ -264,8 +268,11 @@ public final class ReplicaPolicy {
    * would replace working pods by such pods.
    */
   private boolean isStalled(Situation situation) {
+    boolean isListed = book.self().entry().isInRecentAnswer();
+    listed.update(isListed, situation.nowNanos());
     boolean waitedInVain =
-        book.self().entry().isInRecentAnswer()
+        isListed
+            && situation.nowNanos() - listed.nanos() > Times.STALL_MARGIN
             && situation.nowNanos() - state.leaderSinceNanos()
                 > bootstrapWaitNanos() + Times.STALL_MARGIN;
     return situation.status().leader().isEmpty()

@@ -280,15 +280,47 @@ class PodsTest extends PlayedReplicas {
   }
 
   @ParameterizedTest
-  @CsvSource({"10, 5", "25, 2", "50, 1"})
-  @DisplayName("makes fewer requests while it waits, the more pods are listed")
-  void slowsDownWithSize(int pods, long requests) {
+  @CsvSource({"9, a1, 10", "24, a1, 4", "99, a1, 1", "99, a0, 5"})
+  @DisplayName("makes fewer requests the more pods are listed, but looks soon for its own pod")
+  void slowsDownWithSize(int others, String own, long requests) {
     listed =
-        IntStream.range(0, pods)
+        IntStream.range(0, others)
             .mapToObj(index -> Character.toString(0x100 + index) + "1")
-            .collect(Collectors.joining(" "));
-    search(5);
+            .collect(Collectors.joining(" ", "", " " + own));
+    search(10);
     assertEquals(requests, count(Decision.LookUp.class));
+  }
+
+  @Test
+  @DisplayName("is not stalled as soon as a late answer includes it")
+  void isNotStalledWhenListedLate() {
+    listed = "b1";
+    search(20);
+    listed = "a1 b1";
+    search(5);
+    assertFalse(stalled);
+    search(5);
+    assertTrue(stalled);
+  }
+
+  @Test
+  @DisplayName("ignores the result of a lookup that it has given up")
+  void ignoresLateResult() {
+    NodeStatus outside = without(Configuration.NONE);
+    listed = "a1 b1";
+    search(200);
+    long lookups = count(Decision.LookUp.class);
+    while (count(Decision.LookUp.class) == lookups) {
+      now += STEP;
+      actions.addAll(policy.review(outside, false, wallMillis(), now).actions());
+    }
+    now += 6 * SECOND;
+    review(outside);
+    review(following('b', "Ab"));
+    policy.onLookupFailed(new LookupFailure.Thrown("late", false), now);
+    policy.onListed(Listing.ofPods(List.of()), now);
+    review(following('b', "Ab"));
+    assertEquals(0, count(Decision.Restart.class));
   }
 
   private List<Optional<String>> successors() {

@@ -188,13 +188,12 @@ class ReplicaSimulationTest {
                     .sorted(Comparator.comparing(pod -> !pod.isLeader()))
                     .limit(deleted)
                     .toList();
-            for (Pods.Pod pod : gone) {
-              application.list.records.delete(pod.record);
-              application.list.refuseTokenFor(pod.host, 600 * Nanos.SECOND);
-            }
+            gone.forEach(pod -> deleteByForce(pod, application));
             run.timeline().runUntil(45 * Nanos.SECOND);
             Pods.Pod leader = application.leader().orElseThrow();
-            assertFalse(gone.contains(leader), run::report);
+            // A deleted pod that stayed a member could get the leadership back.
+            assertTrue(
+                gone.stream().noneMatch(pod -> leader.configuration().names(pod.id)), run::report);
             assertEquals(before.origin(), leader.configuration().origin(), run::report);
           });
     }
@@ -222,6 +221,35 @@ class ReplicaSimulationTest {
           int moves = application.leaderships() - before;
           assertTrue(pods == 1 ? moves == 0 : moves >= 1 && moves <= pods, run::report);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 5})
+  @DisplayName("hand over again if the leader's pod is deleted while all tokens are late")
+  void handOverAfterLateTokens(int pods) {
+    ReplicaRun run = podsRun(1);
+    run.play(
+        application -> {
+          application.pods.scale(pods);
+          run.timeline().runUntil(10 * Nanos.SECOND);
+          application
+              .pods
+              .all()
+              .forEach(pod -> application.list.refuseTokenFor(pod.host, 60 * Nanos.SECOND));
+          run.timeline().runUntil(65 * Nanos.SECOND);
+          Pods.Pod deleted = application.leader().orElseThrow();
+          deleteByForce(deleted, application);
+          run.timeline().runUntil(75 * Nanos.SECOND);
+          application.pods.scale(pods + 1);
+          run.timeline().runUntil(100 * Nanos.SECOND);
+          assertFalse(
+              application.leader().orElseThrow().configuration().names(deleted.id), run::report);
+        });
+  }
+
+  private static void deleteByForce(Pods.Pod pod, Application application) {
+    application.list.records.delete(pod.record);
+    application.list.refuseTokenFor(pod.host, 600 * Nanos.SECOND);
   }
 
   private static ReplicaRun podsRun(long seed) {

@@ -21,8 +21,9 @@ import java.util.OptionalLong;
  * would bootstrap a second cluster.
  *
  * <p>The cause may also be a token that is late in rotating, on all replicas. So the leader neither
- * restarts nor resigns without a successor, and hands over only once until a lookup succeeds. A
- * sole leader therefore continues, even beside its replacement. That is a documented limit.
+ * restarts nor resigns without a successor, and for a refusal alone it hands over only once until a
+ * lookup succeeds. A sole leader therefore continues, even beside its replacement. That is a
+ * documented limit.
  */
 public final class ListingDoubt {
 
@@ -42,10 +43,11 @@ public final class ListingDoubt {
 
   public void update(Situation situation) {
     long now = situation.nowNanos();
-    boolean doubts = situation.status().leading().isPresent() && rules.mayBeUnlisted(now);
+    boolean omitted = rules.isOmittedByApplicant(now);
+    boolean doubts = situation.status().leading().isPresent() && (omitted || rules.isRefused());
     doubted.update(doubts ? OptionalLong.of(situation.status().term()) : OptionalLong.empty(), now);
     hasLasted = doubts && now - doubted.nanos() >= Times.DOUBT;
-    if (book.latestAnswer().isPresent() && book.lookupFailure().isEmpty()) {
+    if (omitted || (book.latestAnswer().isPresent() && book.lookupFailure().isEmpty())) {
       handOverTerm = OptionalLong.empty();
     }
   }

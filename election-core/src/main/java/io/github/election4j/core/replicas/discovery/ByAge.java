@@ -151,9 +151,20 @@ final class ByAge implements ListRules {
         : contact.entry().isInRecentAnswer();
   }
 
+  @Override
+  public boolean mayBePartial() {
+    return true;
+  }
+
   /** A name service answers a process whether or not it lists that process. */
   @Override
-  public boolean mayBeUnlisted(long nowNanos) {
+  public boolean isRefused() {
+    return false;
+  }
+
+  /** A stale list proves no omission. */
+  @Override
+  public boolean isOmittedByApplicant(long nowNanos) {
     return false;
   }
 

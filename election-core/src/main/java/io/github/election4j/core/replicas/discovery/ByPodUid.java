@@ -124,17 +124,24 @@ final class ByPodUid implements ListRules {
     return contact.freshReport(nowNanos).isPresent() && judge(contact) == Ownership.OURS;
   }
 
-  /**
-   * The API server refuses the token of a deleted pod. If it cannot even be reached, the sign is an
-   * applicant whose list includes a member of this cluster, but not this replica.
-   */
   @Override
-  public boolean mayBeUnlisted(long nowNanos) {
-    if (book.lookupFailure().isEmpty()) {
-      return false;
-    }
-    return (book.lookupFailure().get() instanceof LookupFailure.Thrown thrown && thrown.isRefusal())
-        || book.others()
+  public boolean mayBePartial() {
+    return false;
+  }
+
+  /** The API server refuses the token of a deleted pod. */
+  @Override
+  public boolean isRefused() {
+    return book.lookupFailure()
+        .filter(failure -> failure instanceof LookupFailure.Thrown thrown && thrown.isRefusal())
+        .isPresent();
+  }
+
+  /** A pod asks to join only if its list includes a member, so that list is of this application. */
+  @Override
+  public boolean isOmittedByApplicant(long nowNanos) {
+    return book.lookupFailure().isPresent()
+        && book.others()
             .filter(
                 each ->
                     each.inquiryOfReporter(nowNanos).filter(Inquiry::wantsMembership).isPresent())
@@ -187,6 +194,12 @@ final class ByPodUid implements ListRules {
     long shortestNanos =
         Math.max(
             Times.LOOKUP_INTERVAL, leads ? 0 : book.listSize() * Times.LOOKUP_INTERVAL_PER_POD);
+    if (!mayTakePart()) {
+      // A new pod's record is usually a second late, and a rollout waits for that pod. So its first
+      // intervals only double.
+      long sinceFirstNanos = situation.nowNanos() - book.firstAnswerNanos();
+      shortestNanos = Math.clamp(sinceFirstNanos / 2, Times.LOOKUP_INTERVAL, shortestNanos);
+    }
     if (hasNewCaller(situation.nowNanos())) {
       return shortestNanos;
     }

@@ -71,8 +71,14 @@ public sealed interface ListRules permits ByAge, ByPodUid {
   /** Whether a process of ours may still run at an address that only recent answers include. */
   boolean mayStillRun(Contact contact, long nowNanos);
 
-  /** Whether lookups fail in a way that suggests that the list has dropped this replica. */
-  boolean mayBeUnlisted(long nowNanos);
+  /** Whether an answer may lack running processes, although the design assumes that it does not. */
+  boolean mayBePartial();
+
+  /** Whether the list refuses this replica, as it would if it had dropped this replica. */
+  boolean isRefused();
+
+  /** Whether lookups fail, and the list of a process that asks to join omits this replica. */
+  boolean isOmittedByApplicant(long nowNanos);
 
   // ---- properties of the list
 

@@ -129,14 +129,15 @@ public final class MemberChoice {
 
   /**
    * A partial answer of the name service must not make a minority the cluster, even by dropping one
-   * member at a time. So the foreign members stay unless they are fewer than the rest.
+   * member at a time. So the foreign members stay unless they are fewer than the rest, or the list
+   * is complete. A deleted pod that stayed could get the leadership.
    */
   private List<Observed> withoutForeign(List<Observed> staying) {
     List<Observed> listed = staying.stream().filter(each -> !each.foreign()).toList();
     Set<Long> all = new HashSet<>(dropped);
     staying.forEach(each -> all.add(each.member().identity()));
     listed.forEach(each -> all.remove(each.member().identity()));
-    if (listed.size() <= all.size()) {
+    if (facts.listMayBePartial() && listed.size() <= all.size()) {
       return staying;
     }
     dropped = Set.copyOf(all);

@@ -13,10 +13,15 @@ import java.util.function.Predicate;
  *
  * @param members each member of the configuration, in its order
  * @param applicants the processes that ask to join and may, as observers, ordered by id
+ * @param listMayBePartial whether an answer of the list may lack running processes
  * @param leaving whether this leader's close has begun
  */
 public record MemberFacts(
-    List<Observed> members, List<ConfigurationMember> applicants, boolean leaving, long nowNanos) {
+    List<Observed> members,
+    List<ConfigurationMember> applicants,
+    boolean listMayBePartial,
+    boolean leaving,
+    long nowNanos) {
 
   /** A member's condition, as its leader sees it. */
   public enum State {
@@ -90,7 +95,7 @@ public record MemberFacts(
                             each.location)
                         : each)
             .toList();
-    return new MemberFacts(changed, applicants, leaving, nowNanos);
+    return new MemberFacts(changed, applicants, listMayBePartial, leaving, nowNanos);
   }
 
   /** The members that fulfil a condition. */

@@ -58,6 +58,7 @@ public final class MemberMonitor {
     return new MemberFacts(
         members.stream().map(member -> observe(member, status, nowNanos)).toList(),
         applicants(status.configuration(), nowNanos),
+        rules.mayBePartial(),
         leaving,
         nowNanos);
   }

@@ -72,11 +72,14 @@ class OutageRisksTest {
           0);
     }
     OutageRisks risks = new OutageRisks(settings, book, ListRules.of(settings, book));
-    assertEquals(List.of(), risks.find(voters, new MemberFacts(List.of(), List.of(), false, 0)));
+    assertEquals(
+        List.of(), risks.find(voters, new MemberFacts(List.of(), List.of(), true, false, 0)));
 
     assertEquals(
         expected,
-        risks.find(voters, new MemberFacts(List.of(), List.of(), false, Times.SECOND)).stream()
+        risks
+            .find(voters, new MemberFacts(List.of(), List.of(), true, false, Times.SECOND))
+            .stream()
             .map(risk -> ((Risk.OneFailureDomain) risk).isZone() ? "zone" : "range")
             .findFirst()
             .orElse("none"));

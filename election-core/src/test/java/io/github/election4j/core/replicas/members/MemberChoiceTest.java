@@ -116,7 +116,7 @@ class MemberChoiceTest {
       List<Observed> members = current.members().stream().map(this::observe).toList();
       MemberChoice.Result result =
           MemberChoice.next(
-              current, new MemberFacts(members, applicants, leaving, nowNanos), history);
+              current, new MemberFacts(members, applicants, true, leaving, nowNanos), history);
       history = result.history();
       if (result.members().equals(current.members())) {
         if (step == 0) {
