@@ -4,10 +4,8 @@
  */
 package io.github.election4j.kubernetes;
 
-import java.net.Inet6Address;
-import java.net.InetAddress;
+import io.github.election4j.address.HostPort;
 import java.net.ProtocolException;
-import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 /** Checks the values that go from a token or a reply into requests, logs and suggested commands. */
@@ -19,9 +17,7 @@ final class Syntax {
   /** A UID is a UUID today, but the API promises only a string. In a report, a dot would end it. */
   private static final Pattern UID = Pattern.compile("[\\w:-]{1,64}");
 
-  private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-  private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
-  private static final Pattern IPV6 = Pattern.compile("(?=.*:)[\\p{XDigit}:.]{2,45}");
+  private static final int MAX_IP_LENGTH = 45;
 
   private Syntax() {}
 
@@ -41,20 +37,12 @@ final class Syntax {
 
   /** Returns an IP address as the host of {@code HOST:PORT}. Never asks DNS. */
   static String host(String ip) throws ProtocolException {
-    if (IPV4.matcher(ip).matches()) {
-      return ip;
-    }
-    String malformed = "the pod's IP address is malformed";
-    if (!IPV6.matcher(ip).matches()) {
-      throw new ProtocolException(malformed);
-    }
-    try {
-      // InetAddress takes a text in brackets as a literal, or refuses it.
-      InetAddress address = InetAddress.getByName("[" + ip + "]");
-      String host = address.getHostAddress();
-      return address instanceof Inet6Address ? "[" + host + "]" : host;
-    } catch (UnknownHostException e) {
-      throw new ProtocolException(malformed);
-    }
+    boolean isBare = ip.length() <= MAX_IP_LENGTH && !ip.contains("[") && !ip.contains("%");
+    return HostPort.of(ip, "")
+        .ip()
+        // The API server writes no leading zeros, which some programs read as octal.
+        .filter(address -> isBare && (ip.contains(":") || address.toString().equals(ip)))
+        .map(address -> HostPort.of(address.toString(), "").host())
+        .orElseThrow(() -> new ProtocolException("the pod's IP address is malformed"));
   }
 }
