@@ -69,7 +69,7 @@ class ReplicasTest {
   }
 
   private void list(int size) {
-    addresses = Stream.generate(Loopback::freeAddress).limit(size).toList();
+    addresses = Stream.generate(Loopback::freeAddress).limit(size).sorted().toList();
     list = String.join(",", addresses);
   }
 
