@@ -16,6 +16,11 @@ import java.time.Instant;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import jdk.jfr.Description;
+import jdk.jfr.Label;
+import jdk.jfr.Name;
+import jdk.jfr.Threshold;
+import jdk.jfr.Timespan;
 
 /** Writes an event for each observation of one member. */
 final class FlightObserver implements ElectionObserver {
@@ -195,5 +200,164 @@ final class FlightObserver implements ElectionObserver {
     LeftOutEvent event = new LeftOutEvent();
     event.count = leftOut.count();
     member.commit(event, leftOut.term());
+  }
+
+  // ---- the events. The recorder reads their annotations and fields.
+
+  @Name("io.github.election4j.Campaign")
+  @Label("Campaign")
+  @Description("A member has campaigned, and has won or lost")
+  static final class CampaignEvent extends TimedEvent {
+
+    @Label("Won")
+    boolean won;
+
+    @Label("Reason")
+    String reason = "";
+  }
+
+  @Name("io.github.election4j.HandOver")
+  @Label("Hand-Over")
+  @Description("A leader has stopped leading so that another member can take over")
+  static final class HandOverEvent extends TimedEvent {
+
+    @Label("Released")
+    @Description("Whether the lease was released, so that the successor does not wait for it")
+    boolean released;
+
+    @Label("Reason")
+    String reason = "";
+  }
+
+  @Name("io.github.election4j.Leadership")
+  @Label("Leadership")
+  @Description("A member was the active leader")
+  static final class LeadershipEvent extends TimedEvent {
+
+    @Label("Reason")
+    @Description("Why it ended")
+    String reason = "";
+  }
+
+  @Name("io.github.election4j.ForcedWrite")
+  @Label("Vote Record Fsync")
+  @Description("The vote record was written and fsynced; each vote needs one fsync")
+  @Threshold("20 ms")
+  static final class ForcedWriteEvent extends TimedEvent {
+
+    @Label("Durable")
+    @Description("Whether the write succeeded; if not, the member has failed")
+    boolean durable;
+  }
+
+  @Name("io.github.election4j.RoleChange")
+  @Label("Role Change")
+  @Description("The role of a member has changed")
+  static final class RoleChangeEvent extends MemberEvent {
+
+    @Label("From")
+    String from = "";
+
+    @Label("To")
+    String to = "";
+
+    @Label("Reason")
+    String reason = "";
+  }
+
+  @Name("io.github.election4j.LeaderChange")
+  @Label("Leader Change")
+  @Description("A member has learned of a new leader, or has lost its leader")
+  static final class LeaderChangeEvent extends MemberEvent {
+
+    @Label("Leader")
+    @Description("The id of the leader; empty if none is known")
+    String leader = "";
+  }
+
+  @Name("io.github.election4j.MembersChange")
+  @Label("Members Change")
+  @Description("A member has adopted a new list of members")
+  static final class MembersChangeEvent extends MemberEvent {
+
+    @Label("Configuration")
+    String configuration = "";
+
+    @Label("Members")
+    @Description("The ids of the members")
+    String members = "";
+  }
+
+  @Name("io.github.election4j.LateHeartbeat")
+  @Label("Late Heartbeat")
+  @Description("A heartbeat arrived more than two heartbeat intervals after the one before")
+  static final class LateHeartbeatEvent extends MemberEvent {
+
+    @Label("Leader")
+    String leader = "";
+
+    @Label("Late")
+    @Description("The delay beyond one heartbeat interval")
+    @Timespan(Timespan.NANOSECONDS)
+    long late;
+  }
+
+  @Name("io.github.election4j.LateAnswer")
+  @Label("Late Reply")
+  @Description("The reply to a heartbeat arrived too late to renew the lease")
+  static final class LateAnswerEvent extends MemberEvent {
+
+    @Label("Peer")
+    String peer = "";
+
+    @Label("Took")
+    @Timespan(Timespan.NANOSECONDS)
+    long took;
+  }
+
+  @Name("io.github.election4j.RefusedRequest")
+  @Label("Refused Request")
+  @Description("A member has refused a vote request or another request")
+  static final class RefusedRequestEvent extends MemberEvent {
+
+    @Label("Sender")
+    @Description("The sender's id as stated in the request; not authenticated")
+    String sender = "";
+
+    @Label("Origin")
+    @Description("The address that the request came from")
+    String origin = "";
+
+    @Label("Verdict")
+    @Description("Why it was refused")
+    String verdict = "";
+  }
+
+  @Name("io.github.election4j.Warning")
+  @Label("Warning")
+  @Description("A problem that needs an operator")
+  static final class WarningEvent extends MemberEvent {
+
+    @Label("Message")
+    String message = "";
+  }
+
+  @Name("io.github.election4j.Stop")
+  @Label("Stop")
+  @Description("A member has stopped taking part")
+  static final class StopEvent extends MemberEvent {
+
+    @Label("Failure")
+    @Description("Why the member has failed; empty if it was closed")
+    String failure = "";
+  }
+
+  @Name("io.github.election4j.LeftOut")
+  @Label("Dropped Events")
+  @Description("Events were dropped because the JFR plug-in could not keep up")
+  static final class LeftOutEvent extends MemberEvent {
+
+    @Label("Count")
+    long count;
   }
 }

@@ -150,7 +150,7 @@ class FlightObserverTest {
   private List<RecordedEvent> record(Executable work) throws Throwable {
     Path file = folder.resolve("recording.jfr");
     try (Recording recording = new Recording()) {
-      recording.enable(ForcedWriteEvent.class).withoutThreshold();
+      recording.enable(FlightObserver.ForcedWriteEvent.class).withoutThreshold();
       recording.disable(TimingEvent.class);
       recording.start();
       work.execute();
