@@ -17,6 +17,7 @@
   <!-- There is no module descriptor: on the class path the tests see the unexported seams of both modules. -->
   <properties>
     <argLine>${proof.jvm} "${quiet.log}"</argLine>
+    <gpg.skip>true</gpg.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

@@ -16,6 +16,7 @@
 
   <properties>
     <!-- Nothing here is for others. -->
+    <gpg.skip>true</gpg.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>

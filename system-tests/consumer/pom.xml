@@ -15,11 +15,10 @@
   <properties>
     <maven.compiler.release>21</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- ".ci/stage" gives: the staging folder, the version in it, the folder it was made in, and plugins that are here already. -->
+    <!-- The script "run" gives the unpacked bundle, its version, and the folder in which it was made. -->
     <staging></staging>
     <election4j.version></election4j.version>
     <made.in></made.in>
-    <plugins.here></plugins.here>
   </properties>
 
   <repositories>
@@ -30,23 +29,7 @@
         <checksumPolicy>fail</checksumPolicy>
       </releases>
     </repository>
-    <repository>
-      <id>here</id>
-      <url>file://${plugins.here}</url>
-      <releases>
-        <checksumPolicy>ignore</checksumPolicy>
-      </releases>
-    </repository>
   </repositories>
-  <pluginRepositories>
-    <pluginRepository>
-      <id>here</id>
-      <url>file://${plugins.here}</url>
-      <releases>
-        <checksumPolicy>ignore</checksumPolicy>
-      </releases>
-    </pluginRepository>
-  </pluginRepositories>
 
   <dependencyManagement>
     <dependencies>

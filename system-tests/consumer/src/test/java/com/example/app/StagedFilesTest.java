@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collector;
@@ -101,6 +103,40 @@ class StagedFilesTest {
       assertTrue(
           entries.containsAll(List.of("META-INF/LICENSE", "META-INF/NOTICE")), jar.toString());
     }
+  }
+
+  @Test
+  @DisplayName("the manifest of each library has the version")
+  void versions() throws IOException {
+    for (String artifact : artifacts()) {
+      if (!artifact.equals(BOM)) {
+        try (JarFile jar = new JarFile(file(artifact, ".jar").toFile())) {
+          assertEquals(
+              VERSION,
+              jar.getManifest().getMainAttributes().getValue("Implementation-Version"),
+              artifact);
+        }
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("the command tells its version on the class path")
+  void commandVersion() throws Exception {
+    List<String> jars =
+        Stream.of("election-cli", "election-api", "election-core", "election-transport-socket")
+            .map(artifact -> file(artifact, ".jar").toString())
+            .toList();
+    Process command =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                String.join(File.pathSeparator, jars),
+                "io.github.election4j.cli.Main",
+                "--version")
+            .start();
+    assertEquals("election " + VERSION, command.inputReader().readLine());
+    assertEquals(0, command.waitFor());
   }
 
   @Test
