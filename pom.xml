@@ -51,6 +51,7 @@
     <module>election-spring-boot-starter</module>
     <module>election-cli</module>
     <module>module-info-docs</module>
+    <module>.mvn/summary</module>
   </modules>
 
   <properties>
@@ -87,6 +88,9 @@
 
     <!-- Tests with this tag are left to the profile "thorough", which CI has. -->
     <left.out>thorough</left.out>
+
+    <!-- Whether each class of tests prints its result and duration. Failures are always printed. -->
+    <each.test.class>false</each.test.class>
 
     <!-- mvn -N -Dformat validate formats the tree; the profile "thorough" checks it. -->
     <format.goal>check</format.goal>
@@ -167,6 +171,20 @@
   </dependencies>
 
   <build>
+    <!-- Also for modules that have only tests, because the compiler warns if target/classes is missing. -->
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes>
+          <include>LICENSE</include>
+          <include>NOTICE</include>
+        </includes>
+        <targetPath>META-INF</targetPath>
+      </resource>
+    </resources>
     <pluginManagement>
       <!-- Every plugin that any lifecycle phase binds is pinned here. -->
       <plugins>
@@ -227,12 +245,21 @@
           <version>3.6.1</version>
           <configuration>
             <excludedGroups>${left.out}</excludedGroups>
+            <printSummary>${each.test.class}</printSummary>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
+          <configuration>
+            <archive>
+              <manifest>
+                <!-- On the class path, this is the only place for the version. -->
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -482,6 +509,7 @@
       </modules>
       <properties>
         <left.out>none</left.out>
+        <each.test.class>true</each.test.class>
         <!--
           Simulation and exploration run the same code for long. Its profile is flat: with less inlining it runs as fast,
           and is compiled in a third of the time.
@@ -675,19 +703,6 @@
         </file>
       </activation>
       <build>
-        <resources>
-          <resource>
-            <directory>src/main/resources</directory>
-          </resource>
-          <resource>
-            <directory>${maven.multiModuleProjectDirectory}</directory>
-            <includes>
-              <include>LICENSE</include>
-              <include>NOTICE</include>
-            </includes>
-            <targetPath>META-INF</targetPath>
-          </resource>
-        </resources>
         <plugins>
           <plugin>
             <groupId>org.codehaus.mojo</groupId>

@@ -99,6 +99,9 @@ public record CommandLine(
     return "election "
         + Optional.ofNullable(CommandLine.class.getModule().getDescriptor())
             .flatMap(ModuleDescriptor::rawVersion)
+            .or(
+                () ->
+                    Optional.ofNullable(CommandLine.class.getPackage().getImplementationVersion()))
             .orElse("(version unknown)");
   }
 }
