@@ -36,11 +36,12 @@ public record Location(int zone, List<Integer> path) {
   }
 
   public static Location of(String address, int zone) {
-    Optional<HostPort> parts = HostPort.parse(address.toLowerCase(Locale.ROOT));
-    Optional<IpAddress> ip = parts.flatMap(HostPort::ip);
+    // The addresses of another transport may have no port.
+    String text = address.toLowerCase(Locale.ROOT);
+    HostPort parts = HostPort.parse(text).orElseGet(() -> new HostPort(text, ""));
+    Optional<IpAddress> ip = parts.ip();
     if (ip.isEmpty()) {
-      return new Location(
-          zone, List.of(NAME, parts.map(HostPort::host).orElse(address).hashCode()));
+      return new Location(zone, List.of(NAME, parts.host().hashCode()));
     }
     List<Integer> bytes = ip.get().bytes();
     List<Integer> path = new ArrayList<>(List.of(bytes.size()));

@@ -32,6 +32,7 @@ class VoterSpreadTest {
   @ValueSource(
       strings = {
         "10.0.%d.%d:7400",
+        "10.0.%d.%d",
         "[fd09:0:0:%x::%x]:7400",
         "[fd09:0:0:%x:0:0:0:%x]:7400",
         "10.0.0.%d:7%03d",
