@@ -25,6 +25,9 @@ final class Application {
 
   private static final long MAX_ORDERLY_GAP_NANOS = SECOND;
 
+  /** A first term counts the hundredths of a second on the wall clock. */
+  private static final long TERM_NANOS = SECOND / 100;
+
   final StaleList list;
   final Pods pods;
 
@@ -38,6 +41,9 @@ final class Application {
   private Consumer<List<Member>> onMembersChanged = members -> {};
   private long activeTerm;
   private long activeOrigin;
+
+  /** When the first leader of {@link #activeOrigin} became active. */
+  private long activeOriginNanos;
 
   /** Whether a wrong clock was one of fewer than three, and so may have decided a first term. */
   private boolean wrongClockDecided;
@@ -174,8 +180,17 @@ final class Application {
   }
 
   private void checkTerm(Pod pod, long term, long origin) {
+    long now = site.timeline().now();
+    // The design assumes that wall clocks are right to within the age of the last cluster. Here
+    // each
+    // drifts with its process, so two can differ by more than a cluster of a few moments has lived.
+    boolean clocksMayDecide = now - activeOriginNanos < 2 * ReplicaPlan.DRIFT * now;
     boolean excused =
-        origin != activeOrigin && (wrongClockDecided || site.plan().has(Quirk.ADDRESSES_RETURN));
+        origin != activeOrigin
+            && (wrongClockDecided
+                || site.plan().has(Quirk.ADDRESSES_RETURN)
+                || (clocksMayDecide
+                    && (activeTerm - term) * TERM_NANOS < 2 * ReplicaPlan.DRIFT * now));
     if (term <= activeTerm && !excused) {
       site.timeline()
           .fail(
@@ -184,6 +199,7 @@ final class Application {
                   "%s is active in term %d, after term %d".formatted(pod.id, term, activeTerm)));
     }
     activeTerm = term;
+    activeOriginNanos = origin == activeOrigin ? activeOriginNanos : now;
     activeOrigin = origin;
   }
 
