@@ -142,7 +142,7 @@ def play(service, all_stories):
 def check_migration():
     """The lines that the page removes and adds must be those of the two compiled services."""
     diff = re.search(r'(?ms)^```diff\n(.*?)^```', (ROOT / 'module-info-docs/alternatives.md').read_text()).group(1)
-    sources = ROOT / '.ci/shedlock/src/main/java/io/github/election4j/examples'
+    sources = ROOT / 'system-tests/shedlock/src/main/java/io/github/election4j/examples'
     for line in diff.splitlines():
         for name, signs in ('ShedLockJobs.java', '- '), ('Election4jJobs.java', '+ '):
             if line[:1] in signs and line[1:].strip() not in (sources / name).read_text():
@@ -162,7 +162,7 @@ def print_table(all_stories, results):
 
 
 def main():
-    parser = argparse.ArgumentParser(prog='.ci/shedlock/run', description=__doc__)
+    parser = argparse.ArgumentParser(prog='system-tests/shedlock/run', description=__doc__)
     parser.add_argument('--restarts', type=int, default=40, help='how often the rolling restart replaces the leader (default 40)')
     parser.add_argument('--repeats', type=int, default=3, help='how often each other story has its fault (default 3)')
     options = parser.parse_args()

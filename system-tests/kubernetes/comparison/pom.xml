@@ -7,7 +7,7 @@
   <groupId>com.example</groupId>
   <artifactId>comparison</artifactId>
   <version>1</version>
-  <description>The jars of LeaseReport.java. It is not a module of the build: .ci/kubernetes/comparison-image fetches them.</description>
+  <description>The jars of LeaseReport.java. It is not a module of the build: system-tests/kubernetes/comparison-image fetches them.</description>
 
   <dependencies>
     <dependency>

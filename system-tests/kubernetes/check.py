@@ -1,4 +1,4 @@
-"""Lets real Kubernetes controllers drive the manual's manifests. Start it by .ci/kubernetes/run."""
+"""Lets real Kubernetes controllers drive the manual's manifests. Start it by system-tests/kubernetes/run."""
 
 import argparse
 import os
@@ -29,7 +29,7 @@ WITH_IMAGES = ['spring', 'comparison']
 
 
 def options():
-    parser = argparse.ArgumentParser(prog='.ci/kubernetes/run', description=__doc__)
+    parser = argparse.ArgumentParser(prog='system-tests/kubernetes/run', description=__doc__)
     parser.add_argument('--statefulset', action='store_true', help='drive the members with disks instead of the replicas')
     parser.add_argument('--dns', action='store_true', help='drive replicas-dns.yaml instead of replicas.yaml')
     parser.add_argument('--only', nargs='+', choices=SCENARIOS, metavar='SCENARIO', help=f'runs some of: {", ".join(SCENARIOS)}')
@@ -63,7 +63,7 @@ def main():
         print('' if plan.image else 'command', *images)
         return
     if os.getpid() != 1:
-        sys.exit('Start this by .ci/kubernetes/run, which makes its namespaces.')
+        sys.exit('Start this by system-tests/kubernetes/run, which makes its namespaces.')
     # Process 1 gets only the signals that it handles.
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda *_: sys.exit('Interrupted.'))

@@ -14,7 +14,7 @@
   <groupId>com.example</groupId>
   <artifactId>service</artifactId>
   <version>1</version>
-  <description>One service, with a profile for each library. It is not a module of the build: .ci/shedlock/run builds it.</description>
+  <description>One service, with a profile for each library. It is not a module of the build: system-tests/shedlock/run builds it.</description>
 
   <properties>
     <java.version>21</java.version>

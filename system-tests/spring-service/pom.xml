@@ -14,7 +14,7 @@
   <groupId>com.example</groupId>
   <artifactId>spring-service</artifactId>
   <version>1</version>
-  <description>Tests the starter in a web service with Actuator. It is not a module of the build: .ci/spring runs it.</description>
+  <description>Tests the starter in a web service with Actuator. It is not a module of the build: system-tests/spring-service/run runs it.</description>
 
   <properties>
     <java.version>21</java.version>
