@@ -50,6 +50,7 @@
     <module>election-kubernetes</module>
     <module>election-spring-boot-starter</module>
     <module>election-cli</module>
+    <module>system-tests/safety-judge</module>
     <module>module-info-docs</module>
     <module>.mvn/summary</module>
   </modules>

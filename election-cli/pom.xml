@@ -17,10 +17,8 @@
   <properties>
     <!-- The tests wait more than they compute. -->
     <forkCount>3</forkCount>
-    <!-- The safety judge takes longest. In this order it starts early, so no fork idles until it ends. -->
-    <surefire.runOrder>reversealphabetical</surefire.runOrder>
-    <!-- The safety judge holds threads of its members by JDI. The fork's number selects its ports. -->
-    <argLine>--add-modules=jdk.jdi --add-reads=io.github.election4j.cli=jdk.jdi -Dfork=${surefire.forkNumber} ${tests.jvm}</argLine>
+    <!-- The fork's number selects its ports. -->
+    <argLine>-Dfork=${surefire.forkNumber} ${tests.jvm}</argLine>
     <fuzzing.skip>false</fuzzing.skip>
     <fuzzing.target>io.github.election4j.cli.supervision.LinesFuzzTarget</fuzzing.target>
   </properties>
@@ -54,22 +52,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <arg>--add-modules=jdk.jdi</arg>
-                <arg>--add-reads=io.github.election4j.cli=jdk.jdi</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
       <!-- The image: a runtime with the command in it, in target/image. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

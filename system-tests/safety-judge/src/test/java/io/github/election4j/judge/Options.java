@@ -4,7 +4,6 @@
  */
 package io.github.election4j.judge;
 
-import io.github.election4j.Election;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Path;
@@ -12,8 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The options of a run, from system properties.
@@ -31,7 +28,9 @@ record Options(
     String library = System.getProperty("judge.library");
     Integer elections = Integer.getInteger("judge.elections");
     return new Options(
-        library == null ? List.of(ownLibrary()) : List.of(library.split(",")),
+        library == null
+            ? List.of(System.getProperty("java.class.path"))
+            : List.of(library.split(",")),
         Optional.ofNullable(System.getProperty("judge.episode"))
             .map(name -> Episode.valueOf(name.toUpperCase(Locale.ROOT))),
         elections == null ? OptionalInt.empty() : OptionalInt.of(elections),
@@ -51,20 +50,6 @@ record Options(
   String format() {
     return episode.map(kind -> " -Djudge.episode=" + kind).orElse("")
         + (elections.isPresent() ? " -Djudge.elections=" + elections.getAsInt() : "");
-  }
-
-  /** The class path of this JVM or, if it runs in a module, the library's modules. */
-  private static String ownLibrary() {
-    if (!Election.class.getModule().isNamed()) {
-      return System.getProperty("java.class.path");
-    }
-    return Stream.of("", ".core", ".transport.socket")
-        .map(
-            suffix ->
-                ModuleLayer.boot().configuration().findModule("io.github.election4j" + suffix))
-        .map(
-            module -> Path.of(module.orElseThrow().reference().location().orElseThrow()).toString())
-        .collect(Collectors.joining(File.pathSeparator));
   }
 
   private static String location(Class<?> type) {

@@ -130,7 +130,8 @@ final class Round {
     StringJoiner text = new StringJoiner("\n  ");
     text.add("%d violations in %s; logs in %s".formatted(violations.size(), phase, directory));
     violations.stream().limit(MAX_PRINTED_VIOLATIONS).forEach(each -> text.add(each.toString()));
-    return text.add("repeat: benchmarks/tool soak 0 " + seed + options.format()).toString();
+    return text.add("repeat: system-tests/safety-judge/run 0 " + seed + options.format())
+        .toString();
   }
 
   private static void delete(Path directory) throws IOException {
