@@ -3,7 +3,7 @@
 import math
 from html import escape
 
-import report
+import figures
 from contestants import CONTESTANTS, FLOOR, OURS
 
 WIDTH, LEFT, RIGHT, ROW, HEAD = 1000, 300, 80, 20, 30
@@ -13,8 +13,8 @@ OTHERS = '#b3541e'
 
 def svg(results):
     rows = []  # a title of a phase, or a contestant with its values
-    for phase, title in report.PHASES.items():
-        of_phase = [(name, report.values(results, phase, name, report.key_of(phase))) for name in report.contestants(results)]
+    for phase, title in figures.PHASES.items():
+        of_phase = [(name, figures.values(results, phase, name, figures.key_of(phase))) for name in figures.contestants(results)]
         of_phase = [(name, took) for name, took in of_phase if took]
         if of_phase:
             rows += [(title.replace('`', ''), None), *of_phase]
@@ -41,9 +41,9 @@ def row(middle, name, took, across):
     if took is None:
         return [f'<text x="8" y="{middle + 4}" font-weight="bold">{escape(name)}</text>']
     colour = COLOURS.get(name, OTHERS)
-    median = report.median(took)
+    median = figures.median(took)
     title = escape(CONTESTANTS[name].title.replace('`', ''))
     points = ''.join(f'<circle cx="{across(value)}" cy="{middle}" r="3"/>' for value in took)
     return [f'<text x="20" y="{middle + 4}">{title}</text>', f'<g fill="{colour}" fill-opacity="0.35">{points}</g>',
             f'<path d="M{across(median)} {middle - 7}v14" stroke="{colour}" stroke-width="3"/>',
-            f'<text x="{WIDTH - RIGHT + 8}" y="{middle + 4}" fill="{colour}">{report.number(median)} ms</text>']
+            f'<text x="{WIDTH - RIGHT + 8}" y="{middle + 4}" fill="{colour}">{figures.number(median)} ms</text>']
