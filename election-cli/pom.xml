@@ -17,6 +17,8 @@
   <properties>
     <!-- The tests wait more than they compute. -->
     <forkCount>3</forkCount>
+    <!-- This order starts ShardsLifeProcessTest, the longest class, early and ends with short classes, so that no fork idles. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- The fork's number selects its ports. -->
     <argLine>-Dfork=${surefire.forkNumber} ${tests.jvm}</argLine>
     <fuzzing.skip>false</fuzzing.skip>

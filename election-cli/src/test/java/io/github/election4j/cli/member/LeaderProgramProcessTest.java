@@ -8,12 +8,12 @@ import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.Json;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ListeningSockets;
+import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.cli.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,11 +28,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A program that a member runs while it leads")
 @Tag("thorough")
+@Execution(ExecutionMode.CONCURRENT)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramProcessTest {
 
@@ -40,8 +43,8 @@ class LeaderProgramProcessTest {
   private List<String> member;
 
   @BeforeEach
-  void chooseMember() throws Exception {
-    String address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
+  void chooseMember() {
+    String address = Loopback.freeAddress();
     member = new ArrayList<>(List.of("run", "--id", "only", "--member", "only=" + address));
     member.addAll(List.of("--state", folder.resolve("state").toString()));
     member.addAll(ElectionImage.SLOW_TIMING);

@@ -8,10 +8,10 @@ import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.cli.testkit.Loopback;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -26,11 +26,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A member run by the command")
 @Tag("thorough")
+@Execution(ExecutionMode.CONCURRENT)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class RunProcessTest {
 
@@ -38,8 +41,8 @@ class RunProcessTest {
   private List<String> arguments;
 
   @BeforeEach
-  void chooseArguments() throws Exception {
-    String member = "only=127.0.0.1:" + LoopbackPorts.find(1).get(0);
+  void chooseArguments() {
+    String member = "only=" + Loopback.freeAddress();
     arguments =
         new ArrayList<>(
             List.of("run", "--id", "only", "--member", member, "--state", folder.toString()));
@@ -123,7 +126,7 @@ class RunProcessTest {
   @Test
   @DisplayName("listens where --bind says, if it cannot listen at its address")
   void listensElsewhere() throws Exception {
-    int port = LoopbackPorts.find(1).get(0);
+    String bind = Loopback.freeAddress();
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       arguments.set(arguments.indexOf("--member") + 1, "only=127.0.0.1:" + taken.getLocalPort());
       try (ElectionImage command = start()) {
@@ -132,9 +135,9 @@ class RunProcessTest {
         assertTrue(result.messages().getLast().contains("in use"), result.messages()::toString);
       }
     }
-    try (ElectionImage command = start("--bind", "127.0.0.1:" + port)) {
+    try (ElectionImage command = start("--bind", bind)) {
       command.awaitLine(line -> line.contains("LEADS"));
-      String there = "only=127.0.0.1:" + port;
+      String there = "only=" + bind;
       assertEquals(0, ElectionImage.run("status", "--member", there, "--timeout", "1m").status());
     }
   }

@@ -7,9 +7,9 @@ package io.github.election4j.cli.supervision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.cli.Main;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.process.OwnLauncher;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.cli.testkit.Loopback;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("A member with a program")
 @Tag("thorough")
+@Execution(ExecutionMode.CONCURRENT)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "imitates another system on Linux")
 class OtherSystemProcessTest {
 
@@ -33,7 +36,7 @@ class OtherSystemProcessTest {
   @DisplayName("passes arguments unchanged, and warns once if it cannot find detached children")
   void runs(String system, int warnings) throws Exception {
     List<String> words = new ArrayList<>(List.of("run", "--id=a", "--no-rehearsal"));
-    words.add("--member=a=127.0.0.1:" + LoopbackPorts.find(1).getFirst());
+    words.add("--member=a=" + Loopback.freeAddress());
     words.add("--state=" + folder.resolve("state"));
     words.addAll(ElectionImage.SLOW_TIMING);
     words.addAll(
