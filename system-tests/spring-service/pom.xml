@@ -18,6 +18,9 @@
 
   <properties>
     <java.version>21</java.version>
+    <!-- LifecycleTest mostly waits, for over a minute. It starts first, and the other classes run beside it in the second fork. -->
+    <forkCount>2</forkCount>
+    <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

@@ -18,6 +18,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -85,7 +86,7 @@ class ReadinessTest {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      Thread.yield();
+      LockSupport.parkNanos(10_000_000);
     }
   }
 
