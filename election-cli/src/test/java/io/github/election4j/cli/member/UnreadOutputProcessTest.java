@@ -7,10 +7,10 @@ package io.github.election4j.cli.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.FullPipe;
 import io.github.election4j.cli.testkit.FullPipe.Unread;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.cli.testkit.Processes;
 import io.github.election4j.cli.testkit.StatusQuery;
 import io.github.election4j.testkit.Await;
@@ -27,14 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @DisplayName("A member on one processor whose output nobody reads")
 @Tag("thorough")
-@Execution(ExecutionMode.CONCURRENT)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class UnreadOutputProcessTest {
 
@@ -42,8 +39,8 @@ class UnreadOutputProcessTest {
   private String address = "";
 
   @BeforeEach
-  void chooseAddress() {
-    address = Loopback.freeAddress();
+  void chooseAddress() throws Exception {
+    address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
   }
 
   @ParameterizedTest
