@@ -30,12 +30,22 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/**
+ * A test that depends on a prompt process locks the processors, so no other test runs beside it.
+ */
 @DisplayName("A program that a member runs while it leads")
 @Tag("thorough")
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(
+    value = "processors",
+    mode = ResourceAccessMode.READ,
+    target = ResourceLockTarget.CHILDREN)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class LeaderProgramProcessTest {
 
@@ -68,6 +78,7 @@ class LeaderProgramProcessTest {
 
   @Test
   @DisplayName("is reported among the events, with its process and its status")
+  @ResourceLock("processors")
   void events() throws Exception {
     ElectionImage.Result result = run("true", "--json");
     assertEquals(0, result.status());
@@ -123,6 +134,7 @@ class LeaderProgramProcessTest {
   @ParameterizedTest
   @CsvSource({"TERM, 'trap \"\" TERM; '", "INT, ''"})
   @DisplayName("is dead, by force if need be, before the member ends on a signal")
+  @ResourceLock("processors")
   void endsWithTheMember(String signal, String trap) throws Exception {
     String script = trap + "echo pid $$; while :; do sleep 1; done";
     try (ElectionImage election = start(script, "--grace", "200ms")) {

@@ -28,12 +28,22 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * A test that depends on a prompt process locks the processors, so no other test runs beside it.
+ */
 @DisplayName("A member run by the command")
 @Tag("thorough")
 @Execution(ExecutionMode.CONCURRENT)
+@ResourceLock(
+    value = "processors",
+    mode = ResourceAccessMode.READ,
+    target = ResourceLockTarget.CHILDREN)
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class RunProcessTest {
 
@@ -51,6 +61,7 @@ class RunProcessTest {
   @ParameterizedTest
   @ValueSource(strings = {"TERM", "INT"})
   @DisplayName("stops leading, reports that it stopped and exits 0 on a signal")
+  @ResourceLock("processors")
   void endsOnASignal(String signal) throws Exception {
     // With short times a busy machine would have something to say.
     arguments.addAll(ElectionImage.SLOW_TIMING);
