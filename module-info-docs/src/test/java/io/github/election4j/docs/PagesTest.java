@@ -34,6 +34,7 @@ class PagesTest {
   /** Built from the staged artifacts alone, as a release is tried. */
   private static final Path CONSUMER = Path.of("..", ".ci", "consumer", "pom.xml");
 
+  private static final Path README = Path.of("..", "README.md");
   private static final Path SPRING_TEMPLATE = Path.of("examples", "spring-boot", "pom.xml");
 
   private static final Pattern REVISION = Pattern.compile("<revision>(.*)</revision>");
@@ -56,7 +57,7 @@ class PagesTest {
         assertTrue(
             link.group(2).isEmpty() || sections(target).contains(link.group(2)),
             () -> page + " links to " + link.group());
-        if (page.endsWith("README.md")) {
+        if (page.equals(README)) {
           linked.add(Project.ROOT.resolve("module-info-docs").resolve(target).normalize());
         }
       }
@@ -73,7 +74,7 @@ class PagesTest {
     int words = 0;
     for (Path page : Project.pages()) {
       boolean atRoot = page.startsWith("..");
-      if (!atRoot || page.endsWith("README.md") || page.endsWith("CHANGELOG.md")) {
+      if (!atRoot || page.equals(README) || page.endsWith("CHANGELOG.md")) {
         words += results(WORD, Files.readString(page)).size();
       }
     }
@@ -119,9 +120,6 @@ class PagesTest {
     blocks.addAll(MarkdownBlock.all("sql"));
     List<Path> sources = new ArrayList<>(Project.files(".java"));
     sources.addAll(Project.files(".sql"));
-    sources.add(
-        Project.ROOT.resolve(
-            ".ci/spring-service/src/test/java/io/github/election4j/listeners/OrderListener.java"));
     for (MarkdownBlock block : blocks) {
       if (block.note().endsWith(".java") || block.note().endsWith(".sql")) {
         shown++;

@@ -46,11 +46,12 @@ final class Project {
         .flatMap(file -> file.isDirectory() ? below(file) : Stream.of(file.toPath()));
   }
 
-  /** The pages for people: those of the book, and those at the root. */
+  /** The pages for people: those of the book, those at the root, and that of the system tests. */
   static List<Path> pages() throws IOException {
     try (Stream<Path> book = Files.list(Path.of("."));
         Stream<Path> root = Files.list(Path.of(".."))) {
-      return Stream.concat(book, root)
+      return Stream.of(book, root, Stream.of(Path.of("..", "system-tests", "README.md")))
+          .flatMap(files -> files)
           .filter(file -> file.toString().endsWith(".md"))
           .sorted()
           .toList();

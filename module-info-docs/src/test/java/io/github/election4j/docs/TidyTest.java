@@ -58,6 +58,8 @@ class TidyTest {
           "RandomGeneratorFactory.getDefault",
           "RandomGeneratorFactory.of");
 
+  private static final Path SYSTEM_TESTS = Project.ROOT.resolve("system-tests");
+
   private final List<String> wrong = new ArrayList<>();
   private final Set<String> exported =
       Project.modules().stream()
@@ -92,6 +94,10 @@ class TidyTest {
     private final CompilationUnitTree unit;
     private final DocTrees trees;
     private final Path path;
+
+    /** Whether the file belongs to an application that a system test starts. */
+    private final boolean application;
+
     private final boolean main;
     private final boolean open;
 
@@ -99,7 +105,9 @@ class TidyTest {
       this.unit = unit;
       this.trees = trees;
       this.path = Path.of(unit.getSourceFile().toUri());
-      this.main = path.toString().replace('\\', '/').contains("/src/main/");
+      String name = path.toString().replace('\\', '/');
+      this.application = path.startsWith(SYSTEM_TESTS) && !name.contains("/src/test/");
+      this.main = !application && name.contains("/src/main/");
       this.open = main && exported.stream().anyMatch(path.getParent()::endsWith);
     }
 
@@ -173,7 +181,8 @@ class TidyTest {
       // A program to copy pauses between its polls as an application does.
       boolean example = main && path.startsWith(Project.ROOT.resolve("module-info-docs/examples"));
       refuse(
-          (used.equals("Thread.sleep") && !example) || (main && NOT_IN_MAIN.contains(used)),
+          (used.equals("Thread.sleep") && !example && !application)
+              || (main && NOT_IN_MAIN.contains(used)),
           selected,
           "uses " + used);
       return super.visitMemberSelect(selected, null);
