@@ -41,15 +41,6 @@
   </dependencies>
 
   <build>
-    <!-- The compiler plugin warns if target/classes does not exist. Copying one resource creates that folder. -->
-    <resources>
-      <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -32,7 +32,7 @@ class PagesTest {
   private static final Pattern WORD = Pattern.compile("\\S+");
 
   /** Built from the staged artifacts alone, as a release is tried. */
-  private static final Path CONSUMER = Path.of("..", ".ci", "consumer", "pom.xml");
+  private static final Path CONSUMER = Path.of("..", "system-tests", "consumer", "pom.xml");
 
   private static final Path README = Path.of("..", "README.md");
   private static final Path SPRING_TEMPLATE = Path.of("examples", "spring-boot", "pom.xml");
