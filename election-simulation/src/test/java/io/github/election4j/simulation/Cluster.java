@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The hosts of one run, from their first start until every group has a leader after the faults. */
-final class Cluster {
+public final class Cluster {
 
   /** The longest fault lasts 1.5 s, and a process may then need some fsyncs of 0.7 s to start. */
   private static final long SETTLE_NANOS = 3 * SECOND;
@@ -40,11 +40,11 @@ final class Cluster {
   private final Network network;
   private final NameService names;
 
-  Cluster(RunContext run) {
+  public Cluster(RunContext run) {
     this(run, () -> newClock(run));
   }
 
-  Cluster(RunContext run, Supplier<NodeClock> newClock) {
+  public Cluster(RunContext run, Supplier<NodeClock> newClock) {
     this.run = run;
     int size = run.plan().hosts();
     List<NodeClock> clocks = Stream.generate(newClock).limit(size).toList();
@@ -70,24 +70,24 @@ final class Cluster {
         start, NodeClock.rateOff(dice.oneOf(List.of(-1.0, 1.0, 0.1)) * run.plan().maxClockDrift()));
   }
 
-  int leaderships() {
+  public int leaderships() {
     return groups.stream().mapToInt(group -> group.ballots().leaderships()).sum();
   }
 
-  List<Host> hosts() {
+  public List<Host> hosts() {
     return hosts;
   }
 
-  List<GroupRecord> groups() {
+  public List<GroupRecord> groups() {
     return groups;
   }
 
-  Network network() {
+  public Network network() {
     return network;
   }
 
   /** Starts all hosts as founders, without an operator and without faults. */
-  void boot() {
+  public void boot() {
     hosts.forEach(host -> host.boot(founders()));
   }
 

@@ -11,33 +11,33 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /** The only source of chance in a run, so that its seed decides everything. */
-final class Dice {
+public final class Dice {
 
   private final SplittableRandom random;
 
-  Dice(long seed) {
+  public Dice(long seed) {
     random = new SplittableRandom(seed);
   }
 
-  int below(int bound) {
+  public int below(int bound) {
     return random.nextInt(bound);
   }
 
   /** From {@code least} up to, but not including, {@code bound}. */
-  long between(long least, long bound) {
+  public long between(long least, long bound) {
     return random.nextLong(least, bound);
   }
 
   /** A time in nanoseconds, from bounds in milliseconds. */
-  long millis(long least, long bound) {
+  public long millis(long least, long bound) {
     return between(least * MILLISECOND, bound * MILLISECOND);
   }
 
-  boolean oneIn(int cases) {
+  public boolean oneIn(int cases) {
     return below(cases) == 0;
   }
 
-  <T> T oneOf(List<T> choices) {
+  public <T> T oneOf(List<T> choices) {
     return choices.get(below(choices.size()));
   }
 

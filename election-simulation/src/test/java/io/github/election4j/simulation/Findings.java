@@ -13,7 +13,7 @@ import java.util.Optional;
  * Ends a run at its first violation. Checks run inside calls from the real code, which catches
  * {@code Throwable}. So the violation is thrown by an event of its own.
  */
-final class Findings {
+public final class Findings {
 
   private final Timeline timeline;
   private Optional<Violation> first = Optional.empty();
@@ -22,7 +22,7 @@ final class Findings {
     this.timeline = timeline;
   }
 
-  void report(Invariant invariant, String found) {
+  public void report(Invariant invariant, String found) {
     report(new Violation(invariant, found));
   }
 

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * @param exchanges the replies that members have sent
  * @param guardedTasks says for each member whether a task runs that no other may overlap
  */
-record GroupRecord(
+public record GroupRecord(
     ElectionSettings settings,
     Exclusivity exclusivity,
     BallotHistory ballots,
@@ -76,7 +76,7 @@ record GroupRecord(
     }
   }
 
-  String name() {
+  public String name() {
     return settings.group();
   }
 }

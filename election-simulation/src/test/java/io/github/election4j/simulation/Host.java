@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** One machine with its clock and its disk. It starts its process again whenever that has ended. */
-final class Host {
+public final class Host {
 
   private final RunContext run;
   private final Network network;
@@ -72,11 +72,11 @@ final class Host {
     return new SimulatedDisk(run, groups.getFirst().name(), self.id());
   }
 
-  int number() {
+  public int number() {
     return number;
   }
 
-  Member self() {
+  public Member self() {
     return self;
   }
 
@@ -90,16 +90,16 @@ final class Host {
     founders = List.of();
   }
 
-  SimulatedDisk disk() {
+  public SimulatedDisk disk() {
     return disk;
   }
 
-  Optional<ProcessParts> running() {
+  public Optional<ProcessParts> running() {
     return running;
   }
 
   /** The member of a group, if the application could call it. */
-  Optional<SimulatedMember> member(String group) {
+  public Optional<SimulatedMember> member(String group) {
     return Optional.ofNullable(members.get(group)).filter(SimulatedMember::isOpen);
   }
 
@@ -114,13 +114,13 @@ final class Host {
   }
 
   /** Makes this host one of these founders, and leaves {@link #startProcess} to the caller. */
-  void prepare(List<Member> givenFounders, BiConsumer<String, ElectionEvent> givenListener) {
+  public void prepare(List<Member> givenFounders, BiConsumer<String, ElectionEvent> givenListener) {
     founders = givenFounders;
     self = givenFounders.get(number);
     listener = givenListener;
   }
 
-  void startProcess() {
+  public void startProcess() {
     run.trace().add(self.id(), "starts");
     SimulatedProcess process = new SimulatedProcess(run, clock);
     TransportPlatform sockets = new TransportPlatform(run, network, names, process, number);
@@ -175,7 +175,7 @@ final class Host {
   }
 
   /** Closes the member of a group, and starts it again in the same process after a time. */
-  void closeMember(GroupRecord group, long downNanos) {
+  public void closeMember(GroupRecord group, long downNanos) {
     member(group.name())
         .ifPresent(
             member -> {
@@ -185,7 +185,7 @@ final class Host {
   }
 
   /** Ends the process, if one runs, and starts another after a time. */
-  void crash(boolean powerLoss, long downNanos) {
+  public void crash(boolean powerLoss, long downNanos) {
     if (running.isEmpty()) {
       return;
     }

@@ -12,7 +12,7 @@ import java.net.NoRouteToHostException;
 import java.util.Optional;
 
 /** One direction between two hosts. All times are true ones. */
-final class Link {
+public final class Link {
 
   private static final long MIN_BASE_NANOS = 20_000;
 
@@ -32,7 +32,7 @@ final class Link {
   }
 
   /** Gives this link the delay of a loopback interface. */
-  void makeLocal() {
+  public void makeLocal() {
     baseNanos = MIN_BASE_NANOS;
   }
 
@@ -44,23 +44,23 @@ final class Link {
     return stalledUntil;
   }
 
-  void stallFor(long nanos) {
+  public void stallFor(long nanos) {
     stalledUntil = Math.max(stalledUntil, run.now() + nanos);
   }
 
-  void slowDownFor(long nanos) {
+  public void slowDownFor(long nanos) {
     slowUntil = run.now() + nanos;
     slowNanos = run.dice().millis(10, 140);
   }
 
   /** Lengthens the delay for the rest of the run. */
-  void slowDownForGood(long nanos) {
+  public void slowDownForGood(long nanos) {
     slowUntil = Long.MAX_VALUE;
     slowNanos = nanos;
   }
 
   /** Lets connects fail on their way: as refused by a firewall, or for lack of a route. */
-  void failConnectsFor(long nanos, boolean asRefused) {
+  public void failConnectsFor(long nanos, boolean asRefused) {
     failingUntil = run.now() + nanos;
     refuses = asRefused;
   }

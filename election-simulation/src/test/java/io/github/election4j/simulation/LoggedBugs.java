@@ -20,7 +20,7 @@ import java.util.logging.Logger;
  * Finds the unchecked exceptions that the real code logs and survives, and keeps its other lines
  * off the console. The logs belong to the JVM, so it cannot tell concurrent runs apart.
  */
-final class LoggedBugs extends Handler implements AutoCloseable {
+public final class LoggedBugs extends Handler implements AutoCloseable {
 
   /** Kept, because the JDK forgets the settings of a logger that nobody holds. */
   private static final Logger LIBRARY = Logger.getLogger("io.github.election4j");
@@ -30,7 +30,7 @@ final class LoggedBugs extends Handler implements AutoCloseable {
 
   private LoggedBugs() {}
 
-  static LoggedBugs watch() {
+  public static LoggedBugs watch() {
     LoggedBugs bugs = new LoggedBugs();
     LIBRARY.setUseParentHandlers(false);
     LIBRARY.setLevel(Level.WARNING);
@@ -39,7 +39,7 @@ final class LoggedBugs extends Handler implements AutoCloseable {
   }
 
   /** Waits for the core's log. The transport counts its own, because its log cannot be flushed. */
-  void requireNone() {
+  public void requireNone() {
     MemberLog.flush(Duration.ofSeconds(10));
     Throwable first = thrown.peek();
     if (first != null) {

@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Gives each host names beside its literal address. One also leads to an address that refuses. */
-final class NameService implements Resolver {
+public final class NameService implements Resolver {
 
   private final RunContext run;
 
   /** By host: the true time until which its names lead only to its unused address. */
   private final Map<Integer, Long> wrongUntil = new HashMap<>();
 
-  NameService(RunContext run) {
+  public NameService(RunContext run) {
     this.run = run;
   }
 
   /** All ways to write the address of a host. */
-  static List<String> aliasesOf(int host) {
+  public static List<String> aliasesOf(int host) {
     return List.of(
         Address.text(Network.addressOf(host)),
         "host-%d:%d".formatted(host, Network.PORT),
@@ -34,11 +34,11 @@ final class NameService implements Resolver {
   }
 
   /** A name that no member of the host takes, because a list may not have an address twice. */
-  static String spareAliasOf(int host) {
+  public static String spareAliasOf(int host) {
     return "spare-%d:%d".formatted(host, Network.PORT);
   }
 
-  void misleadFor(int host, long nanos) {
+  public void misleadFor(int host, long nanos) {
     wrongUntil.put(host, run.now() + nanos);
   }
 

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The links between all hosts, and TCP on them. Hosts are numbered from 0. */
-final class Network implements SimulatedTcp.Conditions {
+public final class Network implements SimulatedTcp.Conditions {
 
   static final int PORT = 7400;
 
@@ -32,7 +32,7 @@ final class Network implements SimulatedTcp.Conditions {
   private final SimulatedTcp tcp = new SimulatedTcp(this);
   private int minWindow;
 
-  Network(RunContext run, int hosts) {
+  public Network(RunContext run, int hosts) {
     this.run = run;
     for (int from = 0; from < hosts; from++) {
       links.add(Stream.generate(() -> new Link(run)).limit(hosts).toList());
@@ -44,17 +44,17 @@ final class Network implements SimulatedTcp.Conditions {
    * lasting round trip of 300 ms carry 1 kB a second, which is less than the heartbeats of one
    * election.
    */
-  void useRealWindows() {
+  public void useRealWindows() {
     minWindow = WINDOWS.get(1);
   }
 
   /** The name of a host in reports, which is also the id of its first member. */
-  static String nameOf(int host) {
+  public static String nameOf(int host) {
     return Character.toString('a' + host);
   }
 
   /** The address at which the process of a host listens. */
-  static InetSocketAddress addressOf(int host) {
+  public static InetSocketAddress addressOf(int host) {
     return new Address("10.0.0." + (host + 1), PORT).literal().orElseThrow();
   }
 
@@ -67,7 +67,7 @@ final class Network implements SimulatedTcp.Conditions {
     return address.getAddress().getAddress()[3] - 1;
   }
 
-  Link link(int from, int to) {
+  public Link link(int from, int to) {
     return links.get(from).get(to);
   }
 
@@ -106,19 +106,19 @@ final class Network implements SimulatedTcp.Conditions {
   }
 
   /** The links from and to a host. */
-  List<Link> linksOf(int host) {
+  public List<Link> linksOf(int host) {
     return IntStream.range(0, links.size())
         .boxed()
         .flatMap(other -> Stream.of(link(host, other), link(other, host)))
         .toList();
   }
 
-  List<SimulatedChannel> channelsOf(int host) {
+  public List<SimulatedChannel> channelsOf(int host) {
     return tcp.channelsAt(addressOf(host));
   }
 
   /** Closes the sockets of a process that has ended. A host without power tells no peer. */
-  void closeSockets(int host, boolean powered) {
+  public void closeSockets(int host, boolean powered) {
     channelsOf(host).forEach(powered ? SimulatedChannel::close : SimulatedChannel::vanish);
     tcp.boundAt(addressOf(host)).ifPresent(SimulatedServerChannel::close);
   }

@@ -28,7 +28,7 @@ public record Outcome(
   }
 
   /** What a reader needs to understand and replay a violation. */
-  String describe() {
+  public String describe() {
     return "seed %d: %s%n%s%nreplay it with -Dsimulation.seed=%d"
         .formatted(seed, violation.map(Violation::getMessage).orElse("no violation"), report, seed);
   }

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
  * @param strayObserver whether the founders name an observer whose address leads to another member
  * @param ceilings each start of a member draws one: how many times its times may stretch
  */
-record Plan(
+public record Plan(
     int hosts,
     int founders,
     int members,
@@ -102,18 +102,19 @@ record Plan(
   }
 
   /** Three members of each group with the default times, and no faults. */
-  static Plan calm(int groups) {
+  public static Plan calm(int groups) {
     ElectionSettings defaults = Election.builder().settings();
     return calm(groups, defaults.timing(), defaults.lease().promise(), 2);
   }
 
   /** The same with the times of {@code LOCAL}, which stretch up to about 2 s. */
-  static Plan calmAndFast(int groups) {
+  public static Plan calmAndFast(int groups) {
     return calm(groups, ElectionSettings.Timing.LOCAL, Duration.ofMillis(150), 13);
   }
 
   /** The same with other times, which stretch by up to the factor {@code ceiling}. */
-  static Plan calm(int groups, ElectionSettings.Timing timing, Duration promise, int ceiling) {
+  public static Plan calm(
+      int groups, ElectionSettings.Timing timing, Duration promise, int ceiling) {
     ElectionSettings.Lease lease =
         new ElectionSettings.Lease(promise, 0.1, Activation.WHEN_EXCLUSIVE, false);
     return new Plan(

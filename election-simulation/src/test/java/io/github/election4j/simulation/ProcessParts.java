@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * What the members of one process share. {@code main} stands for the threads of the application.
  */
-record ProcessParts(
+public record ProcessParts(
     int host,
     SimulatedProcess process,
     SimulatedThread main,

@@ -8,7 +8,7 @@ import io.github.election4j.core.simulation.Stretches;
 import io.github.election4j.core.simulation.Timeline;
 
 /** What all parts of one run share. */
-record RunContext(
+public record RunContext(
     Plan plan,
     Timeline timeline,
     Dice dice,
@@ -22,7 +22,7 @@ record RunContext(
     return of(Plan.draw(dice), dice);
   }
 
-  static RunContext of(Plan plan, Dice dice) {
+  public static RunContext of(Plan plan, Dice dice) {
     Timeline timeline = new Timeline();
     Findings findings = new Findings(timeline);
     return new RunContext(
@@ -36,7 +36,7 @@ record RunContext(
   }
 
   /** True time, which no process sees. */
-  long now() {
+  public long now() {
     return timeline.now();
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /**
  * The events of a run for a reader, and a digest of their times and of every byte that was sent.
  */
-final class RunTrace {
+public final class RunTrace {
 
   private final Timeline timeline;
   private final List<Line> lines = new ArrayList<>();
@@ -39,7 +39,7 @@ final class RunTrace {
     return members.stream().map(each -> each.voter() ? each.id() : "(" + each.id() + ")").toList();
   }
 
-  void digest(long value) {
+  public void digest(long value) {
     digest = (Long.rotateLeft(digest, 23) ^ timeline.now() ^ (value << 17)) * 0x9E3779B97F4A7C15L;
   }
 
@@ -47,7 +47,7 @@ final class RunTrace {
     return digest;
   }
 
-  String lastLines(int count) {
+  public String lastLines(int count) {
     return lines.stream()
         .skip(Math.max(0, lines.size() - count))
         .map(

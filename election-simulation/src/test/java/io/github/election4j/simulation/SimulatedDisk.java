@@ -20,7 +20,7 @@ import java.util.Optional;
  * One vote file on a device with a cache. Calls return at once, and the file notes when each would
  * have happened. A crash then undoes whatever lies in the future.
  */
-final class SimulatedDisk implements VoteFile {
+public final class SimulatedDisk implements VoteFile {
 
   private static final int SECTOR = 512;
   private static final long UNSYNCED = Long.MAX_VALUE;
@@ -65,7 +65,7 @@ final class SimulatedDisk implements VoteFile {
   }
 
   /** Lengthens each fsync for the rest of the run. */
-  void slowDownForGood(long nanos) {
+  public void slowDownForGood(long nanos) {
     lastingNanos = nanos;
   }
 

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * One start of one member: the real machine, driver, monitor, transport and close. It starts them
  * in the order of the core's runtime, which cannot run here because it blocks.
  */
-final class SimulatedMember {
+public final class SimulatedMember {
 
   private final RunContext run;
   private final ProcessParts parts;
@@ -102,11 +102,11 @@ final class SimulatedMember {
     return wired.driver().times().timing().equals(settings.timing());
   }
 
-  NodeView view() {
+  public NodeView view() {
     return wired.view().current();
   }
 
-  boolean isActive() {
+  public boolean isActive() {
     return view().isActive(parts.process().nanoTime());
   }
 

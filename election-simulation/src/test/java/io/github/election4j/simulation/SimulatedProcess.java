@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The threads and the clock of one operating-system process. */
-final class SimulatedProcess {
+public final class SimulatedProcess {
 
   private final RunContext run;
   private final NodeClock clock;
@@ -22,7 +22,7 @@ final class SimulatedProcess {
     this.clock = clock;
   }
 
-  SimulatedThread newThread() {
+  public SimulatedThread newThread() {
     SimulatedThread thread = new SimulatedThread(run.timeline(), run.dice());
     thread.stallUntil(pausedUntil);
     if (!alive) {
@@ -32,12 +32,12 @@ final class SimulatedProcess {
     return thread;
   }
 
-  long nanoTime() {
+  public long nanoTime() {
     return clock.read(run.now());
   }
 
   /** The true time at which {@link #nanoTime} reaches a value. */
-  long trueTimeOf(long localNanos) {
+  public long trueTimeOf(long localNanos) {
     return clock.whenItReads(localNanos);
   }
 
@@ -46,7 +46,7 @@ final class SimulatedProcess {
     return threads.stream().anyMatch(SimulatedThread::wasPreempted);
   }
 
-  void pauseFor(long nanos) {
+  public void pauseFor(long nanos) {
     pausedUntil = Math.max(pausedUntil, run.now() + nanos);
     threads.forEach(thread -> thread.stallUntil(pausedUntil));
   }
@@ -57,7 +57,7 @@ final class SimulatedProcess {
     threads.forEach(SimulatedThread::end);
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return alive;
   }
 }

@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /** Runs tasks one at a time and in order, each in an event of its own. A task takes no time. */
-final class SimulatedThread implements Executor {
+public final class SimulatedThread implements Executor {
 
   /** The delay before each task is random, so that the threads of a process interleave. */
   private static final long MAX_DELAY_NANOS = 30_000;
@@ -40,7 +40,7 @@ final class SimulatedThread implements Executor {
   }
 
   /** Queues a task at a true time. */
-  void executeAt(long trueNanos, Runnable task) {
+  public void executeAt(long trueNanos, Runnable task) {
     if (trueNanos != NodeClock.NEVER) {
       timeline.at(trueNanos, () -> execute(task));
     }
@@ -66,7 +66,7 @@ final class SimulatedThread implements Executor {
   }
 
   /** Whether the caller is a task of this thread. */
-  boolean isRunning() {
+  public boolean isRunning() {
     return running;
   }
 
@@ -88,7 +88,7 @@ final class SimulatedThread implements Executor {
   }
 
   /** Drops all tasks, now and later. */
-  void end() {
+  public void end() {
     ended = true;
     tasks.clear();
   }

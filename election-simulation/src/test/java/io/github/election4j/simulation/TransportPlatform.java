@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 /** The socket transport's platform in a simulated process. */
-final class TransportPlatform implements SocketPlatform {
+public final class TransportPlatform implements SocketPlatform {
 
   /** Fixed, because the default limits depend on the heap of the JVM that runs the seed. */
   private static final Limits LIMITS = Limits.forHeap(256L << 20);
@@ -33,7 +33,7 @@ final class TransportPlatform implements SocketPlatform {
 
   private Optional<SimulatedThread> latestLoop = Optional.empty();
 
-  TransportPlatform(
+  public TransportPlatform(
       RunContext run, Network network, Resolver resolver, SimulatedProcess process, int host) {
     this.run = run;
     this.network = network;
@@ -43,14 +43,14 @@ final class TransportPlatform implements SocketPlatform {
   }
 
   /** The real transport. It binds the literal address, because a name may lead elsewhere. */
-  SocketProvider newProvider() {
+  public SocketProvider newProvider() {
     Address bind = Address.parse(Address.text(Network.addressOf(host)));
     return SocketProvider.of(
         new PortRegistry(this),
         new Options(Optional.of(bind), Optional.empty(), LIMITS, Timeouts.DEFAULTS));
   }
 
-  Optional<SimulatedThread> latestLoop() {
+  public Optional<SimulatedThread> latestLoop() {
     return latestLoop;
   }
 

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.TestFactory;
  * -Dgolden.update} writes the files anew; keep a change only if the design explains every line of
  * its diff. {@link ScenarioCommands} lists the commands.
  */
-class ScenariosTest {
+public class ScenariosTest {
 
-  static final Path FOLDER = Path.of("src", "test", "resources", "scenarios");
+  public static final Path FOLDER = Path.of("src", "test", "resources", "scenarios");
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
   private static final String COMMENT = "#";
   private static final String OUTPUT = "  ";
@@ -63,7 +63,7 @@ class ScenariosTest {
         file.getFileName() + " goes otherwise; -Dgolden.update writes it anew, for review");
   }
 
-  static String play(String script) {
+  public static String play(String script) {
     ScenarioCommands commands = new ScenarioCommands();
     List<String> lines = new ArrayList<>();
     for (String line : script.split("\n", -1)) {

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The pods and the list of one application, and the checks of what its users would see. */
-final class Application {
+public final class Application {
 
   private static final long MAX_ORDERLY_GAP_NANOS = SECOND;
 
@@ -29,7 +29,7 @@ final class Application {
   private static final long TERM_NANOS = SECOND / 100;
 
   final StaleList list;
-  final Pods pods;
+  public final Pods pods;
 
   private final Site site;
   private final int number;
@@ -117,7 +117,7 @@ final class Application {
   /**
    * Its pods, and no others, are members and know the leader, and an odd number up to five vote.
    */
-  boolean areMembersRight() {
+  public boolean areMembersRight() {
     Optional<Pod> leader = leader();
     if (leader.isEmpty() || !pods.areSettled()) {
       return false;
@@ -133,7 +133,7 @@ final class Application {
                     view.cluster().configuration().equals(members) && view.leader().isPresent());
   }
 
-  String describe() {
+  public String describe() {
     return pods.all().stream()
         .map(
             pod ->

@@ -7,7 +7,7 @@ package io.github.election4j.core.simulation;
 import java.util.function.LongFunction;
 
 /** The runs in which somebody would have correct members break what they promise. */
-final class Attack {
+public final class Attack {
 
   /** How long a message is under way at most. */
   static final long LATEST = PlayedCluster.HEARTBEAT / 25;
@@ -15,7 +15,7 @@ final class Attack {
   private Attack() {}
 
   /** Every kind of attack in turn. */
-  static Run of(long seed) {
+  public static Run of(long seed) {
     Intruder[] intruders = Intruder.values();
     int kind = (int) (seed % (intruders.length + 2));
     return switch (kind - intruders.length) {

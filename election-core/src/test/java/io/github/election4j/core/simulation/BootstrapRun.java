@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * leads a bootstrapped cluster leads on; and where nobody does, somebody does when all are started
  * again with one list.
  */
-final class BootstrapRun extends FoundersRun {
+public final class BootstrapRun extends FoundersRun {
 
   /** There and back within the time that a winner waits, and that a lease lasts. */
   private static final long SLOW_LINK = 40 * Nanos.MILLISECOND;
@@ -42,7 +42,7 @@ final class BootstrapRun extends FoundersRun {
   /** The origins of pairs of clusters that nobody could keep apart when the later one began. */
   private final Set<Set<Long>> beyondReach = new HashSet<>();
 
-  BootstrapRun(BootstrapPlan lists) {
+  public BootstrapRun(BootstrapPlan lists) {
     this(lists, new SplittableRandom(lists.seed()));
   }
 
@@ -168,7 +168,7 @@ final class BootstrapRun extends FoundersRun {
     return lists + " " + inWords();
   }
 
-  record BootstrapPlan(
+  public record BootstrapPlan(
       long seed, List<List<Integer>> lists, List<Long> startNanos, long latestNanos, boolean slow) {
 
     private static final int FEWEST = 2;
@@ -225,7 +225,7 @@ final class BootstrapRun extends FoundersRun {
     }
 
     /** Two or three lists, so that some founders have the same one, and any moments. */
-    static BootstrapPlan random(long seed) {
+    public static BootstrapPlan random(long seed) {
       SplittableRandom random = new SplittableRandom(seed);
       int founders = FEWEST + random.nextInt(MOST - FEWEST + 1);
       List<List<Integer>> drawn = drawLists(founders, random);

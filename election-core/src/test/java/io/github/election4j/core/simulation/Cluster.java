@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** The simulated world: nodes with clocks and disks, and a network, in one virtual time. */
-abstract class Cluster {
+public abstract class Cluster {
 
   /** In one of so many runs transports repeat nothing. Coprime to the other choices by seed. */
   private static final int UNREPEATED_EVERY = 7;
@@ -39,7 +39,7 @@ abstract class Cluster {
   private final List<SimulatedNode> nodes = new ArrayList<>();
 
   /** Nodes that have not been started; {@code exclusive} if two must never be active at once. */
-  Cluster(SimulationPlan plan, SplittableRandom root, boolean exclusive, Timeline timeline) {
+  public Cluster(SimulationPlan plan, SplittableRandom root, boolean exclusive, Timeline timeline) {
     this.plan = plan;
 
     Roster roster = new Roster(plan.cluster().members());
@@ -73,11 +73,11 @@ abstract class Cluster {
         plan.hardware().meanWriteNanos());
   }
 
-  SimulationPlan plan() {
+  public SimulationPlan plan() {
     return plan;
   }
 
-  World world() {
+  public World world() {
     return world;
   }
 
@@ -85,15 +85,15 @@ abstract class Cluster {
     return world.timeline();
   }
 
-  SimulatedNetwork network() {
+  public SimulatedNetwork network() {
     return network;
   }
 
-  Messenger messenger() {
+  public Messenger messenger() {
     return messenger;
   }
 
-  List<SimulatedNode> nodes() {
+  public List<SimulatedNode> nodes() {
     return nodes;
   }
 
@@ -103,14 +103,14 @@ abstract class Cluster {
 
   // ---- what a run says
 
-  abstract Watch watch();
+  public abstract Watch watch();
 
-  Configuration firstConfiguration(SimulatedNode node) {
+  public Configuration firstConfiguration(SimulatedNode node) {
     return plan.cluster().firstConfiguration(node.index());
   }
 
   /** Whether members have certificates: over plain lines less is believed. */
-  boolean linesProveWhoSpeaks() {
+  public boolean linesProveWhoSpeaks() {
     return Math.floorMod(plan.id().seed(), 2) == 0;
   }
 
@@ -125,17 +125,17 @@ abstract class Cluster {
   }
 
   /** Present if the applications schedule jobs. */
-  Optional<JobHistory> scheduledJobs() {
+  public Optional<JobHistory> scheduledJobs() {
     return Optional.empty();
   }
 
   /** The task grace of a new process. */
-  Duration taskGrace(Duration drawn) {
+  public Duration taskGrace(Duration drawn) {
     return drawn;
   }
 
   /** So short that times shrink several times in a run, often while long promises are owed. */
-  Duration delayPeriod() {
+  public Duration delayPeriod() {
     Duration unit = Duration.ofNanos(plan.cluster().maxElectionNanos());
     int halves = 1 + Math.floorMod(plan.id().seed(), PERIODS);
     return unit.multipliedBy(halves).dividedBy(2);
@@ -146,14 +146,14 @@ abstract class Cluster {
     return random;
   }
 
-  SimulatedNode reached(OutgoingCall call) {
+  public SimulatedNode reached(OutgoingCall call) {
     return nodes.get(call.peer());
   }
 
   /** No process runs where a request arrives: nothing comes back. */
-  void unanswered(OutgoingCall call) {}
+  public void unanswered(OutgoingCall call) {}
 
-  void ended(SimulatedNode node, Sender process) {}
+  public void ended(SimulatedNode node, Sender process) {}
 
   /** Whether a cluster is led only if this node follows, too. */
   boolean isExpected(SimulatedNode node, NodeView leader) {
@@ -162,7 +162,7 @@ abstract class Cluster {
 
   // ---- what all runs need
 
-  void startAll() {
+  public void startAll() {
     nodes.forEach(SimulatedNode::start);
   }
 
@@ -177,7 +177,7 @@ abstract class Cluster {
     return found.filter(leader -> isActive(leader) && allFollow(leader));
   }
 
-  boolean isActive(SimulatedNode node) {
+  public boolean isActive(SimulatedNode node) {
     return world.exclusivity().isActive(node.index());
   }
 
@@ -191,7 +191,7 @@ abstract class Cluster {
   }
 
   /** Lets time pass until there is an agreed leader, but no longer than that. */
-  SimulatedNode awaitLeader(String when, long patienceNanos) {
+  public SimulatedNode awaitLeader(String when, long patienceNanos) {
     if (!comesTrue(() -> agreedLeader().isPresent(), patienceNanos)) {
       throw new Violation(
           Invariant.LEADER_IN_TIME,
@@ -201,7 +201,7 @@ abstract class Cluster {
   }
 
   /** Lets time pass until something is so, but no longer than that, and says whether it is. */
-  boolean comesTrue(BooleanSupplier condition, long withinNanos) {
+  public boolean comesTrue(BooleanSupplier condition, long withinNanos) {
     long end = timeline().now() + withinNanos;
     while (!condition.getAsBoolean()) {
       if (timeline().now() > end) {
@@ -212,11 +212,11 @@ abstract class Cluster {
     return true;
   }
 
-  void pass(long nanos) {
+  public void pass(long nanos) {
     timeline().runUntil(timeline().now() + nanos);
   }
 
-  String inWords() {
+  public String inWords() {
     StringBuilder words = new StringBuilder();
     for (SimulatedNode node : nodes) {
       words.append(words.isEmpty() ? "" : "; ").append(node.inWords());
@@ -224,6 +224,6 @@ abstract class Cluster {
     return words.toString();
   }
 
-  record World(
+  public record World(
       Timeline timeline, Roster roster, Exclusivity exclusivity, Trace trace, WireCodec codec) {}
 }

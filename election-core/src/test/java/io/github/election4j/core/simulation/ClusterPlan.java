@@ -10,14 +10,14 @@ import io.github.election4j.wire.Configuration;
 import java.util.List;
 
 /** Who takes part in a run. */
-record ClusterPlan(
+public record ClusterPlan(
     List<Member> members, int founders, SettingsPlan settings, long rpcTimeoutNanos) {
 
   int size() {
     return members.size();
   }
 
-  Configuration firstConfiguration(int index) {
+  public Configuration firstConfiguration(int index) {
     return index < founders
         ? Configurations.bootstrap(members.subList(0, founders))
         : Configuration.NONE;

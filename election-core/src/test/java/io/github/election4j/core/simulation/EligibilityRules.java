@@ -21,7 +21,7 @@ public final class EligibilityRules {
   private boolean knownAsIneligible;
   private long graceTerm;
 
-  EligibilityRules(String id, MachineSettings settings) {
+  public EligibilityRules(String id, MachineSettings settings) {
     this.id = id;
     MachineSettings.Timing timing = settings.timing();
     long ceiling = settings.stretched(timing.maxElectionNanos(), settings.maxPromiseNanos());
@@ -38,11 +38,11 @@ public final class EligibilityRules {
   }
 
   /** The node has been ineligible for so long, without faults, that its leader must know. */
-  void setKnownAsIneligible() {
+  public void setKnownAsIneligible() {
     knownAsIneligible = true;
   }
 
-  void takes(Input input, long nowNanos) {
+  public void takes(Input input, long nowNanos) {
     stepNanos = nowNanos;
     switch (input) {
       case Input.Started started -> setEligible(started.eligible());
@@ -61,7 +61,7 @@ public final class EligibilityRules {
     knownAsIneligible &= !isEligible;
   }
 
-  void stepEnded(NodeView view) {
+  public void stepEnded(NodeView view) {
     if (eligible) {
       return;
     }
@@ -73,12 +73,12 @@ public final class EligibilityRules {
     }
   }
 
-  void endsTasks(long term) {
+  public void endsTasks(long term) {
     graceTerm = term;
   }
 
   /** The node has resigned from a term in which it was active. */
-  void resigned(long term) {
+  public void resigned(long term) {
     if (graceTerm != term) {
       throw new Violation(
           Invariant.TASKS_HAVE_GRACE,

@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
  * options, and further processes start beside it. No second cluster may form, as long as each empty
  * process can reach, or be reached by, what design section 5 rule 12 requires.
  */
-final class EmptyStartRun extends GrowingCluster {
+public final class EmptyStartRun extends GrowingCluster {
 
   private static final int SIZE = 7;
   private static final int EPISODES = 3;
@@ -45,7 +45,7 @@ final class EmptyStartRun extends GrowingCluster {
   private List<SimulatedNode> members;
   private long lastActiveTerm;
 
-  EmptyStartRun(long seed) {
+  public EmptyStartRun(long seed) {
     super(members(SIZE), new SplittableRandom(seed));
     discovered = random.nextInt(3) == 0;
     int count = discovered ? 2 + random.nextInt(2) : random.nextBoolean() ? 1 : 3;
@@ -54,7 +54,7 @@ final class EmptyStartRun extends GrowingCluster {
   }
 
   @Override
-  Configuration firstConfiguration(SimulatedNode node) {
+  public Configuration firstConfiguration(SimulatedNode node) {
     return discovered || !founders.contains(node)
         ? Configuration.NONE
         : Configurations.bootstrap(founders.stream().map(SimulatedNode::member).toList());

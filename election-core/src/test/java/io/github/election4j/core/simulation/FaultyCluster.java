@@ -34,12 +34,12 @@ final class FaultyCluster extends Cluster {
   }
 
   @Override
-  Watch watch() {
+  public Watch watch() {
     return checker;
   }
 
   @Override
-  void unanswered(OutgoingCall call) {
+  public void unanswered(OutgoingCall call) {
     messenger().refuse(call);
   }
 
@@ -51,7 +51,7 @@ final class FaultyCluster extends Cluster {
 
   /** The others may get evidence, or proof, and somebody starts the node again after a while. */
   @Override
-  void ended(SimulatedNode ended, Sender process) {
+  public void ended(SimulatedNode ended, Sender process) {
     for (SimulatedNode other : nodes()) {
       if (other != ended
           && random.nextBoolean()

@@ -21,7 +21,7 @@ abstract class FoundersRun extends PlayedCluster {
   }
 
   @Override
-  final Configuration firstConfiguration(SimulatedNode node) {
+  public final Configuration firstConfiguration(SimulatedNode node) {
     return given.get(node);
   }
 
@@ -32,7 +32,7 @@ abstract class FoundersRun extends PlayedCluster {
 
   /** A founder that is not there yet refuses at once. */
   @Override
-  final void unanswered(OutgoingCall call) {
+  public final void unanswered(OutgoingCall call) {
     network().send(call.peer(), call.caller().node().index(), () -> messenger().fail(call));
   }
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * at first. They bootstrap one cluster and never two, whatever is lost and whoever crashes; who is
  * not of the founders joins.
  */
-final class GatheringRun extends FoundersRun {
+public final class GatheringRun extends FoundersRun {
 
   /** Once all find everybody there is a leader within so long, all founders following it. */
   private static final long LEADER_WITHIN = 200 * HEARTBEAT;
@@ -32,7 +32,7 @@ final class GatheringRun extends FoundersRun {
 
   private OptionalLong bootstrappedOrigin = OptionalLong.empty();
 
-  GatheringRun(GatheringPlan found) {
+  public GatheringRun(GatheringPlan found) {
     this(found, new SplittableRandom(found.seed()));
   }
 
@@ -134,7 +134,7 @@ final class GatheringRun extends FoundersRun {
   }
 
   /** Processes that found one another: when each appears, and whom it finds at first. */
-  record GatheringPlan(
+  public record GatheringPlan(
       long seed,
       int expected,
       List<Long> startNanos,
@@ -183,7 +183,7 @@ final class GatheringRun extends FoundersRun {
     }
 
     /** Up to one fewer than twice the expected, any pictures, losses and crashes. */
-    static GatheringPlan random(long seed) {
+    public static GatheringPlan random(long seed) {
       SplittableRandom random = new SplittableRandom(seed);
       int expected = 2 + random.nextInt(3);
       int size = expected + random.nextInt(expected);

@@ -37,7 +37,7 @@ abstract class GrowingCluster extends PlayedCluster {
 
   /** A process that is not running refuses at once. */
   @Override
-  final void unanswered(Messenger.OutgoingCall call) {
+  public final void unanswered(Messenger.OutgoingCall call) {
     network().send(call.peer(), call.caller().node().index(), () -> messenger().fail(call));
   }
 

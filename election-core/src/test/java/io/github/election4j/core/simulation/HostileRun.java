@@ -151,7 +151,7 @@ final class HostileRun extends PlayedCluster {
 
   /** As a member should, at first, so that it is one whom all know. */
   @Override
-  void unanswered(OutgoingCall call) {
+  public void unanswered(OutgoingCall call) {
     if (!call.peerId().equals(self.id())) {
       return;
     }
@@ -174,12 +174,12 @@ final class HostileRun extends PlayedCluster {
   // ---- what the members do
 
   @Override
-  boolean linesProveWhoSpeaks() {
+  public boolean linesProveWhoSpeaks() {
     return intruder.provesItsId();
   }
 
   @Override
-  SimulatedNode reached(OutgoingCall call) {
+  public SimulatedNode reached(OutgoingCall call) {
     if (intruder == Intruder.EAVESDROPPER) {
       lies.learn(call.request());
     }
@@ -188,7 +188,7 @@ final class HostileRun extends PlayedCluster {
 
   /** Who reads what members send can make one end as a copy, and somebody starts it again. */
   @Override
-  void failed(SimulatedNode node, String reason) {
+  public void failed(SimulatedNode node, String reason) {
     boolean copied = reason.startsWith(SECOND_PROCESS);
     if (intruder != Intruder.EAVESDROPPER || !copied) {
       super.failed(node, reason);
@@ -196,7 +196,7 @@ final class HostileRun extends PlayedCluster {
   }
 
   @Override
-  void ended(SimulatedNode node, Sender process) {
+  public void ended(SimulatedNode node, Sender process) {
     if (hasFailed(node)) {
       node.start();
     }

@@ -40,7 +40,7 @@ import java.util.Optional;
  * and of every reply before the machine sees it, it hands what happened to the checks that it
  * concerns. Throws {@link Violation}.
  */
-final class InvariantChecker implements Watch {
+public final class InvariantChecker implements Watch {
 
   private final Roster roster;
   private final ClusterPlan plan;
@@ -58,7 +58,7 @@ final class InvariantChecker implements Watch {
   /** Of leaders whose new voters are durable, and who do not know it yet: those before. */
   private final Map<Integer, Long> votersBefore = new HashMap<>();
 
-  InvariantChecker(Roster roster, ClusterPlan plan) {
+  public InvariantChecker(Roster roster, ClusterPlan plan) {
     this.roster = roster;
     this.plan = plan;
     this.leaders = new TermLeaders(roster);
@@ -439,16 +439,16 @@ final class InvariantChecker implements Watch {
   }
 
   /** Checks {@link Invariant#ONE_LEADER_A_TERM}. */
-  static final class TermLeaders {
+  public static final class TermLeaders {
 
     private final Roster roster;
     private final Map<Long, Integer> leaders = new HashMap<>();
 
-    TermLeaders(Roster roster) {
+    public TermLeaders(Roster roster) {
       this.roster = roster;
     }
 
-    void leads(long term, int node) {
+    public void leads(long term, int node) {
       Integer first = leaders.putIfAbsent(term, node);
       if (first != null && first != node) {
         throw new Violation(
@@ -463,12 +463,12 @@ final class InvariantChecker implements Watch {
   }
 
   /** Checks {@link Invariant#ONE_VOTE_A_TERM}, from what is sent and what is written. */
-  static final class VoteHistory {
+  public static final class VoteHistory {
 
     private final Roster roster;
     private final List<Map<Long, String>> votes = new ArrayList<>();
 
-    VoteHistory(Roster roster) {
+    public VoteHistory(Roster roster) {
       this.roster = roster;
       for (int node = 0; node < roster.size(); node++) {
         votes.add(new HashMap<>());
@@ -481,7 +481,7 @@ final class InvariantChecker implements Watch {
     }
 
     /** A node's vote in a term became durable, or was sent. */
-    void voted(int voter, long term, String candidate) {
+    public void voted(int voter, long term, String candidate) {
       String first = votes.get(voter).putIfAbsent(term, candidate);
       if (first != null && !first.equals(candidate)) {
         throw new Violation(

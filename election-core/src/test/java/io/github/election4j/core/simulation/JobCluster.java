@@ -67,27 +67,27 @@ final class JobCluster extends Cluster {
   }
 
   @Override
-  Watch watch() {
+  public Watch watch() {
     return checker;
   }
 
   @Override
-  Optional<JobHistory> scheduledJobs() {
+  public Optional<JobHistory> scheduledJobs() {
     return Optional.of(history);
   }
 
   @Override
-  Duration taskGrace(Duration drawn) {
+  public Duration taskGrace(Duration drawn) {
     return SETTINGS.handOver().taskGrace();
   }
 
   @Override
-  Duration delayPeriod() {
+  public Duration delayPeriod() {
     return DelayTracker.DEFAULT_PERIOD;
   }
 
   @Override
-  void unanswered(OutgoingCall call) {
+  public void unanswered(OutgoingCall call) {
     if (!powerIsLost) {
       messenger().refuseRequest(call.peer(), call);
     }
@@ -95,7 +95,7 @@ final class JobCluster extends Cluster {
 
   /** The operating system closes the connections of a process. */
   @Override
-  void ended(SimulatedNode ended, Sender process) {
+  public void ended(SimulatedNode ended, Sender process) {
     for (SimulatedNode other : nodes()) {
       if (!powerIsLost && !other.equals(ended)) {
         network()

@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
  * The runs of scheduled jobs in all processes of a story, and their common wall clock. It decides
  * when a tick may be lost or repeated. Names that end in {@code At} are true times.
  */
-final class JobHistory {
+public final class JobHistory {
 
   /** Longer than any message of these stories is under way. */
   private static final long LATENCY_NANOS = 5 * MILLISECOND;
@@ -88,7 +88,7 @@ final class JobHistory {
   }
 
   /** Sets the wall clock of a new process, which must not have read it yet. */
-  JobProcess newProcess(String id, SimulatedPlatform platform) {
+  public JobProcess newProcess(String id, SimulatedPlatform platform) {
     long skewNanos = random.nextBoolean() ? 0 : plan.skewNanos();
     platform.jumpWallClock(wallNanos() + skewNanos - JobPlan.nanosOf(platform.wallTime()));
     JobProcess process = new JobProcess(id, this, platform, random.split());

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * their runs threads in virtual time. It checks each run against the lease; {@link JobTimes} checks
  * when runs start. Names that end in {@code At} are true times.
  */
-final class JobProcess implements TaskLauncher {
+public final class JobProcess implements TaskLauncher {
 
   final JobHistory history;
   final SimulatedPlatform platform;
@@ -68,7 +68,7 @@ final class JobProcess implements TaskLauncher {
     times = new JobTimes(this);
   }
 
-  void start(WiredDriver driver) {
+  public void start(WiredDriver driver) {
     wired = driver;
     configuredHeartbeatNanos = heartbeatNanos();
     history.note(id, "starts");
@@ -222,13 +222,13 @@ final class JobProcess implements TaskLauncher {
     return wired.driver().times().timing().heartbeatInterval().toNanos();
   }
 
-  void onClosing() {
+  public void onClosing() {
     history.note(id, "closes");
     closing = true;
   }
 
   /** The member sends a release. */
-  void onRelease(long term) {
+  public void onRelease(long term) {
     running().forEach(run -> require(false, Invariant.RELEASED_WHEN_DONE, run, "has not ended"));
     endInactiveLeadership();
     tenure().ifPresent(tenure -> endTenure(tenure, "releases its lease"));
@@ -252,7 +252,7 @@ final class JobProcess implements TaskLauncher {
   }
 
   /** Must be called before the platform is killed. */
-  void onEnded() {
+  public void onEnded() {
     endInactiveLeadership();
     tenure()
         .ifPresent(

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
  * Scheduled jobs under the real driver, while the leadership moves. Three of four seeds have a
  * {@link JobCluster}. The others have replicas in rolling updates.
  */
-final class JobStory implements Run {
+public final class JobStory implements Run {
 
   private static final int ROLLS = 4;
   private static final long PATIENCE_NANOS = 120 * SECOND;
@@ -27,7 +27,7 @@ final class JobStory implements Run {
   private final long seed;
   private final SplittableRandom random;
 
-  JobStory(long seed) {
+  public JobStory(long seed) {
     this.seed = seed;
     random = new SplittableRandom(seed);
     history = new JobHistory(JobPlan.draw(random), new Timeline(), random.split());

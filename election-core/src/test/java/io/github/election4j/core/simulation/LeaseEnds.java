@@ -30,7 +30,7 @@ public final class LeaseEnds {
   }
 
   /** Whether a lease is valid and has an end, which that of a sole voter has not. */
-  static boolean isBounded(Lease lease, long nowNanos, MachineSettings settings) {
+  public static boolean isBounded(Lease lease, long nowNanos, MachineSettings settings) {
     return lease.isValid(nowNanos)
         && lease.untilNanos() - nowNanos <= settings.leaseNanos(settings.maxPromiseNanos());
   }

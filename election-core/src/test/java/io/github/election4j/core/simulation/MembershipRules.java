@@ -22,7 +22,7 @@ import java.util.OptionalLong;
  * specification MongoLoglessDynamicRaft): a configuration can elect while some quorum of its voters
  * holds no newer one.
  */
-final class MembershipRules {
+public final class MembershipRules {
 
   private final Roster roster;
   private final int minimumQuorum;
@@ -40,7 +40,7 @@ final class MembershipRules {
   /** Which nodes have ever held a configuration durably while they were in its term. */
   private final Map<ConfigurationId, Long> confirming = new HashMap<>();
 
-  MembershipRules(Roster roster, int minimumQuorum) {
+  public MembershipRules(Roster roster, int minimumQuorum) {
     this.roster = roster;
     this.minimumQuorum = minimumQuorum;
     this.held = new Configuration[roster.size()];
@@ -53,7 +53,7 @@ final class MembershipRules {
   }
 
   /** The node's disk is empty. */
-  void wiped(int node) {
+  public void wiped(int node) {
     toRemove.put(node, held[node].id());
     held[node] = Configuration.NONE;
     begun[node] = Configuration.NONE;
@@ -61,19 +61,19 @@ final class MembershipRules {
   }
 
   /** The node is lost for good: nobody will have its vote again. */
-  void lost(int node) {
+  public void lost(int node) {
     lost |= 1L << node;
   }
 
   /** An owner has given the node other members: no step from the configuration before. */
-  void recovered(int node, VoteRecord record) {
+  public void recovered(int node, VoteRecord record) {
     held[node] = record.configuration();
     begun[node] = record.configuration();
     confirming.putIfAbsent(record.configuration().id(), 0L);
   }
 
   /** A node begins to write or tell a configuration. The first that does so has made it. */
-  void writes(int node, Configuration now) {
+  public void writes(int node, Configuration now) {
     if (!confirming.containsKey(now.id())) {
       requireRightStep(node, begun[node], now);
       confirming.put(now.id(), 0L);
@@ -85,7 +85,7 @@ final class MembershipRules {
     }
   }
 
-  void crashed(int node) {
+  public void crashed(int node) {
     begun[node] = held[node];
   }
 
@@ -94,7 +94,7 @@ final class MembershipRules {
    *
    * @return the voters before, if the node has just changed them in its own tenure
    */
-  OptionalLong stores(int node, VoteRecord record) {
+  public OptionalLong stores(int node, VoteRecord record) {
     Configuration before = held[node];
     Configuration now = record.configuration();
     identities[node] = record.identity();
@@ -115,7 +115,7 @@ final class MembershipRules {
     return changed ? OptionalLong.of(origin.votersBefore) : OptionalLong.empty();
   }
 
-  void confirms(int node, Configuration configuration) {
+  public void confirms(int node, Configuration configuration) {
     requireConfirmed(node, configuration);
     toRemove
         .entrySet()
@@ -126,11 +126,11 @@ final class MembershipRules {
   }
 
   /** Whether the node's disk was wiped, and no configuration without it was confirmed since. */
-  boolean awaitsRemoval(int node) {
+  public boolean awaitsRemoval(int node) {
     return toRemove.containsKey(node);
   }
 
-  void leads(int node, long term, ConfigurationId shown) {
+  public void leads(int node, long term, ConfigurationId shown) {
     if (shown.term() != term) {
       throw new Violation(
           Invariant.CONFIGURATION_IN_ITS_TERM,

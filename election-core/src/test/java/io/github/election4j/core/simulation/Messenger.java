@@ -29,7 +29,7 @@ import java.util.function.Consumer;
  * decoded, timed out. Unlike a good transport it also delivers a second reply, a reply after the
  * timeout, and a reply to a process that was started since.
  */
-final class Messenger {
+public final class Messenger {
 
   private final Cluster cluster;
   private final World world;
@@ -105,7 +105,7 @@ final class Messenger {
   }
 
   /** A connection on which a member has proved its id, or has only named it. */
-  static RequestHandler.Origin origin(String address, String id, boolean proved) {
+  public static RequestHandler.Origin origin(String address, String id, boolean proved) {
     Speaker speaker = proved ? new Speaker.Proved(Set.of(id), false) : new Speaker.Greeted(id);
     return new RequestHandler.Origin(address, false, speaker);
   }
@@ -116,7 +116,7 @@ final class Messenger {
   }
 
   /** Somebody who is no node sends a request. No fault of the network hits it or its reply. */
-  void ask(
+  public void ask(
       SimulatedNode node,
       PeerRequest request,
       RequestHandler.Origin origin,
@@ -154,14 +154,15 @@ final class Messenger {
   }
 
   /** A node tells the caller that no reply will come. */
-  void refuseRequest(int from, OutgoingCall call) {
+  public void refuseRequest(int from, OutgoingCall call) {
     if (!call.isByStranger()) {
       network.send(from, call.caller().node().index(), () -> fail(call));
     }
   }
 
   /** A node answers, or somebody else in its place. */
-  void respond(int from, OutgoingCall call, PeerReply reply, Optional<RepeatedCall> repeated) {
+  public void respond(
+      int from, OutgoingCall call, PeerReply reply, Optional<RepeatedCall> repeated) {
     byte[] bytes = world.codec().encode(reply);
     if (call.isByStranger()) {
       soon(() -> call.receiver().replied((PeerReply) decode(bytes)));
@@ -189,7 +190,7 @@ final class Messenger {
   }
 
   /** Tells the process that asked that no answer will come, unless it has been told anything. */
-  void fail(OutgoingCall call) {
+  public void fail(OutgoingCall call) {
     if (!call.isSettled() && !call.caller().hasEnded()) {
       call.settle();
       call.caller().transport().fail(call);
@@ -205,7 +206,7 @@ final class Messenger {
   }
 
   /** A request under way: what the transport of the caller remembers of it. */
-  record OutgoingCall(
+  public record OutgoingCall(
       NodeProcess caller,
       int peer,
       String peerId,

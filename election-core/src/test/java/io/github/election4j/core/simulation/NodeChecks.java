@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The checks that concern one node alone, across its restarts. */
-record NodeChecks(
+public record NodeChecks(
     NodeProgress progress,
     SentRules sent,
     CampaignTally tally,
@@ -22,7 +22,7 @@ record NodeChecks(
     PromiseBook promises) {
 
   /** Checks {@link Invariant#LEADER_WAS_ELECTED}: counts the votes that reach a candidate. */
-  static final class CampaignTally {
+  public static final class CampaignTally {
 
     private final Roster roster;
     private final int candidate;
@@ -36,14 +36,14 @@ record NodeChecks(
 
     private long boundUntilNanos;
 
-    CampaignTally(Roster roster, int candidate, int minimumQuorum) {
+    public CampaignTally(Roster roster, int candidate, int minimumQuorum) {
       this.roster = roster;
       this.candidate = candidate;
       this.minimumQuorum = minimumQuorum;
     }
 
     /** A granted vote of that term reached the candidate, or its own became durable. */
-    void granted(long newTerm, int voter) {
+    public void granted(long newTerm, int voter) {
       if (newTerm > term) {
         term = newTerm;
         votes = 0;
@@ -59,7 +59,7 @@ record NodeChecks(
      * A granted vote reached the candidate that said until when its voter is bound to others. What
      * a voter says when it repeats its vote is no news: it has promised nothing to others since.
      */
-    void granted(long ofTerm, int voter, long boundUntil) {
+    public void granted(long ofTerm, int voter, long boundUntil) {
       boolean repeated = ofTerm == term && (votes & (1L << voter)) != 0;
       granted(ofTerm, voter);
       if (ofTerm == term && !repeated && !won && (!anyBound || boundUntil - boundUntilNanos > 0)) {
@@ -68,18 +68,18 @@ record NodeChecks(
       }
     }
 
-    void started(int newMinimumQuorum) {
+    public void started(int newMinimumQuorum) {
       minimumQuorum = newMinimumQuorum;
     }
 
-    void crashed() {
+    public void crashed() {
       term = 0;
       votes = 0;
       anyBound = false;
       won = false;
     }
 
-    void leads(long ledTerm, long voters) {
+    public void leads(long ledTerm, long voters) {
       long counted = ledTerm == term ? votes : 0;
       if (!Roster.isQuorum(voters, counted, minimumQuorum)) {
         throw new Violation(
@@ -91,7 +91,7 @@ record NodeChecks(
       won = true;
     }
 
-    void activeFrom(long ledTerm, long fromNanos) {
+    public void activeFrom(long ledTerm, long fromNanos) {
       if (ledTerm == term && anyBound && boundUntilNanos - fromNanos > 0) {
         throw new Violation(
             Invariant.PROMISES_ARE_WAITED_FOR,
@@ -106,7 +106,7 @@ record NodeChecks(
    * voter was asked for each promise that it gave, and for how much, on the leader's clock (design,
    * section 4). Also checks {@link Invariant#VOTERS_BACK_THE_LEASE}.
    */
-  static final class LeaseLedger {
+  public static final class LeaseLedger {
 
     private final Roster roster;
     private final int leader;
@@ -125,7 +125,7 @@ record NodeChecks(
     private boolean electorateChanged;
     private long electorateSinceNanos;
 
-    LeaseLedger(Roster roster, int leader, MachineSettings settings) {
+    public LeaseLedger(Roster roster, int leader, MachineSettings settings) {
       this.roster = roster;
       this.leader = leader;
       this.settings = settings;
@@ -133,12 +133,12 @@ record NodeChecks(
       this.backedUntil = new long[roster.size()];
     }
 
-    void started(MachineSettings newSettings) {
+    public void started(MachineSettings newSettings) {
       settings = newSettings;
     }
 
     /** A voter's promise for that term reached the leader's process. */
-    void promised(long newTerm, int voter, long askedAtNanos, long promiseNanos) {
+    public void promised(long newTerm, int voter, long askedAtNanos, long promiseNanos) {
       beginTerm(newTerm);
       boolean ofEarlierVoters = electorateChanged && askedAtNanos - electorateSinceNanos < 0;
       if (newTerm != term || ofEarlierVoters) {
@@ -156,7 +156,7 @@ record NodeChecks(
     }
 
     /** When the leader sent the latest request that a quorum has granted; now, if it needs none. */
-    long quorumAskedAt(long voters, long nowNanos) {
+    public long quorumAskedAt(long voters, long nowNanos) {
       long asked = nowNanos;
       long counted = 1L << leader;
       List<Integer> latestFirst =
@@ -199,7 +199,7 @@ record NodeChecks(
      * The leader has changed the voters: what was promised before gives no longer lease any more,
      * and until the change is confirmed one needs a quorum of those before too.
      */
-    void electorateChanges(long inTerm, long voters, long nowNanos) {
+    public void electorateChanges(long inTerm, long voters, long nowNanos) {
       beginTerm(inTerm);
       if (held.isValid(nowNanos) && !isBacked(voters, held.untilNanos(), nowNanos)) {
         throw new Violation(
@@ -226,12 +226,12 @@ record NodeChecks(
       electorateSinceNanos = nowNanos;
     }
 
-    void electorateConfirmed() {
+    public void electorateConfirmed() {
       votersBefore = 0;
     }
 
     /** The process is gone, and every promise made to it with it. */
-    void crashed() {
+    public void crashed() {
       term = 0;
       forget();
       shownTerm = 0;
@@ -241,7 +241,7 @@ record NodeChecks(
      * The leader shows a lease. One that is over, or will be before it begins, says nothing; one
      * that is no longer than it was may outlive a change of the voters who promised it.
      */
-    void holds(long ledTerm, Lease lease, long nowNanos, long voters) {
+    public void holds(long ledTerm, Lease lease, long nowNanos, long voters) {
       beginTerm(ledTerm);
       held = lease;
       boolean longer = ledTerm != shownTerm || lease.untilNanos() - shownUntilNanos > 0;
@@ -293,7 +293,7 @@ record NodeChecks(
    * independently of what it remembers. A promise belongs to a term, since a term has one leader:
    * what was promised to a candidate that lost passes on to the one that won.
    */
-  static final class PromiseBook {
+  public static final class PromiseBook {
 
     private final Roster roster;
     private final int voter;
@@ -301,7 +301,7 @@ record NodeChecks(
     private final Set<Long> releasedTerms = new HashSet<>();
     private final Set<Holder> dead = new HashSet<>();
 
-    record Holder(int node, long incarnation) {}
+    public record Holder(int node, long incarnation) {}
 
     private static final class Promise {
       private final long term;
@@ -315,7 +315,7 @@ record NodeChecks(
       }
     }
 
-    PromiseBook(Roster roster, int voter) {
+    public PromiseBook(Roster roster, int voter) {
       this.roster = roster;
       this.voter = voter;
     }
@@ -324,7 +324,7 @@ record NodeChecks(
      * The voter promises the holder of a term to help nobody else until then. Within a term a
      * promise only grows; one that was void before it was sent is none.
      */
-    void promised(Holder holder, long term, long nowNanos, long untilNanos) {
+    public void promised(Holder holder, long term, long nowNanos, long untilNanos) {
       if (isVoid(term, holder)) {
         return;
       }
@@ -340,19 +340,19 @@ record NodeChecks(
       promises.add(new Promise(term, holder, untilNanos));
     }
 
-    void released(long term) {
+    public void released(long term) {
       promises.removeIf(promise -> promise.term == term);
       releasedTerms.add(term);
     }
 
     /** The voter has proof that a process is dead: it acts in no term any more. */
-    void died(Holder process) {
+    public void died(Holder process) {
       promises.removeIf(promise -> promise.holder.equals(process));
       dead.add(process);
     }
 
     /** Whether a promise need not be kept: it was released, or its holder is proved to be dead. */
-    boolean isVoid(long term, Holder holder) {
+    public boolean isVoid(long term, Holder holder) {
       return releasedTerms.contains(term) || dead.contains(holder);
     }
 
@@ -360,7 +360,7 @@ record NodeChecks(
      * A record is durable that says how long the voter's longest promise is. After a restart that
      * is taken to be outstanding from then on, so that it must reach as far as any that is.
      */
-    void stores(long longestNanos, long nowNanos) {
+    public void stores(long longestNanos, long nowNanos) {
       for (Promise promise : promises) {
         if (promise.untilNanos - nowNanos > longestNanos) {
           throw new Violation(
@@ -375,7 +375,7 @@ record NodeChecks(
       }
     }
 
-    long remainingToOthers(int candidate, long nowNanos) {
+    public long remainingToOthers(int candidate, long nowNanos) {
       long remaining = 0;
       for (Promise promise : promises) {
         if (promise.holder.node() != candidate) {
@@ -389,7 +389,7 @@ record NodeChecks(
      * The voter tells a candidate how much of its promises to others remained when it was asked.
      * What it promised later it promised to somebody who waits for this candidate.
      */
-    void reports(long remainingNanos, long promisedNanos) {
+    public void reports(long remainingNanos, long promisedNanos) {
       if (promisedNanos > remainingNanos) {
         throw new Violation(
             Invariant.PROMISE_IS_REPORTED,

@@ -26,7 +26,7 @@ import java.util.SplittableRandom;
  * One process of a node, from its start to its end: the real {@link GroupDriver} on a simulated
  * platform, transport, store and task launcher. It knows no rule of the election.
  */
-final class NodeProcess {
+public final class NodeProcess {
 
   private final SimulatedNode node;
   private final SplittableRandom random;
@@ -78,7 +78,7 @@ final class NodeProcess {
   }
 
   /** Closes the member as {@code Election.close} does. The process ends with its machine. */
-  void close() {
+  public void close() {
     jobs.ifPresent(JobProcess::onClosing);
     platform.run(
         () -> wired.beginClose().finish(wired.driver().closeTimeout(), platform::await, () -> {}));
@@ -90,7 +90,7 @@ final class NodeProcess {
     platform.runAfter(0, () -> wired.driver().setEligible(node.isEligible()));
   }
 
-  SimulatedNode node() {
+  public SimulatedNode node() {
     return node;
   }
 
@@ -114,7 +114,7 @@ final class NodeProcess {
     return tasks;
   }
 
-  Optional<JobProcess> jobs() {
+  public Optional<JobProcess> jobs() {
     return jobs;
   }
 
@@ -143,7 +143,7 @@ final class NodeProcess {
     return wired.view().current();
   }
 
-  long promiseInForceNanos() {
+  public long promiseInForceNanos() {
     return machine.promiseInForceNanos();
   }
 
@@ -151,7 +151,7 @@ final class NodeProcess {
     return platform.nanoTime();
   }
 
-  boolean hasEnded() {
+  public boolean hasEnded() {
     return platform.isKilled();
   }
 

@@ -28,7 +28,7 @@ public final class NodeProgress {
   }
 
   /** A process starts and will send under this name. */
-  void started(Sender newSender) {
+  public void started(Sender newSender) {
     if (sent && newSender.incarnation() <= sender.incarnation()) {
       throw new Violation(
           Invariant.INCARNATION_GROWS,
@@ -47,7 +47,7 @@ public final class NodeProgress {
   }
 
   /** The process that runs sends something. Who is refused unread is told no identity. */
-  void sends(Sender actual) {
+  public void sends(Sender actual) {
     sent = true;
     boolean unnamed = actual.identity() == ConfigurationMember.UNKNOWN_IDENTITY;
     if (starts == 1

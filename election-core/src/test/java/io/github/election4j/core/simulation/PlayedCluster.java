@@ -17,16 +17,16 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /** Members that are alike, in a cluster where only what a run does goes wrong. */
-abstract class PlayedCluster extends Cluster implements Run, Watch {
+public abstract class PlayedCluster extends Cluster implements Run, Watch {
 
-  static final long HEARTBEAT = 50 * Nanos.MILLISECOND;
-  static final MachineSettings SETTINGS = withElectionAfter(3 * HEARTBEAT, 6 * HEARTBEAT);
+  public static final long HEARTBEAT = 50 * Nanos.MILLISECOND;
+  public static final MachineSettings SETTINGS = withElectionAfter(3 * HEARTBEAT, 6 * HEARTBEAT);
 
   /** The longest election timeout, which other times are counted in. */
-  static final long UNIT = SETTINGS.timing().maxElectionNanos();
+  public static final long UNIT = SETTINGS.timing().maxElectionNanos();
 
   /** What the failure of one that others say is started twice begins with. */
-  static final String SECOND_PROCESS = "another process uses the member id";
+  public static final String SECOND_PROCESS = "another process uses the member id";
 
   private static final long CALL_TIMEOUT = 3 * HEARTBEAT;
 
@@ -34,7 +34,8 @@ abstract class PlayedCluster extends Cluster implements Run, Watch {
   private final int[] warnings;
 
   /** Members whose disks take about as long as their messages. */
-  PlayedCluster(ClusterPlan plan, long latestNanos, SplittableRandom random, boolean exclusive) {
+  public PlayedCluster(
+      ClusterPlan plan, long latestNanos, SplittableRandom random, boolean exclusive) {
     super(
         SimulationPlan.calm(
             random.nextLong(),
@@ -48,7 +49,7 @@ abstract class PlayedCluster extends Cluster implements Run, Watch {
     warnings = new int[plan.size()];
   }
 
-  static MachineSettings withElectionAfter(long min, long max) {
+  public static MachineSettings withElectionAfter(long min, long max) {
     return new MachineSettings(
         new MachineSettings.Timing(HEARTBEAT, min, max, 60 * HEARTBEAT, 0),
         3 * HEARTBEAT,
@@ -57,26 +58,26 @@ abstract class PlayedCluster extends Cluster implements Run, Watch {
         Activation.WHEN_EXCLUSIVE);
   }
 
-  static ClusterPlan alike(List<Member> members) {
+  public static ClusterPlan alike(List<Member> members) {
     return alike(members, SETTINGS);
   }
 
-  static ClusterPlan alike(List<Member> members, MachineSettings ofAll) {
+  public static ClusterPlan alike(List<Member> members, MachineSettings ofAll) {
     SettingsPlan settings = SettingsPlan.alike(members.size(), ofAll);
     return new ClusterPlan(members, members.size(), settings, CALL_TIMEOUT);
   }
 
-  static List<Member> members(int count) {
+  public static List<Member> members(int count) {
     return IntStream.range(0, count).mapToObj(PlayedCluster::member).toList();
   }
 
-  static Member member(int index) {
+  public static Member member(int index) {
     String id = String.valueOf((char) ('a' + index));
     return Member.of(id, id + ":7400");
   }
 
   @Override
-  final Watch watch() {
+  public final Watch watch() {
     return this;
   }
 
@@ -89,7 +90,7 @@ abstract class PlayedCluster extends Cluster implements Run, Watch {
   }
 
   /** A node has failed, which is wrong unless a run has made it fail. */
-  void failed(SimulatedNode node, String reason) {
+  public void failed(SimulatedNode node, String reason) {
     throw new Violation(
         Invariant.NODE_FAILS_FOR_A_REASON, "%s failed, %s: %s".formatted(node.id(), this, reason));
   }
@@ -102,19 +103,19 @@ abstract class PlayedCluster extends Cluster implements Run, Watch {
   }
 
   /** How often a node has lost its leadership. */
-  int losses(SimulatedNode node) {
+  public int losses(SimulatedNode node) {
     return losses[node.index()];
   }
 
-  int warnings(SimulatedNode node) {
+  public int warnings(SimulatedNode node) {
     return warnings[node.index()];
   }
 
-  SimulatedNode awaitLeader(String when) {
+  public SimulatedNode awaitLeader(String when) {
     return awaitLeader(when, SimulatedRun.LEADER_WITHIN * UNIT);
   }
 
-  static boolean hasFailed(SimulatedNode node) {
+  public static boolean hasFailed(SimulatedNode node) {
     return node.view().role() == Role.FAILED;
   }
 }

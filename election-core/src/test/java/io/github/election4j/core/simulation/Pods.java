@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * before its first process starts until its last has ended, and starts a process again that has
  * crashed.
  */
-final class Pods {
+public final class Pods {
 
   private static final long RECONCILE_NANOS = 100 * MILLISECOND;
 
@@ -221,11 +221,11 @@ final class Pods {
     return List.copyOf(pods);
   }
 
-  void scale(int count) {
+  public void scale(int count) {
     wanted = count;
   }
 
-  void roll(int maxSurge) {
+  public void roll(int maxSurge) {
     revision++;
     surge = maxSurge;
   }

@@ -9,7 +9,7 @@ import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.MachineSettings;
 
 /** The checks that concern one process. */
-record ProcessChecks(
+public record ProcessChecks(
     EventOrder events,
     LeaseContinuity continuity,
     PreVoteTally preVotes,
@@ -18,7 +18,7 @@ record ProcessChecks(
     EligibilityRules eligibility) {
 
   /** Checks {@link Invariant#EVENTS_IN_ORDER} for one process. */
-  static final class EventOrder {
+  public static final class EventOrder {
 
     private static final long NONE = -1;
 
@@ -26,11 +26,11 @@ record ProcessChecks(
     private long gainedTerm = NONE;
     private boolean stopped;
 
-    EventOrder(String id) {
+    public EventOrder(String id) {
       this.id = id;
     }
 
-    void announces(ElectionEvent event, Lease lease, long stepNanos) {
+    public void announces(ElectionEvent event, Lease lease, long stepNanos) {
       require(!stopped, "announces %s after it had stopped", event);
       switch (event) {
         case ElectionEvent.LeadershipGained gained -> {
@@ -54,7 +54,7 @@ record ProcessChecks(
     }
 
     /** Whether a leadership was announced that has not been lost. */
-    boolean isGained() {
+    public boolean isGained() {
       return gainedTerm != NONE;
     }
 
@@ -69,7 +69,7 @@ record ProcessChecks(
    * Checks {@link Invariant#GAINED_FOR_A_WHILE} and {@link Invariant#LEASE_IS_NOT_RESUMED} for one
    * process: a leader that could not renew its lease steps down by itself (check-quorum).
    */
-  static final class LeaseContinuity {
+  public static final class LeaseContinuity {
 
     private static final long NONE = -1;
 
@@ -78,16 +78,16 @@ record ProcessChecks(
     private long electedAtNanos;
     private Lease shown = Lease.NONE;
 
-    LeaseContinuity(String id) {
+    public LeaseContinuity(String id) {
       this.id = id;
     }
 
     /** The process shows that it leads, as it does since this moment of its clock. */
-    void elected(long stepNanos) {
+    public void elected(long stepNanos) {
       electedAtNanos = stepNanos;
     }
 
-    void gained(
+    public void gained(
         long term, Lease lease, long stepNanos, long askedAtNanos, MachineSettings settings) {
       gainedTerm = term;
       long left = lease.untilNanos() - stepNanos;
@@ -101,7 +101,7 @@ record ProcessChecks(
     }
 
     /** The process shows a lease, as it was computed at a moment of its clock. */
-    void shows(long term, Lease lease, long stepNanos) {
+    public void shows(long term, Lease lease, long stepNanos) {
       boolean ranOut = shown.held() && stepNanos - shown.untilNanos() >= 0;
       if (term == gainedTerm && ranOut && lease.isValid(stepNanos)) {
         throw new Violation(
@@ -114,7 +114,7 @@ record ProcessChecks(
   }
 
   /** Checks {@link Invariant#PRE_VOTE_COMES_FIRST}: counts the pre-votes of one process. */
-  static final class PreVoteTally {
+  public static final class PreVoteTally {
 
     private final Roster roster;
     private final int node;
@@ -126,7 +126,7 @@ record ProcessChecks(
     private boolean proved;
     private long provedTerm;
 
-    PreVoteTally(Roster roster, int node, int minimumQuorum) {
+    public PreVoteTally(Roster roster, int node, int minimumQuorum) {
       this.roster = roster;
       this.node = node;
       this.minimumQuorum = minimumQuorum;
@@ -136,7 +136,7 @@ record ProcessChecks(
      * A voter would vote for the node in that term, and so in any later one. What was said in an
      * earlier round does not count.
      */
-    void granted(long ofRound, long proposedTerm, int voter) {
+    public void granted(long ofRound, long proposedTerm, int voter) {
       if (ofRound > round) {
         round = ofRound;
         term = 0;
@@ -149,16 +149,16 @@ record ProcessChecks(
     }
 
     /** The leader of a term consents to the node's candidacy in the next. */
-    void consented(long leaderTerm) {
+    public void consented(long leaderTerm) {
       consentTerm = Math.max(consentTerm, leaderTerm + 1);
     }
 
     /** A process is proved to be dead, which may be the leader's: one candidacy needs no more. */
-    void proved() {
+    public void proved() {
       proved = true;
     }
 
-    void campaigns(long newTerm, long voters) {
+    public void campaigns(long newTerm, long voters) {
       long counted = newTerm >= term ? grants : 1L << node;
       if (newTerm == consentTerm
           || newTerm == provedTerm
@@ -178,7 +178,7 @@ record ProcessChecks(
   }
 
   /** Checks {@link Invariant#RELEASED_WHEN_DONE} for one process. */
-  static final class ReleaseRules {
+  public static final class ReleaseRules {
 
     private static final long NONE = -1;
 
@@ -187,26 +187,26 @@ record ProcessChecks(
     private long releasedTerm = NONE;
     private long tasksEndedTerm = NONE;
 
-    ReleaseRules(String id) {
+    public ReleaseRules(String id) {
       this.id = id;
     }
 
     /** The process became active in a term: tasks may run. */
-    void gained(long term) {
+    public void gained(long term) {
       gainedTerm = term;
     }
 
-    void endsTasks(long term, Lease lease, long nowNanos) {
+    public void endsTasks(long term, Lease lease, long nowNanos) {
       if (lease.isValid(nowNanos)) {
         throw broken("ends its tasks of term %d while its lease is valid", term);
       }
     }
 
-    void tasksEnded(long term) {
+    public void tasksEnded(long term) {
       tasksEndedTerm = term;
     }
 
-    void releases(long term) {
+    public void releases(long term) {
       if (gainedTerm != term) {
         throw broken("releases term %d without ever having been active in it", term);
       }
@@ -216,7 +216,7 @@ record ProcessChecks(
       releasedTerm = term;
     }
 
-    void holds(long term) {
+    public void holds(long term) {
       if (term == releasedTerm) {
         throw broken("holds a lease again in term %d, which it released", term);
       }
@@ -228,7 +228,7 @@ record ProcessChecks(
   }
 
   /** Checks {@link Invariant#BOUNDED_MESSAGES}: how many calls a node makes in a time. */
-  static final class MessageBound {
+  public static final class MessageBound {
 
     private final String id;
     private final long stretchNanos;
@@ -236,13 +236,13 @@ record ProcessChecks(
     private long stretchBegan;
     private int calls;
 
-    MessageBound(String id, long stretchNanos, int allowed) {
+    public MessageBound(String id, long stretchNanos, int allowed) {
       this.id = id;
       this.stretchNanos = stretchNanos;
       this.allowed = allowed;
     }
 
-    void calls(long nowNanos) {
+    public void calls(long nowNanos) {
       if (nowNanos - stretchBegan >= stretchNanos || nowNanos - stretchBegan < 0) {
         stretchBegan = nowNanos;
         calls = 0;

@@ -48,7 +48,7 @@ final class ReplayRun extends PlayedCluster {
   }
 
   @Override
-  boolean linesProveWhoSpeaks() {
+  public boolean linesProveWhoSpeaks() {
     return false;
   }
 
@@ -113,7 +113,7 @@ final class ReplayRun extends PlayedCluster {
   }
 
   @Override
-  SimulatedNode reached(OutgoingCall call) {
+  public SimulatedNode reached(OutgoingCall call) {
     SimulatedNode node = super.reached(call);
     if (call.request() instanceof PeerRequest.PreVoteRequest request) {
       questions.putIfAbsent(node, request);

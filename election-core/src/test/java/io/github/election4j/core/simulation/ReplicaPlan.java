@@ -49,7 +49,7 @@ public record ReplicaPlan(
    */
   public static final double DRIFT = 0.02;
 
-  static final int MAX_REPLICAS = 12;
+  public static final int MAX_REPLICAS = 12;
   static final int NODES = 3;
 
   public enum Source {
@@ -229,7 +229,7 @@ public record ReplicaPlan(
   }
 
   /** Two applications whose processes move to their listed addresses. */
-  static ReplicaPlan moving() {
+  public static ReplicaPlan moving() {
     List<Fault> faults =
         List.of(Fault.KILL, Fault.ROLL, Fault.SCALE, Fault.SWAP_ADDRESSES, Fault.PARTITION);
     return new ReplicaPlan(

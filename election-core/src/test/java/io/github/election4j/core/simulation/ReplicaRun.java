@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Replicas under an {@link Orchestrator}, over a network that delays, reorders and loses messages.
  */
-final class ReplicaRun implements Run, ReplicaHosts {
+public final class ReplicaRun implements Run, ReplicaHosts {
 
   private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
 
@@ -54,15 +54,15 @@ final class ReplicaRun implements Run, ReplicaHosts {
   private long lastLineNanos;
   private int linesAtInstant;
 
-  ReplicaRun(long seed) {
+  public ReplicaRun(long seed) {
     this(ReplicaPlan.draw(new SplittableRandom(seed)), seed);
   }
 
-  ReplicaRun(ReplicaPlan plan, long seed) {
+  public ReplicaRun(ReplicaPlan plan, long seed) {
     this(plan, seed, new Timeline(), Optional.empty());
   }
 
-  ReplicaRun(ReplicaPlan plan, long seed, Timeline timeline, Optional<JobHistory> jobs) {
+  public ReplicaRun(ReplicaPlan plan, long seed, Timeline timeline, Optional<JobHistory> jobs) {
     this.plan = plan;
     this.timeline = timeline;
     this.jobs = jobs;
@@ -83,7 +83,7 @@ final class ReplicaRun implements Run, ReplicaHosts {
     orchestrator = new Orchestrator(plan, timeline, random, this);
   }
 
-  static ReplicaRun ofPods(long seed) {
+  public static ReplicaRun ofPods(long seed) {
     return new ReplicaRun(ReplicaPlan.drawForPods(new SplittableRandom(seed)), seed);
   }
 
@@ -93,11 +93,11 @@ final class ReplicaRun implements Run, ReplicaHosts {
   }
 
   /** Lets a script act on the first application, in place of the random faults. */
-  void play(Consumer<Application> script) {
+  public void play(Consumer<Application> script) {
     runSilently(() -> script.accept(orchestrator.firstApplication()));
   }
 
-  static void runSilently(Runnable steps) {
+  public static void runSilently(Runnable steps) {
     // On a thread of its own, because nothing ends the silence of a thread.
     CompletableFuture<Void> done =
         CompletableFuture.runAsync(

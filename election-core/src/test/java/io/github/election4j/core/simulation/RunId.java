@@ -15,19 +15,19 @@ import java.util.stream.Collectors;
  * seed}, {@code seed:nodes} or {@code seed:nodes:FAULT+FAULT}; the two latter forms are what
  * shrinking finds.
  */
-record RunId(long seed, OptionalInt nodes, Set<FaultKind> allowed) {
+public record RunId(long seed, OptionalInt nodes, Set<FaultKind> allowed) {
 
   private static final Set<FaultKind> ALL = EnumSet.allOf(FaultKind.class);
   private static final String NO_FAULT = "-";
 
   /** Copies the set, in the order of the kinds. */
-  RunId {
+  public RunId {
     Set<FaultKind> copy = EnumSet.noneOf(FaultKind.class);
     copy.addAll(allowed);
     allowed = copy;
   }
 
-  static RunId of(long seed) {
+  public static RunId of(long seed) {
     return new RunId(seed, OptionalInt.empty(), ALL);
   }
 

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The settings of all nodes, at first and after their owner has changed them. */
-record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> later) {
+public record SettingsPlan(List<MachineSettings> atFirst, List<MachineSettings> later) {
 
-  static SettingsPlan alike(int nodes, MachineSettings settings) {
+  public static SettingsPlan alike(int nodes, MachineSettings settings) {
     List<MachineSettings> all = Collections.nCopies(nodes, settings);
     return new SettingsPlan(all, all);
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Carries bytes between nodes, as badly as each link is at the moment. Every link is one-way. */
-final class SimulatedNetwork {
+public final class SimulatedNetwork {
 
   private static final double TAIL_EXPONENT = 1 / 1.1;
   private static final long LATEST_NANOS = 20 * Nanos.SECOND;
@@ -23,7 +23,7 @@ final class SimulatedNetwork {
   private final long maxDelayNanos;
 
   /** How bad a link is. Cuts are counted, since several faults may cut the same link. */
-  static final class Link {
+  public static final class Link {
     private int cuts;
     private double loss;
     private double duplication;
@@ -31,7 +31,7 @@ final class SimulatedNetwork {
     private double lateRepeats;
     private long slowNanos;
 
-    void cut() {
+    public void cut() {
       cuts++;
     }
 
@@ -43,11 +43,11 @@ final class SimulatedNetwork {
       return cuts > 0;
     }
 
-    void loss(double probability) {
+    public void loss(double probability) {
       loss = probability;
     }
 
-    void duplication(double probability) {
+    public void duplication(double probability) {
       duplication = probability;
     }
 
@@ -60,7 +60,7 @@ final class SimulatedNetwork {
       lateRepeats = probability;
     }
 
-    void slow(long nanos) {
+    public void slow(long nanos) {
       slowNanos = nanos;
     }
 
@@ -88,16 +88,16 @@ final class SimulatedNetwork {
     }
   }
 
-  Link link(int from, int to) {
+  public Link link(int from, int to) {
     return links[from][to];
   }
 
-  List<Link> links() {
+  public List<Link> links() {
     return Arrays.stream(links).flatMap(Arrays::stream).toList();
   }
 
   /** Sends: the arrival happens never, once or more often. False if it is lost at once. */
-  boolean send(int from, int to, Runnable arrival) {
+  public boolean send(int from, int to, Runnable arrival) {
     Link link = links[from][to];
     boolean unreached = ((isolated >>> from) & 1) != 0 || ((isolated >>> to) & 1) != 0;
     if (unreached || link.isCut() || (link.loss > 0 && random.nextDouble() < link.loss)) {
@@ -120,7 +120,7 @@ final class SimulatedNetwork {
   }
 
   /** How long something takes on a good link. */
-  long usualDelay() {
+  public long usualDelay() {
     return minDelayNanos + random.nextLong(spreadNanos);
   }
 
@@ -133,15 +133,15 @@ final class SimulatedNetwork {
   }
 
   /** Nobody reaches that node any more, nor it anybody; healing does not change that. */
-  void isolate(int node) {
+  public void isolate(int node) {
     isolated |= 1L << node;
   }
 
-  void reconnect(int node) {
+  public void reconnect(int node) {
     isolated &= ~(1L << node);
   }
 
-  void heal() {
+  public void heal() {
     for (Link[] row : links) {
       for (Link link : row) {
         link.heal();

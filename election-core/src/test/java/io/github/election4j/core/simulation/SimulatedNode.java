@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /** One machine with its clock and its disk. At most one process runs on it at a time. */
-final class SimulatedNode {
+public final class SimulatedNode {
 
   record Make(
       int index,
@@ -73,11 +73,11 @@ final class SimulatedNode {
     this.machineSettings = make.settings().stream().map(this::machineSettings).toList();
   }
 
-  int index() {
+  public int index() {
     return make.index();
   }
 
-  String id() {
+  public String id() {
     return make.member().id();
   }
 
@@ -138,7 +138,7 @@ final class SimulatedNode {
     return make.clock();
   }
 
-  SimulatedStore store() {
+  public SimulatedStore store() {
     return store;
   }
 
@@ -146,15 +146,15 @@ final class SimulatedNode {
     return cluster;
   }
 
-  Member member() {
+  public Member member() {
     return make.member();
   }
 
-  boolean isRunning() {
+  public boolean isRunning() {
     return running;
   }
 
-  NodeProcess process() {
+  public NodeProcess process() {
     if (!running) {
       throw new IllegalStateException("no process runs on " + id());
     }
@@ -162,16 +162,16 @@ final class SimulatedNode {
   }
 
   /** The sender of the messages of its latest process. */
-  Sender sender() {
+  public Sender sender() {
     return process.sender();
   }
 
-  NodeView view() {
+  public NodeView view() {
     return process.view();
   }
 
   /** Whether it knows that node to lead the term in which it does. */
-  boolean follows(SimulatedNode leader) {
+  public boolean follows(SimulatedNode leader) {
     Optional<Leader> known = view().leader();
     return view().term() == leader.view().term()
         && known.isPresent()
@@ -196,7 +196,7 @@ final class SimulatedNode {
             eligible ? "" : ", not eligible");
   }
 
-  void start() {
+  public void start() {
     if (isRunning() || lost) {
       return;
     }
@@ -217,7 +217,7 @@ final class SimulatedNode {
   }
 
   /** Ends the process at once; nothing of it is left but what is durable. */
-  void crash() {
+  public void crash() {
     if (isRunning()) {
       world.trace().add(index(), Trace.Verb.CRASHES, "");
       endProcess();
@@ -264,7 +264,7 @@ final class SimulatedNode {
     return lastTerms.getOrDefault(incarnation, 0L);
   }
 
-  void deliver(Input input) {
+  public void deliver(Input input) {
     if (isRunning()) {
       process.deliver(input);
     }
@@ -275,7 +275,7 @@ final class SimulatedNode {
     return eligible;
   }
 
-  void setEligible(boolean isEligible) {
+  public void setEligible(boolean isEligible) {
     if (eligible != isEligible) {
       eligible = isEligible;
       if (isRunning()) {
@@ -284,7 +284,7 @@ final class SimulatedNode {
     }
   }
 
-  void pause(long nanos) {
+  public void pause(long nanos) {
     if (!isRunning()) {
       return;
     }
@@ -321,7 +321,7 @@ final class SimulatedNode {
   }
 
   /** Ends the process; the next one starts from nothing, and with another identity. */
-  void wipeDisk() {
+  public void wipeDisk() {
     crash();
     store.wipe();
     cluster.watch().wiped(index());
@@ -444,7 +444,7 @@ final class SimulatedNode {
   }
 
   /** The disk of one node: it outlives the process. What is kept went through the real codec. */
-  static final class SimulatedStore {
+  public static final class SimulatedStore {
 
     private Optional<VoteRecord> durable = Optional.empty();
     private boolean wiped;
@@ -452,11 +452,11 @@ final class SimulatedNode {
     private boolean hangsNext;
     private long stallNanos;
 
-    Optional<VoteRecord> load() {
+    public Optional<VoteRecord> load() {
       return durable;
     }
 
-    void commit(VoteRecord record) {
+    public void commit(VoteRecord record) {
       try {
         durable = Optional.of(VoteRecordCodec.decode(VoteRecordCodec.encode(record)));
       } catch (WireFormatException unreadable) {

@@ -85,7 +85,7 @@ public final class SimulatedPlatform implements Platform {
 
   /** Waits between the steps of a close. */
   @SuppressWarnings("FutureReturnValueIgnored") // Neither stage can fail.
-  void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
+  public void await(CompletableFuture<?> done, Deadline deadline, Runnable next) {
     CompletableFuture<Void> over = new CompletableFuture<>();
     done.whenComplete((result, failure) -> over.complete(null));
     runAfter(deadline.remainingNanos(), () -> over.complete(null));

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
  * then another node gets into trouble and returns, then the leader ends, then a disk is lost. Where
  * eligibility changes, one node alone is eligible after the faults and at the end.
  */
-final class SimulatedRun implements Run {
+public final class SimulatedRun implements Run {
 
   /** Within so many maximum election timeouts after the faults a leader is agreed on. */
   static final int LEADER_WITHIN = 40;
@@ -49,7 +49,7 @@ final class SimulatedRun implements Run {
   private final SplittableRandom random;
   private RunResult.Worst worst = new RunResult.Worst(0, 0);
 
-  SimulatedRun(RunId id) {
+  public SimulatedRun(RunId id) {
     this(PlanMaker.make(id));
   }
 

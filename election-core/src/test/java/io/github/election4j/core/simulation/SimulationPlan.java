@@ -18,14 +18,15 @@ import java.util.SplittableRandom;
  * @param hardware what the nodes run on
  * @param faults what goes wrong
  */
-record SimulationPlan(RunId id, ClusterPlan cluster, Hardware hardware, Faults faults) {
+public record SimulationPlan(RunId id, ClusterPlan cluster, Hardware hardware, Faults faults) {
 
   boolean changesMembers() {
     return faults.meanIntervals().keySet().stream().anyMatch(FaultKind.OF_MEMBERS::contains);
   }
 
   /** Members without faults: clocks that keep time, and disks that take so long. */
-  static SimulationPlan calm(long seed, ClusterPlan cluster, Delay delay, long meanWriteNanos) {
+  public static SimulationPlan calm(
+      long seed, ClusterPlan cluster, Delay delay, long meanWriteNanos) {
     List<Long> starts = new SplittableRandom(seed).longs(cluster.size()).boxed().toList();
     List<Long> rates = Collections.nCopies(cluster.size(), NodeClock.TRUE_RATE);
     return new SimulationPlan(
@@ -51,7 +52,7 @@ record SimulationPlan(RunId id, ClusterPlan cluster, Hardware hardware, Faults f
       long meanWriteNanos,
       Delay delay) {}
 
-  record Delay(long leastNanos, long spreadNanos) {
+  public record Delay(long leastNanos, long spreadNanos) {
 
     /** A small part of a heartbeat interval. */
     static Delay usual(long heartbeatNanos) {

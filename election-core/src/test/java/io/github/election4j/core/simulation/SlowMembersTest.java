@@ -75,7 +75,7 @@ class SlowMembersTest {
     }
 
     @Override
-    Watch watch() {
+    public Watch watch() {
       return this;
     }
 
@@ -85,7 +85,7 @@ class SlowMembersTest {
     }
 
     @Override
-    Duration delayPeriod() {
+    public Duration delayPeriod() {
       return DelayTracker.DEFAULT_PERIOD;
     }
 

@@ -64,7 +64,7 @@ class SplitVotesTest {
     }
 
     @Override
-    Watch watch() {
+    public Watch watch() {
       return this;
     }
 

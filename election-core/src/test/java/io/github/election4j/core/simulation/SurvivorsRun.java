@@ -17,12 +17,12 @@ import java.util.SplittableRandom;
  * witnesses and ineligible members among them. While none of them is eligible they must forget
  * their leader, and once one is, it must lead (design, section 6 rule 10, Eligibility).
  */
-final class SurvivorsRun extends GrowingCluster {
+public final class SurvivorsRun extends GrowingCluster {
 
   private static final int SIZE = 5;
   private static final int FOUNDERS = 3;
 
-  SurvivorsRun(long seed) {
+  public SurvivorsRun(long seed) {
     this(new SplittableRandom(seed));
   }
 
@@ -39,7 +39,7 @@ final class SurvivorsRun extends GrowingCluster {
   }
 
   @Override
-  Configuration firstConfiguration(SimulatedNode node) {
+  public Configuration firstConfiguration(SimulatedNode node) {
     return node.index() < FOUNDERS
         ? Configurations.bootstrap(members(FOUNDERS))
         : Configuration.NONE;

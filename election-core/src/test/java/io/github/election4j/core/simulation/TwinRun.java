@@ -107,12 +107,12 @@ final class TwinRun extends PlayedCluster {
   }
 
   @Override
-  Configuration firstConfiguration(SimulatedNode node) {
+  public Configuration firstConfiguration(SimulatedNode node) {
     return plan().cluster().firstConfiguration(0);
   }
 
   @Override
-  boolean linesProveWhoSpeaks() {
+  public boolean linesProveWhoSpeaks() {
     return way.proved();
   }
 
@@ -174,7 +174,7 @@ final class TwinRun extends PlayedCluster {
   }
 
   @Override
-  SimulatedNode reached(OutgoingCall call) {
+  public SimulatedNode reached(OutgoingCall call) {
     SimulatedNode one = super.reached(call);
     if (one != first || !second.isRunning()) {
       return one;
@@ -188,7 +188,7 @@ final class TwinRun extends PlayedCluster {
   }
 
   @Override
-  void failed(SimulatedNode node, String reason) {
+  public void failed(SimulatedNode node, String reason) {
     boolean one = both && (node == first || node == second);
     if (!one || !way.copied() || !reason.startsWith(SECOND_PROCESS)) {
       super.failed(node, reason);
@@ -196,7 +196,7 @@ final class TwinRun extends PlayedCluster {
   }
 
   @Override
-  void ended(SimulatedNode node, Sender process) {
+  public void ended(SimulatedNode node, Sender process) {
     if (supervised && node == first && hasFailed(first)) {
       first.start();
     }

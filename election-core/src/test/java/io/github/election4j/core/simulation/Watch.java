@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Is told what processes do, as they do it. Throws {@link Violation} if that is wrong. */
-interface Watch {
+public interface Watch {
 
   default void started(int node, Sender sender, MachineSettings settings) {}
 
