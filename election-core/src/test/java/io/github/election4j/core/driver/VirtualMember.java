@@ -15,7 +15,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.Monitor;
-import io.github.election4j.core.simulation.SimulatedPlatform;
+import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.VoteRecord;

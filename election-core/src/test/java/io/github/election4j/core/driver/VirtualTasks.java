@@ -8,7 +8,7 @@ import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
-import io.github.election4j.core.simulation.Timeline;
+import io.github.election4j.core.testkit.Timeline;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

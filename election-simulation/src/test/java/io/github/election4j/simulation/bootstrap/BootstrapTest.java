@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.simulation.bootstrap.BootstrapRun.BootstrapPlan;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Founders that were given other lists, in every way that lists overlap and in every order of
+ * arrival: design, section 5 rule 12. {@code -Dbootstrap.runs} is how many runs are drawn at
+ * random, and lets four founders be given lists in all ways.
+ */
+@DisplayName("Of founders that were given other lists")
+@Tag("proof")
+class BootstrapTest {
+
+  private static final int DEFAULT_RUNS = 30;
+  private static final long RUNS = Long.getLong("bootstrap.runs", DEFAULT_RUNS);
+
+  /** One in so many of the splits of four, prime to the number of lists. */
+  private static final long EVERY = Long.getLong("bootstrap.every", 97);
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("two or three never lead twice, whatever the lists and the order")
+  void twoOrThree() {
+    for (int founders = 2; founders <= 3; founders++) {
+      for (long split = 0; split < BootstrapPlan.splits(founders); split++) {
+        for (int gaps = 0; gaps < 1 << (2 * (founders - 1)); gaps++) {
+          new BootstrapRun(BootstrapPlan.of(founders, split, gaps)).run();
+        }
+      }
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("four or five never lead twice, with lists and gaps drawn at random")
+  void fourOrFive() {
+    SplittableRandom random = new SplittableRandom(4);
+    for (long run = 0; run < RUNS; run++) {
+      int founders = 4 + random.nextInt(2);
+      long split = random.nextLong(BootstrapPlan.splits(founders));
+      int gaps = random.nextInt(1 << (2 * (founders - 1)));
+      new BootstrapRun(BootstrapPlan.of(founders, split, gaps)).run();
+    }
+  }
+
+  @Test
+  @DisplayName("four never lead twice, whatever the lists; all of them with -Dbootstrap.every=1")
+  void four() {
+    SplittableRandom random = new SplittableRandom(4);
+    for (long split = 0; split < BootstrapPlan.splits(4); split += EVERY) {
+      new BootstrapRun(BootstrapPlan.of(4, split, random.nextInt(1 << 6))).run();
+    }
+  }
+
+  @Test
+  @DisplayName("one that starts late hears a leader whose other heartbeats are repeated")
+  void lateFounderWhileHeartbeatsAreRepeated() {
+    assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(492)).violation());
+    assertEquals(Optional.empty(), new BootstrapRun(BootstrapPlan.random(1067)).violation());
+  }
+
+  @Test
+  @DisplayName("any number never leads twice, where several have the same list")
+  void anyNumber() {
+    long beyondReach = 0;
+    for (long seed = 1; seed <= RUNS; seed++) {
+      BootstrapRun run = new BootstrapRun(BootstrapPlan.random(seed));
+      run.run();
+      beyondReach += run.wasBeyondReach() ? 1 : 0;
+    }
+    assertTrue(beyondReach < RUNS / 4, beyondReach + " runs had two clusters beyond reach");
+  }
+}

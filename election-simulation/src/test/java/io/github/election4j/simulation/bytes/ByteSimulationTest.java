@@ -1,0 +1,106 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.bytes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.Stretches;
+import io.github.election4j.simulation.checks.Summary;
+import io.github.election4j.simulation.replicas.ReplicaPlan;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The real driver, connections and group commit, in virtual time,")
+class ByteSimulationTest {
+
+  private static final int QUICK_SEEDS = 4;
+  private static final int THOROUGH_SEEDS = 126;
+  private static final int REPLICA_SEEDS = 20;
+
+  /**
+   * {@code -Dsimulation.seed} replays one seed instead, and {@code -Dsimulation.seconds} runs fresh
+   * ones.
+   */
+  @Test
+  @DisplayName("keep every invariant under faults")
+  void keepInvariants() {
+    Long seed = Long.getLong("simulation.seed");
+    Long seconds = Long.getLong("simulation.seconds");
+    if (seconds != null) {
+      requireNoViolation(runner -> runner.runFresh(Duration.ofSeconds(seconds), false));
+    } else {
+      requireNoViolation(
+          runner ->
+              runner.replay(
+                  seed == null ? 1 : seed, seed == null ? QUICK_SEEDS : 1, outcome -> {}));
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("keep them in many more seeds")
+  void keepInvariantsInManySeeds() {
+    requireNoViolation(runner -> runner.replay(1 + QUICK_SEEDS, THOROUGH_SEEDS, outcome -> {}));
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName(
+      "stretch and shrink their times again and again, refuse promises, and keep fixed times")
+  void reachStretchedStates() {
+    Set<Stretches.Kind> rare = EnumSet.allOf(Stretches.Kind.class);
+    boolean anyFixed = false;
+    for (long seed = 1; seed <= THOROUGH_SEEDS && !(rare.isEmpty() && anyFixed); seed++) {
+      RunContext run = RunContext.of(seed);
+      new Cluster(run).run();
+      int members = run.plan().hosts() * run.plan().elections().size();
+      // A sender learns from one refusal, so those are not required to repeat.
+      Set<Stretches.Kind> repeated = EnumSet.of(Stretches.Kind.STRETCHED, Stretches.Kind.SHRUNK);
+      rare.removeIf(kind -> run.stretches().count(kind) > (repeated.contains(kind) ? members : 0));
+      anyFixed |= run.plan().longestStretchNanos() == 0;
+    }
+    assertEquals(Set.of(), rare, "no run had enough of these");
+    assertTrue(anyFixed, "no run had fixed times only");
+  }
+
+  @Test
+  @Tag("thorough")
+  @DisplayName("keep them as replicas on a simulated platform")
+  void keepInvariantsAsReplicas() {
+    requireNoViolation(runner -> runner.replay(-REPLICA_SEEDS, REPLICA_SEEDS, outcome -> {}));
+  }
+
+  @Test
+  @DisplayName("have two leaders as replicas if the list hides the other side of a partition")
+  void overlapIfListLies() {
+    assertTrue(
+        LongStream.rangeClosed(1, 10)
+            .mapToObj(seed -> Simulation.runReplicas(seed, ReplicaPlan.lying()).violation())
+            .anyMatch(
+                found ->
+                    found
+                        .map(Violation::invariant)
+                        .equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
+  }
+
+  private static void requireNoViolation(Function<SeedRunner, Optional<Outcome>> seeds) {
+    SeedRunner runner = new SeedRunner();
+    Optional<Outcome> failed = seeds.apply(runner);
+    Summary.print(runner.summary());
+    if (failed.isPresent()) {
+      throw new AssertionError(failed.get().describe(), failed.get().violation().orElseThrow());
+    }
+  }
+}

@@ -1,0 +1,63 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.bytes;
+
+import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.replicas.ReplicaPlan;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+import java.util.function.LongFunction;
+import java.util.random.RandomGenerator;
+
+/**
+ * Runs one seed; a negative one runs replicas. Public, so that the loader of a planted fault can
+ * make its own copy.
+ */
+public final class Simulation implements LongFunction<Outcome> {
+
+  private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
+
+  @Override
+  public Outcome apply(long seed) {
+    if (seed < 0) {
+      RandomGenerator random = new Dice(seed).split();
+      return runReplicas(
+          seed, seed % 3 == 0 ? ReplicaPlan.drawForPods(random) : ReplicaPlan.draw(random));
+    }
+    RunContext run = RunContext.of(seed);
+    Cluster cluster = new Cluster(run);
+    return outcomeOf(seed, run, run.plan().toString(), cluster::run, cluster::leaderships);
+  }
+
+  static Outcome runReplicas(long seed, ReplicaPlan plan) {
+    RunContext run = RunContext.of(Plan.of(plan), new Dice(~seed));
+    ReplicaCluster cluster = new ReplicaCluster(run, plan);
+    return outcomeOf(seed, run, plan.toString(), cluster::run, cluster::leaderships);
+  }
+
+  private static Outcome outcomeOf(
+      long seed, RunContext run, String plan, Runnable cluster, IntSupplier leaderships) {
+    Optional<Violation> violation = Optional.empty();
+    try (LoggedBugs bugs = LoggedBugs.watch()) {
+      cluster.run();
+      bugs.requireNone();
+    } catch (Violation found) {
+      violation = Optional.of(found);
+    } catch (RuntimeException bug) {
+      violation =
+          Optional.of(new Violation(Invariant.NODE_FAILS_FOR_A_REASON, "a task threw " + bug, bug));
+    }
+    String report = violation.isEmpty() ? "" : plan + "\n" + run.trace().lastLines(REPORTED_LINES);
+    return new Outcome(
+        seed,
+        run.trace().digest(),
+        run.now(),
+        run.timeline().happened(),
+        leaderships.getAsInt(),
+        violation,
+        report);
+  }
+}

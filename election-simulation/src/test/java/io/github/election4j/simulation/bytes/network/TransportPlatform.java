@@ -1,0 +1,96 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.bytes.network;
+
+import io.github.election4j.simulation.bytes.RunContext;
+import io.github.election4j.simulation.bytes.SimulatedProcess;
+import io.github.election4j.simulation.bytes.SimulatedThread;
+import io.github.election4j.transport.socket.connection.Timeouts;
+import io.github.election4j.transport.socket.io.Address;
+import io.github.election4j.transport.socket.io.Deadline;
+import io.github.election4j.transport.socket.io.EventLoop;
+import io.github.election4j.transport.socket.io.Resolver;
+import io.github.election4j.transport.socket.io.SocketPlatform;
+import io.github.election4j.transport.socket.io.Workers;
+import io.github.election4j.transport.socket.limit.Limits;
+import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.PortRegistry;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+
+/** The socket transport's platform in a simulated process. */
+public final class TransportPlatform implements SocketPlatform {
+
+  /** Fixed, because the default limits depend on the heap of the JVM that runs the seed. */
+  private static final Limits LIMITS = Limits.forHeap(256L << 20);
+
+  private final RunContext run;
+  private final Network network;
+  private final Resolver resolver;
+  private final SimulatedProcess process;
+  private final int host;
+
+  private Optional<SimulatedThread> latestLoop = Optional.empty();
+
+  public TransportPlatform(
+      RunContext run, Network network, Resolver resolver, SimulatedProcess process, int host) {
+    this.run = run;
+    this.network = network;
+    this.resolver = resolver;
+    this.process = process;
+    this.host = host;
+  }
+
+  /** The real transport. It binds the literal address, because a name may lead elsewhere. */
+  public SocketProvider newProvider() {
+    Address bind = Address.parse(Address.text(Network.addressOf(host)));
+    return SocketProvider.of(
+        new PortRegistry(this),
+        new Options(Optional.of(bind), Optional.empty(), LIMITS, Timeouts.DEFAULTS));
+  }
+
+  public Optional<SimulatedThread> latestLoop() {
+    return latestLoop;
+  }
+
+  @Override
+  public long nanoTime() {
+    return process.nanoTime();
+  }
+
+  @Override
+  public long nextRandom(long bound) {
+    return run.dice().between(0, bound);
+  }
+
+  @Override
+  public EventLoop newEventLoop(String threadName) {
+    SimulatedEventLoop loop = new SimulatedEventLoop(run, network, process, host);
+    latestLoop = Optional.of(loop.thread());
+    return loop;
+  }
+
+  @Override
+  public Workers newWorkers(String threadName) {
+    return task -> process.newThread().execute(task);
+  }
+
+  @Override
+  public Resolver resolver() {
+    return resolver;
+  }
+
+  @Override
+  public boolean isLocal(InetAddress address) {
+    return address.equals(Network.addressOf(host).getAddress());
+  }
+
+  @Override
+  public boolean await(CountDownLatch latch, Deadline deadline) {
+    return true;
+  }
+}

@@ -1,0 +1,44 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.faults;
+
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.bootstrap.BootstrapRun;
+import io.github.election4j.simulation.bootstrap.EmptyStartRun;
+import io.github.election4j.simulation.bootstrap.GatheringRun;
+import io.github.election4j.simulation.bootstrap.SurvivorsRun;
+import io.github.election4j.simulation.checks.Run;
+import io.github.election4j.simulation.hostile.Attack;
+import io.github.election4j.simulation.jobs.JobStory;
+import io.github.election4j.simulation.messages.RunId;
+import io.github.election4j.simulation.messages.SimulatedRun;
+import io.github.election4j.simulation.replicas.ReplicaPlan;
+import io.github.election4j.simulation.replicas.ReplicaRun;
+import java.util.Optional;
+
+/** The runs that look for a planted fault. Public, because a mutant's class loader makes them. */
+public final class SeededRuns implements MutantSearch {
+
+  @Override
+  public Result run(Mutant.Ground ground, long seed) {
+    Run run =
+        switch (ground) {
+          case FOUNDERS -> new BootstrapRun(BootstrapRun.BootstrapPlan.random(seed));
+          case GATHERING -> new GatheringRun(GatheringRun.GatheringPlan.random(seed));
+          case EMPTY_START -> new EmptyStartRun(seed);
+          case SURVIVORS -> new SurvivorsRun(seed);
+          case REPLICAS -> new ReplicaRun(seed);
+          case POD_REPLICAS -> ReplicaRun.ofPods(seed);
+          case MOVING_REPLICAS -> new ReplicaRun(ReplicaPlan.moving(), seed);
+          case JOBS -> new JobStory(seed);
+          case ATTACK -> Attack.of(seed);
+          case CLUSTER -> new SimulatedRun(RunId.of(seed));
+          case SCENARIO, EXPLORATION ->
+              throw new IllegalArgumentException(ground + " has no seeds");
+        };
+    Optional<Violation> broken = run.violation();
+    return new Result(run.timeline().happened(), broken);
+  }
+}

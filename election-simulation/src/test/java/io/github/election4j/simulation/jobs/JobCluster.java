@@ -1,0 +1,282 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.jobs;
+
+import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
+import static io.github.election4j.core.testkit.Nanos.SECOND;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Member;
+import io.github.election4j.Role;
+import io.github.election4j.core.driver.DelayTracker;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.jobs.JobPlan.Job;
+import io.github.election4j.simulation.messages.Cluster;
+import io.github.election4j.simulation.messages.ClusterPlan;
+import io.github.election4j.simulation.messages.InvariantChecker;
+import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
+import io.github.election4j.simulation.messages.SettingsPlan;
+import io.github.election4j.simulation.messages.SimulatedNode;
+import io.github.election4j.simulation.messages.SimulationPlan;
+import io.github.election4j.simulation.messages.Watch;
+import io.github.election4j.wire.Sender;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Members with disks and the default times, whose leader runs scheduled jobs through a story. */
+final class JobCluster extends Cluster {
+
+  private static final ElectionSettings SETTINGS = Election.builder().settings();
+  private static final long PATIENCE_NANOS = 40 * SECOND;
+  private static final int STEPS = 8;
+
+  /** {@link JobHistory} does not know which ticks a third setting of the clocks would hide. */
+  private static final int MAX_CLOCK_SETTINGS = 2;
+
+  private final JobHistory history;
+  private final InvariantChecker checker;
+  private final SplittableRandom random;
+
+  private boolean powerIsLost;
+  private int clockSettings;
+
+  JobCluster(JobHistory history, long seed, SplittableRandom random) {
+    super(plan(random.nextInt(4) == 0 ? 5 : 3, seed), random.split(), true, history.timeline);
+    this.history = history;
+    this.random = random;
+    checker = new InvariantChecker(world().roster(), plan().cluster());
+  }
+
+  private static SimulationPlan plan(int size, long seed) {
+    MachineSettings settings =
+        MachineSettings.of(SETTINGS, Duration.ZERO, JobPlan.GRACE)
+            .stretchingUpTo(Election.builder().stretchUpTo().toNanos());
+    List<Member> members =
+        IntStream.range(0, size)
+            .mapToObj(index -> Member.of("n" + index, index + ":7400"))
+            .toList();
+    long rpcNanos = SETTINGS.timing().rpcTimeout().toNanos();
+    ClusterPlan cluster =
+        new ClusterPlan(members, size, SettingsPlan.alike(size, settings), rpcNanos);
+    // Messages keep their order, as over TCP.
+    return SimulationPlan.calm(
+        seed, cluster, new SimulationPlan.Delay(2 * MILLISECOND, 1), MILLISECOND);
+  }
+
+  @Override
+  public Watch watch() {
+    return checker;
+  }
+
+  @Override
+  public Optional<JobHistory> scheduledJobs() {
+    return Optional.of(history);
+  }
+
+  @Override
+  public Duration taskGrace(Duration drawn) {
+    return SETTINGS.handOver().taskGrace();
+  }
+
+  @Override
+  public Duration delayPeriod() {
+    return DelayTracker.DEFAULT_PERIOD;
+  }
+
+  @Override
+  public void unanswered(OutgoingCall call) {
+    if (!powerIsLost) {
+      messenger().refuseRequest(call.peer(), call);
+    }
+  }
+
+  /** The operating system closes the connections of a process. */
+  @Override
+  public void ended(SimulatedNode ended, Sender process) {
+    for (SimulatedNode other : nodes()) {
+      if (!powerIsLost && !other.equals(ended)) {
+        network()
+            .send(
+                ended.index(),
+                other.index(),
+                () -> other.deliver(new Input.PeerSuspected(ended.id())));
+      }
+    }
+  }
+
+  /** Half of the stories are orderly. The others have faults too, one at a time. */
+  void play() {
+    List<Consumer<SimulatedNode>> steps =
+        new ArrayList<>(
+            List.of(this::restart, this::roll, this::resign, this::transfer, this::retireAll));
+    if (random.nextBoolean()) {
+      steps.addAll(
+          List.of(
+              this::crash,
+              this::crash,
+              this::losePower,
+              this::freeze,
+              this::freezeFollower,
+              this::isolate,
+              this::setClocks,
+              this::setClocks));
+    }
+    startAll();
+    for (int step = 0; step < STEPS; step++) {
+      pass(random.nextLong(6 * SECOND));
+      leader();
+      approachTick();
+      steps.get(random.nextInt(steps.size())).accept(leader());
+    }
+    leader();
+    pass(5 * SECOND);
+  }
+
+  private SimulatedNode leader() {
+    return awaitLeader("with scheduled jobs", PATIENCE_NANOS);
+  }
+
+  /** Ticks are lost and repeated when a leadership ends close to them, so steps aim at them. */
+  private void approachTick() {
+    Job job = history.plan.jobs().get(random.nextInt(history.plan.jobs().size()));
+    if (job.hasTicks()) {
+      long wall = history.wallNanos();
+      long untilNanos = job.ticks().latest(wall) + job.ticks().periodNanos() - wall;
+      long spread = (random.nextBoolean() ? 30 : 400) * MILLISECOND;
+      if (untilNanos < 20 * SECOND) {
+        pass(Math.max(0, untilNanos + random.nextLong(-spread, spread)));
+      }
+    }
+  }
+
+  private SimulatedNode anyOtherThan(SimulatedNode node) {
+    return nodes().get((node.index() + random.nextInt(1, nodes().size())) % nodes().size());
+  }
+
+  private static JobProcess jobsOf(SimulatedNode node) {
+    return node.process().jobs().orElseThrow();
+  }
+
+  // ---- orderly steps
+
+  private void restart(SimulatedNode node) {
+    node.process().close();
+    if (!comesTrue(() -> !node.isRunning(), JobPlan.GRACE.toNanos() + SECOND)) {
+      throw new Violation(Invariant.HAND_OVER_IS_NOT_PROLONGED, node.id() + " has not closed");
+    }
+    pass(random.nextLong(SECOND));
+    node.start();
+  }
+
+  private void roll(SimulatedNode leader) {
+    List<SimulatedNode> order = new ArrayList<>(nodes());
+    Collections.shuffle(order, random);
+    for (SimulatedNode node : order) {
+      restart(node);
+      leader();
+      pass(random.nextLong(SECOND));
+    }
+  }
+
+  private void resign(SimulatedNode leader) {
+    leader.deliver(new Input.ResignRequested(Optional.empty()));
+    pass(SECOND / 2);
+  }
+
+  private void transfer(SimulatedNode leader) {
+    leader.deliver(new Input.ResignRequested(Optional.of(anyOtherThan(leader).id())));
+    pass(SECOND / 2);
+  }
+
+  /** No member is eligible for a while, so the leader has no successor. */
+  private void retireAll(SimulatedNode leader) {
+    history.note("all", "become ineligible");
+    nodes().forEach(node -> node.setEligible(false));
+    comesTrue(() -> leader.view().role() != Role.LEADER, PATIENCE_NANOS);
+    pass(random.nextLong(8 * SECOND));
+    history.note("all", "become eligible");
+    nodes().forEach(node -> node.setEligible(true));
+  }
+
+  // ---- faults
+
+  private void maybeBeginHandOver(SimulatedNode leader) {
+    if (random.nextInt(4) == 0) {
+      leader.deliver(new Input.ResignRequested(Optional.empty()));
+      pass(random.nextLong(SECOND));
+    }
+  }
+
+  private void crash(SimulatedNode leader) {
+    maybeBeginHandOver(leader);
+    leader.crash();
+    pass(random.nextLong(3 * SECOND));
+    leader.start();
+  }
+
+  private void losePower(SimulatedNode leader) {
+    jobsOf(leader).onCutOff("loses power");
+    powerIsLost = true;
+    leader.crash();
+    pass(random.nextLong(SECOND, 4 * SECOND));
+    powerIsLost = false;
+    leader.start();
+  }
+
+  private void freeze(SimulatedNode leader) {
+    maybeBeginHandOver(leader);
+    long nanos = random.nextLong(4 * SECOND);
+    jobsOf(leader).onCutOff("freezes for %d ms".formatted(nanos / MILLISECOND));
+    history.onFrozen(jobsOf(leader), nanos);
+    leader.pause(nanos);
+    pass(nanos);
+    recover(leader);
+  }
+
+  /** The leader may send its release to this follower, and then waits long for the reply. */
+  private void freezeFollower(SimulatedNode leader) {
+    SimulatedNode follower = anyOtherThan(leader);
+    long nanos = random.nextLong(2 * SECOND);
+    history.note(follower.id(), "freezes for %d ms".formatted(nanos / MILLISECOND));
+    history.onFrozen(jobsOf(follower), nanos);
+    follower.pause(nanos);
+    resign(leader);
+    pass(nanos);
+  }
+
+  private void isolate(SimulatedNode leader) {
+    maybeBeginHandOver(leader);
+    jobsOf(leader).onCutOff("is isolated");
+    network().isolate(leader.index());
+    pass(random.nextLong(5 * SECOND));
+    network().reconnect(leader.index());
+    history.note(leader.id(), "is reconnected");
+    recover(leader);
+  }
+
+  private void recover(SimulatedNode node) {
+    pass(2 * SECOND);
+    jobsOf(node).onRecovered();
+  }
+
+  private void setClocks(SimulatedNode leader) {
+    if (clockSettings++ < MAX_CLOCK_SETTINGS) {
+      List<Long> millis = List.of(300L, 3_000L, 20_000L, 3_600_000L);
+      long nanos = millis.get(random.nextInt(millis.size())) * MILLISECOND;
+      history.setClocks(random.nextBoolean() ? nanos : -nanos);
+      pass(2 * SECOND);
+    }
+  }
+}

@@ -1,0 +1,177 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.jobs;
+
+import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
+import static io.github.election4j.core.testkit.Nanos.SECOND;
+
+import io.github.election4j.Schedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/**
+ * The scheduled jobs that a seed gives to all members. Wall times are nanoseconds since 1970.
+ *
+ * @param skewNanos the greatest difference between the wall clocks of two processes
+ * @param maxTaskEndNanos how long the task of {@code whileLeader} may take to stop
+ */
+record JobPlan(Day day, long skewNanos, long maxTaskEndNanos, List<Job> jobs) {
+
+  /** The default grace of scheduled runs. */
+  static final Duration GRACE = Duration.ofSeconds(15);
+
+  private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
+  private static final long DAY_NANOS = 86_400 * SECOND;
+
+  /** A story begins shortly before 01:00 UTC, which is when summer time begins and ends. */
+  enum Day {
+    WINTER("2026-01-15", "01:00:00"),
+    SUMMER_TIME_BEGINS("2026-03-29", "01:00:00"),
+    SUMMER_TIME_ENDS("2026-10-25", "00:00:00");
+
+    final long startNanos;
+
+    /** When a job that is scheduled for 02:00 local time must run on this day. */
+    final long twoOClockNanos;
+
+    Day(String date, String twoOClock) {
+      startNanos = nanosOf(Instant.parse(date + "T00:59:40Z"));
+      twoOClockNanos = nanosOf(Instant.parse(date + "T" + twoOClock + "Z"));
+    }
+  }
+
+  /** The ticks that the checks expect. They are computed without the {@link Schedule}. */
+  record Ticks(long periodNanos, long phaseNanos) {
+
+    static final Ticks NONE = new Ticks(0, 0);
+
+    long latest(long wallNanos) {
+      return wallNanos - Math.floorMod(wallNanos - phaseNanos, periodNanos);
+    }
+  }
+
+  enum Habit {
+    PLAIN,
+    THROWS,
+    IGNORES_INTERRUPTS
+  }
+
+  /** A run takes from {@code runNanos} to a quarter more. */
+  record Job(String name, Schedule schedule, Ticks ticks, long runNanos, Habit habit) {
+
+    boolean hasTicks() {
+      return schedule.delay().isEmpty();
+    }
+  }
+
+  private record Shape(Schedule schedule, Ticks ticks, long runNanos) {}
+
+  static long nanosOf(Instant time) {
+    return Instant.EPOCH.until(time, ChronoUnit.NANOS);
+  }
+
+  static JobPlan draw(RandomGenerator random) {
+    Day day = Day.values()[random.nextInt(Day.values().length)];
+    List<Job> jobs = new ArrayList<>();
+    for (int count = random.nextInt(2, 6); jobs.size() < count; ) {
+      Shape shape = drawShape(random, day);
+      Schedule schedule =
+          random.nextInt(6) == 0
+              ? shape.schedule().withInitialDelay(Duration.ofMillis(random.nextLong(500, 6_000)))
+              : shape.schedule();
+      Habit habit =
+          switch (random.nextInt(8)) {
+            case 0, 1 -> Habit.THROWS;
+            case 2 -> Habit.IGNORES_INTERRUPTS;
+            default -> Habit.PLAIN;
+          };
+      jobs.add(new Job("job" + jobs.size(), schedule, shape.ticks(), shape.runNanos(), habit));
+    }
+    return new JobPlan(
+        day,
+        random.nextBoolean() ? 0 : random.nextLong(60 * MILLISECOND),
+        (random.nextInt(4) == 0 ? 850 : 5) * MILLISECOND,
+        List.copyOf(jobs));
+  }
+
+  private static Shape drawShape(RandomGenerator random, Day day) {
+    long quick = millis(random, 1, 50);
+    long period = (500L << random.nextInt(4)) * MILLISECOND;
+    return switch (random.nextInt(12)) {
+      case 0, 1 -> every(period, quick);
+      case 2 -> every(period, random.nextLong(period / 5, period / 2));
+      case 3 -> every(period, random.nextLong(period, 2 * period));
+      case 4 -> every(15 * SECOND, millis(random, 2_000, 10_000));
+      case 5 -> every(20 * SECOND, millis(random, 8_000, 16_000));
+      case 6 -> bySecond(random.nextInt(2, 7), quick);
+      case 7 -> nightly(random, day, millis(random, 1, 12_000));
+      case 8 -> delayed(millis(random, 50, 300), quick);
+      case 9, 10 -> delayed(random.nextInt(2) * MILLISECOND, millis(random, 100, 900));
+      default -> delayed(3_600 * SECOND, quick);
+    };
+  }
+
+  private static long millis(RandomGenerator random, long from, long until) {
+    return random.nextLong(from * MILLISECOND, until * MILLISECOND);
+  }
+
+  private static Shape every(long periodNanos, long runNanos) {
+    return new Shape(
+        Schedule.every(Duration.ofNanos(periodNanos)), new Ticks(periodNanos, 0), runNanos);
+  }
+
+  private static Shape delayed(long delayNanos, long runNanos) {
+    return new Shape(Schedule.fixedDelay(Duration.ofNanos(delayNanos)), Ticks.NONE, runNanos);
+  }
+
+  /** As the cron expression {@code 1/step * * * * *}. The step must divide 60. */
+  private static Shape bySecond(int step, long runNanos) {
+    Schedule schedule =
+        Schedule.of(
+            after ->
+                firstAfter(
+                    after,
+                    after.withNano(0),
+                    ChronoUnit.SECONDS,
+                    time -> time.getSecond() % step == 1),
+            ZONE);
+    return new Shape(schedule, new Ticks(step * SECOND, SECOND), runNanos);
+  }
+
+  /** The function returns a repeated local time twice and a skipped one never, as cron does. */
+  private static Shape nightly(RandomGenerator random, Day day, long runNanos) {
+    int second = random.nextInt(30);
+    Schedule schedule =
+        day == Day.SUMMER_TIME_BEGINS || random.nextBoolean()
+            ? Schedule.daily(LocalTime.of(2, 0, second), ZONE)
+            : Schedule.of(
+                after ->
+                    firstAfter(
+                        after,
+                        after.truncatedTo(ChronoUnit.HOURS).withSecond(second),
+                        ChronoUnit.HOURS,
+                        time -> time.getHour() == 2),
+                ZONE);
+    return new Shape(
+        schedule, new Ticks(DAY_NANOS, day.twoOClockNanos + second * SECOND), runNanos);
+  }
+
+  private static ZonedDateTime firstAfter(
+      ZonedDateTime after, ZonedDateTime from, ChronoUnit step, Predicate<ZonedDateTime> matches) {
+    ZonedDateTime time = from;
+    while (!time.isAfter(after) || !matches.test(time)) {
+      time = time.plus(1, step);
+    }
+    return time;
+  }
+}

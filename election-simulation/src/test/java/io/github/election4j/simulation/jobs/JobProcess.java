@@ -1,0 +1,403 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.jobs;
+
+import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
+import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
+
+import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
+import io.github.election4j.Registration;
+import io.github.election4j.Role;
+import io.github.election4j.ScheduledRun;
+import io.github.election4j.core.driver.FakeTaskThread;
+import io.github.election4j.core.driver.TaskLauncher;
+import io.github.election4j.core.driver.WiredDriver;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.SimulatedPlatform;
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.jobs.JobPlan.Habit;
+import io.github.election4j.simulation.jobs.JobPlan.Job;
+import io.github.election4j.wire.Configuration;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The application of one process: it schedules the jobs of the plan with the real driver, and gives
+ * their runs threads in virtual time. It checks each run against the lease; {@link JobTimes} checks
+ * when runs start. Names that end in {@code At} are true times.
+ */
+public final class JobProcess implements TaskLauncher {
+
+  final JobHistory history;
+  final SimulatedPlatform platform;
+  final long startedAt;
+  final List<JobTenure> tenures = new ArrayList<>();
+
+  private final String id;
+  private final SplittableRandom random;
+  private final JobTimes times;
+  private final Map<String, List<JobThread>> runs = new HashMap<>();
+
+  private WiredDriver wired;
+  private long configuredHeartbeatNanos;
+  private Optional<Job> registering = Optional.empty();
+
+  /** What the application's code does when the driver calls it. */
+  private Optional<Body> body = Optional.empty();
+
+  private boolean isInactiveLeader;
+  private boolean wasPaused;
+  private boolean closing;
+
+  private record Body(Consumer<ScheduledRun> onCall, boolean throwing) {}
+
+  JobProcess(String id, JobHistory history, SimulatedPlatform platform, SplittableRandom random) {
+    this.id = id;
+    this.history = history;
+    this.platform = platform;
+    this.random = random;
+    startedAt = now();
+    times = new JobTimes(this);
+  }
+
+  public void start(WiredDriver driver) {
+    wired = driver;
+    configuredHeartbeatNanos = heartbeatNanos();
+    history.note(id, "starts");
+    Registration unusedWatch = wired.view().watch(this::onPublished);
+    for (Job job : history.plan.jobs()) {
+      runs.put(job.name(), new ArrayList<>());
+      registering = Optional.of(job);
+      Registration unused = wired.driver().schedule(job.name(), job.schedule(), this::work);
+    }
+    registering = Optional.empty();
+  }
+
+  private void work(ScheduledRun run) throws IOException {
+    body.orElseThrow().onCall().accept(run);
+    if (body.orElseThrow().throwing()) {
+      throw new IOException("the job fails");
+    }
+  }
+
+  /** The driver asks for one launcher for each registration, which tells the jobs apart. */
+  @Override
+  public TaskLauncher withCallerContext() {
+    return registering.map(this::launcherOf).orElse(this);
+  }
+
+  private TaskLauncher launcherOf(Job job) {
+    return (task, leadership, onEnd) -> new JobThread(job, task, leadership, onEnd);
+  }
+
+  /** The task of {@code whileLeader}, which a hand-over waits for too. */
+  @Override
+  public TaskLauncher.Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+    JobTenure tenure = tenures.getLast();
+    return new FakeTaskThread(onEnd) {
+      @Override
+      public void start() {
+        tenure.taskEndedAt = NEVER;
+      }
+
+      @Override
+      protected void onInterrupt() {
+        platform.runAfter(
+            random.nextLong(history.plan.maxTaskEndNanos()),
+            () -> end(() -> tenure.taskEndedAt = now()));
+      }
+    };
+  }
+
+  long now() {
+    return history.timeline.now();
+  }
+
+  long wallNanos() {
+    return JobPlan.nanosOf(platform.wallTime());
+  }
+
+  boolean isAlive() {
+    return !platform.isKilled();
+  }
+
+  /** All runs of a job in this process, from the first. */
+  List<JobThread> runsOf(Job job) {
+    return runs.get(job.name());
+  }
+
+  Optional<JobThread> lastRunOf(Job job) {
+    return runsOf(job).isEmpty() ? Optional.empty() : Optional.of(runsOf(job).getLast());
+  }
+
+  Stream<JobThread> running() {
+    return history.plan.jobs().stream()
+        .flatMap(job -> lastRunOf(job).stream())
+        .filter(run -> isAlive() && run.endedAt == NEVER);
+  }
+
+  private Optional<JobTenure> tenure() {
+    return tenures.stream().filter(tenure -> !tenure.hasEnded()).findAny();
+  }
+
+  boolean leads() {
+    return tenure().isPresent();
+  }
+
+  /** Whether no other member can be active, by this member's view and clock. */
+  private boolean isExclusive(long term) {
+    NodeView view = wired.view().current();
+    return view.term() == term
+        && (view.isActive(platform.nanoTime()) || view.lease().isGivenUp(platform.nanoTime()));
+  }
+
+  /** Ends the story through the timeline, because the driver would catch an exception. */
+  void require(boolean holds, Invariant invariant, Object subject, String found) {
+    if (!holds) {
+      history.timeline.fail(new Violation(invariant, "%s: %s %s".formatted(id, subject, found)));
+    }
+  }
+
+  // ---- the leadership
+
+  private void onPublished() {
+    NodeView view = wired.view().current();
+    tenure().filter(tenure -> !isExclusive(tenure.term)).ifPresent(this::onLeaseEnded);
+    boolean gained = !tenures.isEmpty() && tenures.getLast().term == view.term();
+    if (view.holdsLease(view.term()) && !gained) {
+      history.note(id, "leads term " + view.term());
+      tenures.add(new JobTenure(view.term(), now()));
+      tenures.getLast().taskEndedAt = now();
+      isInactiveLeader = false;
+    } else if (view.role() != Role.LEADER) {
+      endInactiveLeadership();
+    } else if (!gained) {
+      isInactiveLeader = true;
+    } else if (!view.lease().held() && tenure().filter(own -> !own.isHandingOver()).isPresent()) {
+      history.note(id, "hands over");
+      tenures.getLast().handOverAt = now();
+    }
+  }
+
+  private void endInactiveLeadership() {
+    if (isInactiveLeader) {
+      history.note(id, "was elected and never active");
+      history.onInactiveLeaderEnded();
+      isInactiveLeader = false;
+    }
+  }
+
+  private void onLeaseEnded(JobTenure tenure) {
+    if (tenure.cutOffAt == NEVER && !history.wasClockJustSet()) {
+      running()
+          .forEach(
+              run -> require(run.isInterrupted(), Invariant.RUN_HAS_LEASE, run, "may not finish"));
+    }
+    endTenure(tenure, "has no lease");
+  }
+
+  private void endTenure(JobTenure tenure, String how) {
+    history.note(id, how);
+    onSilent(tenure);
+    tenure.endedAt = now();
+    if (tenure.isCaretaker) {
+      history.onInactiveLeaderEnded();
+    }
+  }
+
+  private void onSilent(JobTenure tenure) {
+    tenure.heartbeatNanos = Math.max(tenure.heartbeatNanos, heartbeatNanos());
+    times.notePendingTicks(tenure);
+  }
+
+  private long heartbeatNanos() {
+    return wired.driver().times().timing().heartbeatInterval().toNanos();
+  }
+
+  public void onClosing() {
+    history.note(id, "closes");
+    closing = true;
+  }
+
+  /** The member sends a release. */
+  public void onRelease(long term) {
+    running().forEach(run -> require(false, Invariant.RELEASED_WHEN_DONE, run, "has not ended"));
+    endInactiveLeadership();
+    tenure().ifPresent(tenure -> endTenure(tenure, "releases its lease"));
+    tenures.stream().filter(tenure -> tenure.term == term).forEach(tenure -> tenure.releases++);
+  }
+
+  /** The others hear nothing more of this process, and get no evidence of its end. */
+  void onCutOff(String how) {
+    history.note(id, how);
+    tenure()
+        .ifPresent(
+            tenure -> {
+              onSilent(tenure);
+              tenure.cutOffAt = now();
+            });
+  }
+
+  /** A leadership that has outlasted the fault is like any other again. */
+  void onRecovered() {
+    tenure().ifPresent(tenure -> tenure.cutOffAt = NEVER);
+  }
+
+  /** Must be called before the platform is killed. */
+  public void onEnded() {
+    endInactiveLeadership();
+    tenure()
+        .ifPresent(
+            tenure -> {
+              endTenure(tenure, "crashes");
+              tenure.crashed = true;
+              tenure.crashWasNoticed = tenure.heartbeatNanos <= configuredHeartbeatNanos;
+            });
+  }
+
+  /** Looks for what should have happened by now. A process that has just woken up gets time. */
+  void check() {
+    if (!wasPaused && !platform.isPaused()) {
+      running()
+          .filter(run -> run.tenure.hasEnded() || now() > run.tenure.interruptAt())
+          .forEach(
+              run ->
+                  require(run.isInterrupted(), Invariant.RUN_HAS_LEASE, run, "is not interrupted"));
+      tenure().filter(tenure -> isExclusive(tenure.term)).ifPresent(this::checkTenure);
+    }
+    wasPaused = platform.isPaused();
+  }
+
+  private void checkTenure(JobTenure tenure) {
+    boolean isDrained =
+        tenure.isHandingOver() && tenure.taskEndedAt != NEVER && running().findAny().isEmpty();
+    tenure.isCaretaker = isDrained && (tenure.isCaretaker || isReplicaWithoutSuccessor());
+    if (!tenure.isCaretaker) {
+      times.checkNothingIsOverdue(tenure);
+    }
+  }
+
+  private boolean isReplicaWithoutSuccessor() {
+    Configuration members = wired.view().current().cluster().configuration();
+    return wired.driver().isReplica()
+        && history.processes().stream()
+            .noneMatch(other -> other.isAlive() && !other.closing && members.isVoter(other.id));
+  }
+
+  /**
+   * One run. A call cannot take virtual time, so the driver's task is called twice: at the start,
+   * to learn the arguments of the run, and at the end, to give the driver the outcome.
+   */
+  final class JobThread extends FakeTaskThread {
+
+    final Job job;
+    final JobTenure tenure = tenures.getLast();
+    final long startedAt = now();
+    long endedAt = NEVER;
+    long scheduledNanos;
+
+    private final LeadershipTask task;
+    private final Leadership leadership;
+
+    JobThread(Job job, LeadershipTask task, Leadership leadership, Runnable onEnd) {
+      super(onEnd);
+      this.job = job;
+      this.task = task;
+      this.leadership = leadership;
+    }
+
+    @Override
+    public void start() {
+      call(new Body(this::onStarted, false));
+      long nanos = job.runNanos() + random.nextLong(job.runNanos() / 4);
+      platform.runAfter(nanos, () -> end(this::finish));
+    }
+
+    private void call(Body next) {
+      body = Optional.of(next);
+      try {
+        task.run(leadership);
+      } catch (Exception thrown) {
+        require(false, Invariant.RUN_HAS_LEASE, this, "lets an exception escape: " + thrown);
+      }
+    }
+
+    private void onStarted(ScheduledRun run) {
+      scheduledNanos = JobPlan.nanosOf(run.scheduledTime());
+      history.note(id, "starts " + this);
+      require(tenure.releases == 0, Invariant.RELEASED_WHEN_DONE, this, "starts after the release");
+      require(
+          run.term() == tenure.term && isExclusive(run.term()) && now() <= tenure.interruptAt(),
+          Invariant.RUN_HAS_LEASE,
+          this,
+          "starts without the lease of its term");
+      require(
+          history.processes().stream()
+              .filter(other -> !other.equals(JobProcess.this))
+              .noneMatch(JobProcess::hasValidRun),
+          Invariant.JOB_DOES_NOT_OVERLAP,
+          this,
+          "starts beside a run of another member");
+      require(
+          running().noneMatch(other -> other.job.equals(job)),
+          Invariant.JOB_DOES_NOT_OVERLAP,
+          this,
+          "starts beside its previous run");
+      times.checkStart(this);
+      runsOf(job).add(this);
+    }
+
+    @Override
+    protected void onInterrupt() {
+      history.note(id, "interrupts " + this);
+      require(
+          !isExclusive(tenure.term) || now() >= tenure.interruptAt(),
+          Invariant.RUN_HAS_LEASE,
+          this,
+          "is interrupted early");
+      if (job.habit() != Habit.IGNORES_INTERRUPTS) {
+        platform.runAfter(random.nextLong(20 * MILLISECOND), () -> end(this::finish));
+      }
+    }
+
+    private void finish() {
+      endedAt = now();
+      history.note(id, "ends " + this);
+      boolean cut = isInterrupted() || !isExclusive(tenure.term);
+      boolean throwing = job.habit() == Habit.THROWS && random.nextBoolean();
+      long failures = wired.driver().taskStatus().failures() + (throwing && !cut ? 1 : 0);
+      long cutShort = wired.driver().runsCutShort() + (cut ? 1 : 0);
+      call(new Body(run -> {}, throwing));
+      require(
+          wired.driver().taskStatus().failures() == failures
+              && wired.driver().runsCutShort() == cutShort,
+          Invariant.RUN_HAS_LEASE,
+          this,
+          "is not counted by its outcome");
+    }
+
+    long durationNanos() {
+      return endedAt - startedAt;
+    }
+
+    @Override
+    public String toString() {
+      return history.describe(job, scheduledNanos);
+    }
+  }
+
+  private boolean hasValidRun() {
+    return running().anyMatch(run -> isExclusive(run.tenure.term));
+  }
+}

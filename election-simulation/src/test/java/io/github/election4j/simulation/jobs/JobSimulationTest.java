@@ -1,0 +1,41 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.jobs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.Summary;
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code -Djobs.runs} and {@code -Dsimulation.first} choose other seeds. */
+@DisplayName("Scheduled jobs in a simulated cluster")
+@Tag("proof")
+class JobSimulationTest {
+
+  /** CI asks for more. */
+  private static final long RUNS = Long.getLong("jobs.runs", 20);
+
+  @Test
+  @DisplayName("keep their rules through hand-overs, failovers and settings of the clock")
+  void keepRules() {
+    long first = Long.getLong("simulation.first", 1);
+    long ticks = 0;
+    for (long seed = first; seed < first + RUNS; seed++) {
+      JobStory story = new JobStory(seed);
+      Optional<String> found = story.violation().map(Violation::getMessage);
+      String name = "seed " + seed;
+      assertEquals(
+          Optional.empty(), found, () -> "%s: %s%n".formatted(name, story.history.report()));
+      ticks += story.history.ticks();
+    }
+    Summary.print("%d seeds of scheduled jobs, %d ticks".formatted(RUNS, ticks));
+    assertTrue(ticks > 0, "no tick ran");
+  }
+}

@@ -1,0 +1,97 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.jobs;
+
+import static io.github.election4j.core.testkit.Nanos.SECOND;
+
+import io.github.election4j.Election;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.Timeline;
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.Run;
+import io.github.election4j.simulation.replicas.Application;
+import io.github.election4j.simulation.replicas.ReplicaPlan;
+import io.github.election4j.simulation.replicas.ReplicaRun;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * Scheduled jobs under the real driver, while the leadership moves. Three of four seeds have a
+ * {@link JobCluster}. The others have replicas in rolling updates.
+ */
+public final class JobStory implements Run {
+
+  private static final int ROLLS = 4;
+  private static final long PATIENCE_NANOS = 120 * SECOND;
+
+  final JobHistory history;
+
+  private final long seed;
+  private final SplittableRandom random;
+
+  public JobStory(long seed) {
+    this.seed = seed;
+    random = new SplittableRandom(seed);
+    history = new JobHistory(JobPlan.draw(random), new Timeline(), random.split());
+  }
+
+  @Override
+  public Timeline timeline() {
+    return history.timeline;
+  }
+
+  @Override
+  public void run() {
+    if (seed % 4 == 0) {
+      new ReplicaRun(replicaPlan(), seed, timeline(), Optional.of(history)).play(this::roll);
+    } else {
+      ReplicaRun.runSilently(new JobCluster(history, seed, random)::play);
+    }
+  }
+
+  private ReplicaPlan replicaPlan() {
+    ElectionSettings.HandOver handOver =
+        new ElectionSettings.HandOver(
+            JobPlan.GRACE,
+            JobPlan.GRACE.multipliedBy(3).dividedBy(2),
+            false,
+            ElectionSettings.AllowAdmin.NONE);
+    boolean listsPods = random.nextBoolean();
+    return new ReplicaPlan(
+        ReplicaPlan.MAX_REPLICAS,
+        1,
+        listsPods ? ReplicaPlan.Source.PODS : ReplicaPlan.Source.NAME,
+        listsPods ? 0 : 2 * SECOND,
+        Set.of(),
+        List.of(ReplicaPlan.Fault.ROLL),
+        0,
+        Election.builder().settings().withHandOver(handOver),
+        Election.builder().stretchUpTo());
+  }
+
+  private void roll(Application application) {
+    application.pods.scale(random.nextInt(1, 5));
+    awaitMembers(application);
+    for (int roll = 0; roll < ROLLS; roll++) {
+      history.note("all", "are replaced");
+      application.pods.roll(random.nextInt(1, 3));
+      awaitMembers(application);
+    }
+  }
+
+  private void awaitMembers(Application application) {
+    long deadline = timeline().now() + PATIENCE_NANOS;
+    while (!application.areMembersRight()) {
+      if (timeline().now() > deadline) {
+        throw new Violation(Invariant.MEMBERS_IN_TIME, application.describe());
+      }
+      timeline().runUntil(timeline().now() + SECOND / 4);
+    }
+    timeline().runUntil(timeline().now() + random.nextLong(12 * SECOND));
+  }
+}

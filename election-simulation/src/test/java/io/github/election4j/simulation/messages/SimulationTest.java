@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.messages;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.simulation.checks.Summary;
+import io.github.election4j.simulation.messages.Campaigns.RunResult;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Runs whole clusters of the real machine and driver in virtual time. {@code -Dsimulation.seed=ID}
+ * runs that id alone; {@code -Dsimulation.first} and {@code -Dsimulation.runs} choose others;
+ * {@code -Dsimulation.seconds} goes on for so long, from a seed that no earlier run has used.
+ */
+@DisplayName("A simulated cluster")
+@Tag("proof")
+class SimulationTest {
+
+  /** The hosted build asks for more. */
+  private static final int DEFAULT_RUNS = 24;
+
+  private static final int MAX_REPEATED_RUNS = 20;
+
+  @Test
+  @DisplayName("breaks no invariant under any faults, and has a leader soon after they stop")
+  void breaksNoInvariant() {
+    Campaigns campaigns = new Campaigns();
+    String chosen = System.getProperty("simulation.seed", "");
+    long seconds = Long.getLong("simulation.seconds", 0);
+    if (!chosen.isEmpty()) {
+      campaigns.run(RunId.parse(chosen));
+    } else if (seconds > 0) {
+      long end = System.nanoTime() + seconds * Nanos.SECOND;
+      campaigns.runFrom(System.currentTimeMillis() * 1_000, () -> System.nanoTime() - end < 0);
+    } else {
+      long runs = Long.getLong("simulation.runs", DEFAULT_RUNS);
+      campaigns.runFrom(Long.getLong("simulation.first", 1), () -> campaigns.runs() < runs);
+    }
+    Summary.print(campaigns.summary());
+    assertTrue(campaigns.runs() > 0, "no seed was run");
+  }
+
+  @Test
+  @DisplayName(
+      "renews no lease by the old quorum when its leader pauses within a change of members")
+  void pausedWithinChange() {
+    RunId run = RunId.parse("1798228634862070::PAUSE_IN_STEP+GROW_OR_SHRINK");
+    Campaigns campaigns = new Campaigns();
+    campaigns.run(run);
+    assertTrue(campaigns.runs() > 0, "no seed was run");
+  }
+
+  @Test
+  @DisplayName("does the same again, given the same id")
+  void isRepeatable() {
+    long seeds = Math.min(MAX_REPEATED_RUNS, Long.getLong("simulation.runs", DEFAULT_RUNS) / 4 + 1);
+    for (long seed = 1; seed <= seeds; seed++) {
+      RunResult first = new SimulatedRun(RunId.of(seed)).complete();
+      RunResult second = new SimulatedRun(RunId.of(seed)).complete();
+      assertEquals(first, second, "seed " + seed);
+    }
+  }
+}

@@ -1,0 +1,314 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.simulation.replicas;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.Member;
+import io.github.election4j.Registration;
+import io.github.election4j.Role;
+import io.github.election4j.core.driver.Environment;
+import io.github.election4j.core.driver.FakeTaskThread;
+import io.github.election4j.core.driver.Outputs;
+import io.github.election4j.core.driver.TaskLauncher;
+import io.github.election4j.core.driver.WiredDriver;
+import io.github.election4j.core.machine.ElectionMachine;
+import io.github.election4j.core.machine.MachineSettings;
+import io.github.election4j.core.machine.NodeIdentity;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.replicas.ReplicaPolicy;
+import io.github.election4j.core.replicas.facts.Listing;
+import io.github.election4j.core.runtime.ReplicaDriver;
+import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.core.testkit.SimulatedPlatform;
+import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.Exclusivity;
+import io.github.election4j.simulation.jobs.JobProcess;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.spi.ReplyReceiver;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Speaker;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** One process of a {@link ReplicaRun}: the real machine, driver, policy and close. */
+final class SimulatedReplica implements ReplicaHosts.Replica {
+
+  /** Followed by the number of the host. */
+  static final String GUESSED = "192.168.0.";
+
+  private final ReplicaRun run;
+  private final int host;
+  private final Exclusivity exclusivity;
+  private final SimulatedPlatform platform;
+  private final MachineSettings settings;
+  private final Optional<JobProcess> jobs;
+  private final WiredDriver wired;
+  private final ReplicaDriver replica;
+
+  private boolean listening = true;
+
+  /** Whether it is still at the address of its start, which no list includes. */
+  private boolean moving;
+
+  SimulatedReplica(ReplicaRun run, ReplicaHosts.Launch launch) {
+    this.run = run;
+    host = launch.host();
+    exclusivity = run.exclusivities.get(launch.application());
+    moving = run.plan.source() == ReplicaPlan.Source.LATE_NAME;
+    Member self = moving ? ReplicaList.memberAt(GUESSED + host) : run.memberAt(host);
+    platform = new SimulatedPlatform(run.timeline(), run.clocks.get(host), run.random.split());
+    platform.jumpWallClock(launch.wallOffsetNanos());
+    jobs = run.jobs.map(history -> history.newProcess(self.id(), platform));
+    TaskLauncher launcher =
+        jobs.isPresent() ? jobs.get() : (task, leadership, onEnd) -> new Task(onEnd);
+    settings = run.plan.machineSettings();
+    NodeIdentity identity =
+        NodeIdentity.ofReplica(self, platform.wallTime().toEpochMilli(), platform.nextSecret());
+    ElectionMachine machine =
+        new ElectionMachine(
+            identity, settings, Optional.empty(), Configuration.NONE, platform.newRandom());
+    wired =
+        WiredDriver.wire(
+            Environment.start(platform),
+            machine,
+            run.plan.settings(),
+            (before, after, nowNanos) -> check(),
+            (view, monitor) ->
+                new Outputs(
+                    new Wire(),
+                    record -> CompletableFuture.completedFuture(0L),
+                    launcher,
+                    (at, event, beforeListener) -> onEvent(event, launch.events()),
+                    monitor,
+                    () -> {}));
+    wired.monitor().sendWarningsTo((topic, message) -> run.warnings.add(message));
+    replica =
+        wired.steer(
+            new ReplicaPolicy(
+                moving
+                    ? run.plan.settingsOf(
+                        host, self, launch.settings().stalenessNanos(), Optional.empty())
+                    : launch.settings()),
+            () -> lookUp(launch));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
+  void start() {
+    wired.driver().start(true);
+    Registration unused = wired.driver().addTask(leadership -> {}, false);
+    jobs.ifPresent(scheduled -> scheduled.start(wired));
+    replica.start();
+  }
+
+  /** Plays the part of {@code ReplicaMover}, which blocks while it binds the address. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A lookup that fails moves nothing.
+  private CompletableFuture<Listing> lookUp(ReplicaHosts.Launch launch) {
+    CompletableFuture<Listing> result = launch.lookup().get();
+    result.thenAccept(
+        listed -> {
+          if (moving && listed.members().contains(run.memberAt(host))) {
+            platform.runAfter(Nanos.MILLISECOND, () -> move(launch));
+          }
+        });
+    return result;
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The move does not fail.
+  private void move(ReplicaHosts.Launch launch) {
+    NodeIdentity next =
+        NodeIdentity.ofReplica(
+            run.memberAt(host), platform.wallTime().toEpochMilli(), platform.nextSecret());
+    replica
+        .move(next, new ReplicaPolicy(launch.settings()))
+        .thenAccept(
+            moved -> {
+              if (moved) {
+                moving = false;
+                replica.start();
+              }
+            });
+  }
+
+  private void onEvent(ElectionEvent event, Consumer<ElectionEvent> events) {
+    run.trace(
+        run.memberAt(host).id(),
+        event instanceof ElectionEvent.MembersChanged changed
+            ? "members "
+                + changed.configurationId()
+                + changed.members().stream()
+                    .map(each -> each.voter() ? each.id() : "(" + each.id() + ")")
+                    .toList()
+            : event);
+    if (view().role() == Role.FAILED) {
+      run.timeline()
+          .fail(
+              new Violation(
+                  Invariant.NODE_FAILS_FOR_A_REASON, view().cluster().failure().orElseThrow()));
+    }
+    if (event instanceof ElectionEvent.LeadershipGained && !wired.driver().isEligible()) {
+      run.timeline()
+          .fail(new Violation(Invariant.INELIGIBLE_HANDS_OVER, "a caretaker has become active"));
+    }
+    events.accept(event);
+  }
+
+  private void check() {
+    NodeView now = wired.view().current();
+    try {
+      exclusivity.leaseEnds().shows(host, now.term(), now.lease(), settings);
+      exclusivity.shows(host, new Exclusivity.Shown(now.term(), true, now.lease()));
+    } catch (Violation overlap) {
+      run.timeline().fail(overlap);
+    }
+  }
+
+  void abandon() {
+    wired.driver().abandon();
+  }
+
+  boolean isListeningAt(Member address) {
+    return listening && moving == address.id().startsWith(GUESSED);
+  }
+
+  @Override
+  public NodeView view() {
+    return wired.view().current();
+  }
+
+  @Override
+  public boolean isActive() {
+    return view().isActive(platform.nanoTime());
+  }
+
+  @Override
+  public boolean isStalled() {
+    return replica.isStalled();
+  }
+
+  @Override
+  public String describe() {
+    return wired.describe();
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
+  public void setEligible(boolean eligible) {
+    platform.run(() -> wired.driver().setEligible(eligible));
+  }
+
+  @Override
+  public void pauseFor(long nanos) {
+    platform.pause();
+    run.timeline().after(nanos, platform::resume);
+  }
+
+  @Override
+  public void close(Runnable onClosed) {
+    jobs.ifPresent(JobProcess::onClosing);
+    platform.run(
+        () ->
+            wired
+                .beginClose()
+                .finish(run.plan.settings().handOver().closeTimeout(), platform::await, onClosed));
+  }
+
+  @Override
+  public void kill(boolean powerLoss) {
+    listening = false;
+    jobs.ifPresent(JobProcess::onEnded);
+    platform.kill();
+    exclusivity.crashed(host);
+  }
+
+  /** A task that takes a moment to end. */
+  private final class Task extends FakeTaskThread {
+
+    Task(Runnable onEnd) {
+      super(onEnd);
+    }
+
+    @Override
+    protected void onInterrupt() {
+      platform.runAfter(run.random.nextLong(run.plan.maxTaskEndNanos()), () -> end(() -> {}));
+    }
+  }
+
+  /** Calls whichever process has the address when the request arrives. */
+  private final class Wire implements NonBlockingTransport {
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The receiver takes the failure.
+    public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
+      if (request instanceof PeerRequest.TimeoutNow handOver) {
+        exclusivity.leaseEnds().released(host, handOver.release().term());
+        jobs.ifPresent(scheduled -> scheduled.onRelease(handOver.release().term()));
+      }
+      CompletableFuture<Runnable> result = new CompletableFuture<>();
+      result.thenAccept(platform::run);
+      run.timeline()
+          .after(
+              timeout.toNanos(),
+              () -> result.complete(() -> receiver.failed(new SocketTimeoutException("no reply"))));
+
+      int to = run.hostOf(member);
+      Consumer<Runnable> back = outcome -> run.carry(to, host, () -> result.complete(outcome));
+      RequestHandler.Answer answer =
+          new RequestHandler.Answer() {
+            @Override
+            public void reply(Reply reply) {
+              back.accept(() -> receiver.replied(reply));
+            }
+
+            @Override
+            public void refuse(String reason) {
+              back.accept(() -> receiver.failed(new IOException(reason)));
+            }
+          };
+      run.carry(
+          host,
+          to,
+          () ->
+              run.processAt(member)
+                  .ifPresentOrElse(
+                      peer -> peer.receive((PeerRequest) request, answer),
+                      () ->
+                          back.accept(
+                              () -> receiver.failed(new ConnectException("Connection refused")))));
+    }
+
+    @Override
+    public void serve(RequestHandler requests) {
+      throw new IllegalStateException("requests are given to the driver itself");
+    }
+
+    @Override
+    public Reply call(Member member, Request request, Duration timeout) {
+      throw new IllegalStateException("this transport does not block");
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  private void receive(PeerRequest request, RequestHandler.Answer answer) {
+    platform.run(
+        () ->
+            wired
+                .handler()
+                .receive(
+                    request, new RequestHandler.Origin("", false, new Speaker.Untold()), answer));
+  }
+}
