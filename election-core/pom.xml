@@ -65,34 +65,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>proof | ${left.out}</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <id>proof</id>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>proof</groups>
-              <argLine>${proof.jvm} "${quiet.log}"</argLine>
-              <!-- Changed machines are loaded beside the real one, by a loader of their own. -->
-              <useModulePath>false</useModulePath>
-              <!-- They wait for nothing: one for each processor. -->
-              <properties>
-                <configurationParameters>junit.jupiter.execution.parallel.config.strategy=dynamic</configurationParameters>
-              </properties>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
 

@@ -12,9 +12,12 @@
 
   <artifactId>election-simulation</artifactId>
   <name>election4j simulation</name>
-  <description>Tests that run the core and the socket transport together in virtual time.</description>
+  <description>Tests that run the library in virtual time: simulations, the exploration, and planted faults.</description>
 
-  <!-- There is no module descriptor: on the class path the tests see the unexported seams of both modules. -->
+  <!--
+    There is no module descriptor. On the class path the tests see the unexported packages of the core and the socket
+    transport, and can load a class with a planted fault beside the real class.
+  -->
   <properties>
     <argLine>${proof.jvm} "${quiet.log}"</argLine>
     <gpg.skip>true</gpg.skip>

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * random, and lets four founders be given lists in all ways.
  */
 @DisplayName("Of founders that were given other lists")
-@Tag("proof")
 class BootstrapTest {
 
   private static final int DEFAULT_RUNS = 30;

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
  * runs are drawn at random, and {@code -Dgathering.every=1} lets four see one another in all ways.
  */
 @DisplayName("Of processes that find one another")
-@Tag("proof")
 class GatheringTest {
 
   private static final int DEFAULT_RUNS = 50;

@@ -10,12 +10,10 @@ import io.github.election4j.simulation.checks.Run;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Dgrowing.runs} is the number of seeds. */
 @DisplayName("A cluster that has changed its members")
-@Tag("proof")
 class GrowingClusterTest {
 
   private static final long RUNS = Long.getLong("growing.runs", 8);

@@ -21,8 +21,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("The real driver, connections and group commit, in virtual time,")
+@Isolated("LoggedBugs watches the logs of the whole JVM")
 class ByteSimulationTest {
 
   private static final int QUICK_SEEDS = 4;

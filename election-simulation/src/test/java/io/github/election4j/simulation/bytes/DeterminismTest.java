@@ -17,8 +17,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("A seed gives the same trace in another JVM")
+@Isolated("LoggedBugs watches the logs of the whole JVM")
 class DeterminismTest {
 
   private static final long TIMEOUT_MINUTES = 5;

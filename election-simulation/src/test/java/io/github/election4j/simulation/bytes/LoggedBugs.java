@@ -25,12 +25,16 @@ public final class LoggedBugs extends Handler implements AutoCloseable {
   /** Kept, because the JDK forgets the settings of a logger that nobody holds. */
   private static final Logger LIBRARY = Logger.getLogger("io.github.election4j");
 
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(10);
+
   private final Queue<Throwable> thrown = new ConcurrentLinkedQueue<>();
   private final long transportFaultsBefore = Log.SHARED.faults();
 
   private LoggedBugs() {}
 
   public static LoggedBugs watch() {
+    // A line that an earlier run has left in the queue must not count against this run.
+    MemberLog.flush(FLUSH_TIMEOUT);
     LoggedBugs bugs = new LoggedBugs();
     LIBRARY.setUseParentHandlers(false);
     LIBRARY.setLevel(Level.WARNING);
@@ -40,7 +44,7 @@ public final class LoggedBugs extends Handler implements AutoCloseable {
 
   /** Waits for the core's log. The transport counts its own, because its log cannot be flushed. */
   public void requireNone() {
-    MemberLog.flush(Duration.ofSeconds(10));
+    MemberLog.flush(FLUSH_TIMEOUT);
     Throwable first = thrown.peek();
     if (first != null) {
       throw new Violation(Invariant.NODE_FAILS_FOR_A_REASON, "the log has " + first, first);

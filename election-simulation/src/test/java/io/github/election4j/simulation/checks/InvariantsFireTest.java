@@ -29,13 +29,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
 /** {@code MutantsTest} sees most checks fire; the others are shown a history that is wrong. */
 @DisplayName("The checker")
-@Tag("proof")
 class InvariantsFireTest {
 
   private static final int A = 0;

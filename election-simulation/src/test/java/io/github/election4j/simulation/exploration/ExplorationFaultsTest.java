@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("thorough")
 @Tag("planted")
 @DisplayName("A fault put into the machine is found by exploration:")
-@Tag("proof")
 class ExplorationFaultsTest {
 
   private static final long MAX_STATES = 3_000_000;

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
  * replicas meet a tenth.
  */
 @DisplayName("In every state of a small cluster that can be reached")
-@Tag("proof")
 class ExplorationTest {
 
   private static final long STATES = Long.getLong("exploration.states", 4_000);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public record Mutant(Ground ground, String fault, List<Edit> edits) {
 
   private static final Path TABLE =
-      Path.of("src/test/resources/io/github/election4j/core/simulation/faults.txt");
+      Path.of("src/test/resources/io/github/election4j/simulation/faults/faults.txt");
 
   /** Stands for any string literal, so that rewording a message leaves a fault as it is. */
   static final String ANY_STRING = "\"...\"";

@@ -37,6 +37,8 @@ public final class MutantLoader extends ClassLoader {
 
   private static final String CORE = "io.github.election4j.core.";
 
+  private static final String SIMULATION = "io.github.election4j.simulation.";
+
   /** Of the API's module, only the core uses this package, so it can be defined again. */
   private static final String SCHEDULE = Timetable.class.getPackageName() + ".";
 
@@ -55,7 +57,7 @@ public final class MutantLoader extends ClassLoader {
 
   private static final List<Path> SOURCES =
       List.of(
-          Path.of("src", "main", "java"),
+          Path.of("../election-core/src/main/java"),
           Path.of("../election-api/src/main/java", SCHEDULE.replace('.', '/')));
 
   /** By resource name. Each fault defines hundreds of classes, and nearly all are unchanged. */
@@ -172,7 +174,7 @@ public final class MutantLoader extends ClassLoader {
   }
 
   private static boolean isRedefined(String name) {
-    return (name.startsWith(CORE) || name.startsWith(SCHEDULE))
+    return (name.startsWith(CORE) || name.startsWith(SIMULATION) || name.startsWith(SCHEDULE))
         && !name.startsWith(LOG)
         && SHARED.stream().map(Class::getName).noneMatch(name::equals);
   }

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 public final class MutantTable {
 
   private static final Path FILE =
-      Path.of("src/test/resources/io/github/election4j/core/simulation/mutants.md");
+      Path.of("src/test/resources/io/github/election4j/simulation/faults/mutants.md");
   private static final String HEAD = "| Fault ";
 
   private final Path file;

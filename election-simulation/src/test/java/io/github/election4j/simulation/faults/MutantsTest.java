@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * each must be found. {@code -Dgolden.update} writes the table of them again.
  */
 @DisplayName("A planted fault")
-@Tag("proof")
 class MutantsTest {
 
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");

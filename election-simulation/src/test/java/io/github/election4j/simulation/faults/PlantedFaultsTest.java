@@ -25,13 +25,16 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("A fault planted in the real code")
+@Isolated("LoggedBugs watches the logs of the whole JVM")
 class PlantedFaultsTest {
 
-  private static final Path TABLES = Path.of("src/test/resources/io/github/election4j/simulation");
-  private static final Path FAULTS = TABLES.resolve("faults.txt");
-  private static final Path SEEDS = TABLES.resolve("mutants.md");
+  private static final Path TABLES =
+      Path.of("src/test/resources/io/github/election4j/simulation/faults");
+  private static final Path FAULTS = TABLES.resolve("byte-faults.txt");
+  private static final Path SEEDS = TABLES.resolve("byte-mutants.md");
   private static final Path HARMLESS = TABLES.resolve("harmless.txt");
   private static final List<Path> SOURCES =
       List.of(

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("A rare fault put into the machine")
 @Tag("thorough")
 @Tag("planted")
-@Tag("proof")
 class ScenarioFaultsTest {
 
+  private static final Path FOLDER = Path.of("../election-core").resolve(ScenariosTest.FOLDER);
   private static final String TWO_ACTIVE = "active at the same instant";
 
   private static final Map<String, Scenario> SCENARIOS =
@@ -60,7 +60,7 @@ class ScenarioFaultsTest {
   void isFound(String fault, @TempDir Path directory) throws Exception {
     Scenario scenario = SCENARIOS.get(fault);
     assertNotNull(scenario, "the fault has no scenario; add one to SCENARIOS");
-    String script = Files.readString(ScenariosTest.FOLDER.resolve(scenario.file()));
+    String script = Files.readString(FOLDER.resolve(scenario.file()));
     assertEquals(script, ScenariosTest.play(script));
     assertFalse(script.contains(scenario.symptom()), "the real machine has the symptom too");
 

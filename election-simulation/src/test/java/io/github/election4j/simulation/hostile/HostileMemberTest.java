@@ -6,7 +6,6 @@ package io.github.election4j.simulation.hostile;
 
 import io.github.election4j.simulation.hostile.Attack.Intruder;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dhostile.runs} sets how many there are of each.
  */
 @DisplayName("Somebody who sends any message at any time")
-@Tag("proof")
 class HostileMemberTest {
 
   private static final long RUNS = Long.getLong("hostile.runs", 1);

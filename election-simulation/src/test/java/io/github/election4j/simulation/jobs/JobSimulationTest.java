@@ -11,12 +11,10 @@ import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Summary;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code -Djobs.runs} and {@code -Dsimulation.first} choose other seeds. */
 @DisplayName("Scheduled jobs in a simulated cluster")
-@Tag("proof")
 class JobSimulationTest {
 
   /** CI asks for more. */

@@ -76,7 +76,7 @@ final class Campaigns {
   }
 
   private static String replay(RunId id) {
-    return "replay: mvn -pl election-core -am test -Dtest=SimulationTest"
+    return "replay: mvn -pl election-simulation -am test -Dtest=SimulationTest"
         + " -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seed="
         + id;
   }

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 /** A simulation proves nothing about what it never tries. */
 @DisplayName("The default simulation draws")
-@Tag("proof")
 @Tag("thorough")
 class EveryInputIsDrawnTest {
 

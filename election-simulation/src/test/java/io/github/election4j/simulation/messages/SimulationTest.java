@@ -11,7 +11,6 @@ import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.simulation.checks.Summary;
 import io.github.election4j.simulation.messages.Campaigns.RunResult;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
  * {@code -Dsimulation.seconds} goes on for so long, from a seed that no earlier run has used.
  */
 @DisplayName("A simulated cluster")
-@Tag("proof")
 class SimulationTest {
 
   /** The hosted build asks for more. */

@@ -25,7 +25,6 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * their own (design, section 7, Stretching). {@code -Dslow.seeds} runs more seeds.
  */
 @DisplayName("A cluster with the default times")
-@Tag("proof")
 class SlowMembersTest {
 
   private static final long CEILING_NANOS = Election.builder().stretchUpTo().toNanos();

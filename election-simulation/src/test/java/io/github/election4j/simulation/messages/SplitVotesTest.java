@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes that all begin to wait at the same moment, with the default timing. */
 @DisplayName("A first election by timeouts")
-@Tag("proof")
 @Tag("thorough")
 class SplitVotesTest {
 

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dsimulation.seconds} goes on for so long, from a seed that no earlier run has used.
  */
 @DisplayName("Replicas on a simulated platform")
-@Tag("proof")
 class ReplicaSimulationTest {
 
   /** CI asks for more. */

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Scores the stretching of the times on recorded delays. {@code -Dgolden.update=true} searches each
@@ -27,9 +28,11 @@ import org.junit.jupiter.api.Test;
  */
 @DisplayName("The score of stretching")
 @Tag("thorough")
+@Isolated("LoggedBugs watches the logs of the whole JVM")
 class StretchScoreTest {
 
-  private static final Path FOLDER = Path.of("src/test/resources/io/github/election4j/simulation");
+  private static final Path FOLDER =
+      Path.of("src/test/resources/io/github/election4j/simulation/bytes/stretching");
   private static final Path GOLDEN = FOLDER.resolve("score.md");
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
   private static final int FLOOR_COLUMN = 9;
