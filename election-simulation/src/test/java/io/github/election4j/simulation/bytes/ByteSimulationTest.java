@@ -66,7 +66,7 @@ class ByteSimulationTest {
     boolean anyFixed = false;
     for (long seed = 1; seed <= THOROUGH_SEEDS && !(rare.isEmpty() && anyFixed); seed++) {
       RunContext run = RunContext.of(seed);
-      new Cluster(run).run();
+      new HostCluster(run).run();
       int members = run.plan().hosts() * run.plan().elections().size();
       // A sender learns from one refusal, so those are not required to repeat.
       Set<Stretches.Kind> repeated = EnumSet.of(Stretches.Kind.STRETCHED, Stretches.Kind.SHRUNK);
@@ -89,7 +89,7 @@ class ByteSimulationTest {
   void overlapIfListLies() {
     assertTrue(
         LongStream.rangeClosed(1, 10)
-            .mapToObj(seed -> Simulation.runReplicas(seed, ReplicaPlan.lying()).violation())
+            .mapToObj(seed -> ByteSimulation.runReplicas(seed, ReplicaPlan.lying()).violation())
             .anyMatch(
                 found ->
                     found
@@ -97,9 +97,9 @@ class ByteSimulationTest {
                         .equals(Optional.of(Invariant.ONE_ACTIVE_LEADER))));
   }
 
-  private static void requireNoViolation(Function<SeedRunner, Optional<Outcome>> seeds) {
+  private static void requireNoViolation(Function<SeedRunner, Optional<SeedOutcome>> seeds) {
     SeedRunner runner = new SeedRunner();
-    Optional<Outcome> failed = seeds.apply(runner);
+    Optional<SeedOutcome> failed = seeds.apply(runner);
     Summary.print(runner.summary());
     if (failed.isPresent()) {
       throw new AssertionError(failed.get().describe(), failed.get().violation().orElseThrow());

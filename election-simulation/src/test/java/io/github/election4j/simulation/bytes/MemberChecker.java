@@ -39,7 +39,7 @@ final class MemberChecker {
   private final int host;
   private final String id;
   private final MachineSettings settings;
-  private final SimulatedTasks tasks;
+  private final MemberTasks tasks;
 
   private NodeView shown;
   private Timing timing;
@@ -80,7 +80,7 @@ final class MemberChecker {
     timing = group.settings().timing();
     shown = machine.view();
     tasks =
-        new SimulatedTasks(
+        new MemberTasks(
             run,
             process,
             leadership -> run.preemption().without(() -> onTaskStart(leadership)),

@@ -217,6 +217,6 @@ final class Operator {
 
   private void onChanged() {
     settled = false;
-    run.trace().add("wanted", RunTrace.idsOf(wanted));
+    run.trace().add("wanted", ByteTrace.idsOf(wanted));
   }
 }

@@ -39,7 +39,7 @@ public record Plan(
     Duration yieldAfter,
     boolean repetition,
     boolean strayObserver,
-    List<FaultKind> faults,
+    List<HostFault> faults,
     long maxFaultGapNanos,
     List<Integer> ceilings,
     Duration delayPeriod) {
@@ -62,10 +62,10 @@ public record Plan(
         IntStream.range(0, dice.oneOf(List.of(1, 2, 2, 3, 6)))
             .mapToObj(i -> settings("g" + i, mixedTimes ? 1 + i % 2 : 1, drift, refusedMeansDead))
             .toList();
-    List<FaultKind> faults = new ArrayList<>(List.of(FaultKind.PARTITION));
-    for (FaultKind kind : FaultKind.values()) {
+    List<HostFault> faults = new ArrayList<>(List.of(HostFault.PARTITION));
+    for (HostFault kind : HostFault.values()) {
       // With refusedMeansDead the user has stated that only a member's own host refuses.
-      if (dice.oneIn(2) && !(refusedMeansDead && kind == FaultKind.FIREWALL)) {
+      if (dice.oneIn(2) && !(refusedMeansDead && kind == HostFault.FIREWALL)) {
         faults.add(kind);
       }
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.Executor;
 /**
  * Delivers replies to a member, and sometimes preempts a leader's thread within the delivery until
  * just after the end of its lease. The renewal is then published late but is still valid, which a
- * {@link FaultKind#PREEMPT} at a random time and of a random length almost never achieves.
+ * {@link HostFault#PREEMPT} at a random time and of a random length almost never achieves.
  *
  * @param onStop runs when the thread has stopped
  */
@@ -33,7 +33,7 @@ record RenewalPreemption(
     if (leftNanos == 0
         || leftNanos > MAX_NANOS
         || run.now() >= Plan.FAULTS_END_NANOS
-        || !run.plan().faults().contains(FaultKind.PREEMPT)
+        || !run.plan().faults().contains(HostFault.PREEMPT)
         || !run.dice().oneIn(ONE_IN)) {
       delivery.run();
       return;

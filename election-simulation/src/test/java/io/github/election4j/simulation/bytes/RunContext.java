@@ -12,7 +12,7 @@ public record RunContext(
     Plan plan,
     Timeline timeline,
     Dice dice,
-    RunTrace trace,
+    ByteTrace trace,
     Findings findings,
     Preemption preemption,
     Stretches stretches) {
@@ -29,7 +29,7 @@ public record RunContext(
         plan,
         timeline,
         dice,
-        new RunTrace(timeline),
+        new ByteTrace(timeline),
         findings,
         new Preemption(timeline, findings),
         new Stretches());

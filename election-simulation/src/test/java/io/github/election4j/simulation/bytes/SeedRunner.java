@@ -19,7 +19,7 @@ final class SeedRunner {
   private static final String USAGE =
       "expected: fresh SECONDS | replicas SECONDS | replay FIRST_SEED [COUNT]";
 
-  private final Simulation simulation = new Simulation();
+  private final ByteSimulation simulation = new ByteSimulation();
   private long seeds;
   private long nanos;
   private long leaderships;
@@ -30,7 +30,7 @@ final class SeedRunner {
     }
     long number = Long.parseLong(arguments[1]);
     SeedRunner runner = new SeedRunner();
-    Optional<Outcome> failed =
+    Optional<SeedOutcome> failed =
         switch (arguments[0]) {
           case "fresh" -> runner.runFresh(Duration.ofSeconds(number), false);
           case "replicas" -> runner.runFresh(Duration.ofSeconds(number), true);
@@ -52,7 +52,7 @@ final class SeedRunner {
   }
 
   /** Runs seeds from a random start for a time, and returns the first that fails. */
-  Optional<Outcome> runFresh(Duration time, boolean replicas) {
+  Optional<SeedOutcome> runFresh(Duration time, boolean replicas) {
     long end = System.nanoTime() + time.toNanos();
     long first = new SplittableRandom().nextLong(1L << 48) - (replicas ? 1L << 49 : 0);
     return run(
@@ -61,13 +61,13 @@ final class SeedRunner {
   }
 
   /** Runs consecutive seeds, and returns the first that fails. */
-  Optional<Outcome> replay(long first, long count, Consumer<Outcome> listener) {
+  Optional<SeedOutcome> replay(long first, long count, Consumer<SeedOutcome> listener) {
     return run(LongStream.range(first, first + count), listener);
   }
 
-  private Optional<Outcome> run(LongStream chosen, Consumer<Outcome> listener) {
+  private Optional<SeedOutcome> run(LongStream chosen, Consumer<SeedOutcome> listener) {
     for (long seed : (Iterable<Long>) chosen::iterator) {
-      Outcome outcome = simulation.apply(seed);
+      SeedOutcome outcome = simulation.apply(seed);
       seeds++;
       nanos += outcome.nanos();
       leaderships += outcome.leaderships();

@@ -88,7 +88,7 @@ public final class SimulatedMember {
   /** Leaves out the addresses of members, which would fill the screen. */
   private static Object summaryOf(ElectionEvent event) {
     return event instanceof ElectionEvent.MembersChanged changed
-        ? "members " + changed.configurationId() + " " + RunTrace.idsOf(changed.members())
+        ? "members " + changed.configurationId() + " " + ByteTrace.idsOf(changed.members())
         : event;
   }
 
@@ -129,7 +129,7 @@ public final class SimulatedMember {
 
   void start() {
     boolean eligible =
-        !(run.plan().faults().contains(FaultKind.INELIGIBLE)
+        !(run.plan().faults().contains(HostFault.INELIGIBLE)
             && run.now() < Plan.FAULTS_END_NANOS
             && run.dice().oneIn(3));
     parts.await(

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.simulation.bytes.Outcome;
-import io.github.election4j.simulation.bytes.Simulation;
+import io.github.election4j.simulation.bytes.ByteSimulation;
+import io.github.election4j.simulation.bytes.SeedOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,19 +88,19 @@ class PlantedFaultsTest {
   @DisplayName("makes no two members active if it only keeps the ends of repetitions off the wire")
   void silenceIsNoConsent(@TempDir Path directory) throws Exception {
     for (Mutant mutant : Mutant.all(HARMLESS)) {
-      LongFunction<Outcome> changed = plant(mutant, directory);
+      LongFunction<SeedOutcome> changed = plant(mutant, directory);
       for (long seed = 1; seed <= HARMLESS_SEEDS; seed++) {
-        Outcome outcome = changed.apply(seed);
+        SeedOutcome outcome = changed.apply(seed);
         assertEquals(Optional.empty(), outcome.violation(), outcome::describe);
       }
       assertNotEquals(
-          new Simulation().apply(1).digest(),
+          new ByteSimulation().apply(1).digest(),
           changed.apply(1).digest(),
           "the change has no effect");
     }
   }
 
-  private static boolean find(Mutant mutant, LongFunction<Outcome> changed, MutantTable table) {
+  private static boolean find(Mutant mutant, LongFunction<SeedOutcome> changed, MutantTable table) {
     OptionalLong known = table.knownSeed(mutant);
     if (known.isPresent() && isCausedByFault(changed.apply(known.getAsLong()))) {
       return true;
@@ -108,7 +108,7 @@ class PlantedFaultsTest {
     System.out.println("searching again; -Dgolden.update records the seed: " + mutant.fault());
     long events = 0;
     for (long seed = 1; seed <= MAX_SEEDS; seed++) {
-      Outcome outcome = changed.apply(seed);
+      SeedOutcome outcome = changed.apply(seed);
       events += outcome.events();
       if (isCausedByFault(outcome)) {
         table.put(mutant, seed, events, outcome.violation().orElseThrow());
@@ -119,24 +119,24 @@ class PlantedFaultsTest {
   }
 
   /** A seed that also fails without the fault proves nothing about it. */
-  private static boolean isCausedByFault(Outcome outcome) {
+  private static boolean isCausedByFault(SeedOutcome outcome) {
     return outcome.violation().isPresent()
-        && new Simulation().apply(outcome.seed()).violation().isEmpty();
+        && new ByteSimulation().apply(outcome.seed()).violation().isEmpty();
   }
 
-  @SuppressWarnings("unchecked") // The copy of Simulation shares Outcome with this class.
-  static LongFunction<Outcome> plant(Mutant mutant, Path directory)
+  @SuppressWarnings("unchecked") // The copy of ByteSimulation shares SeedOutcome with this class.
+  static LongFunction<SeedOutcome> plant(Mutant mutant, Path directory)
       throws IOException, ReflectiveOperationException {
     Path folder = Files.createTempDirectory(directory, "fault");
     return new MutantLoader(folder, mutant, SOURCES, PlantedFaultsTest::isRedefined)
-        .newInstance(Simulation.class, LongFunction.class);
+        .newInstance(ByteSimulation.class, LongFunction.class);
   }
 
   /** All of the core, the transport and the simulations, except for what a result consists of. */
   private static boolean isRedefined(String name) {
     return Stream.of("core.", "transport.socket.", "simulation.")
             .anyMatch(part -> name.startsWith("io.github.election4j." + part))
-        && Stream.of(Outcome.class, Violation.class, Invariant.class)
+        && Stream.of(SeedOutcome.class, Violation.class, Invariant.class)
             .noneMatch(shared -> shared.getName().equals(name));
   }
 }

@@ -9,9 +9,9 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.simulation.bytes.Cluster;
 import io.github.election4j.simulation.bytes.Dice;
 import io.github.election4j.simulation.bytes.Host;
+import io.github.election4j.simulation.bytes.HostCluster;
 import io.github.election4j.simulation.bytes.Plan;
 import io.github.election4j.simulation.bytes.RunContext;
 import io.github.election4j.simulation.bytes.SimulatedMember;
@@ -45,7 +45,7 @@ class SlowHostsTest {
   private static void assertElects(Plan plan, long seed) {
     Dice dice = new Dice(seed);
     RunContext run = RunContext.of(plan, dice);
-    Cluster cluster = new Cluster(run);
+    HostCluster cluster = new HostCluster(run);
     cluster.network().useRealWindows();
     cluster.boot();
     run.timeline().runUntil(5 * SECOND);

@@ -10,10 +10,10 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Member;
 import io.github.election4j.core.testkit.NodeClock;
-import io.github.election4j.simulation.bytes.Cluster;
 import io.github.election4j.simulation.bytes.Dice;
 import io.github.election4j.simulation.bytes.GroupRecord;
 import io.github.election4j.simulation.bytes.Host;
+import io.github.election4j.simulation.bytes.HostCluster;
 import io.github.election4j.simulation.bytes.Plan;
 import io.github.election4j.simulation.bytes.RunContext;
 import io.github.election4j.simulation.bytes.SimulatedMember;
@@ -53,7 +53,7 @@ final class TraceReplay {
   TraceReplay(DelayTrace trace, Plan plan, long seed) {
     this.trace = trace;
     run = RunContext.of(plan, new Dice(seed));
-    Cluster cluster = new Cluster(run, () -> new NodeClock(0, NodeClock.TRUE_RATE));
+    HostCluster cluster = new HostCluster(run, () -> new NodeClock(0, NodeClock.TRUE_RATE));
     groups = cluster.groups();
     hosts = cluster.hosts();
     Network network = cluster.network();

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * The task of one member. A run lasts until its interrupt, and may then be slow to end. Half of the
  * runs also read their leadership whenever its lease is due to end.
  */
-final class SimulatedTasks implements TaskLauncher {
+final class MemberTasks implements TaskLauncher {
 
   private final RunContext run;
   private final SimulatedProcess process;
@@ -28,7 +28,7 @@ final class SimulatedTasks implements TaskLauncher {
   private final List<Leadership> running = new ArrayList<>();
 
   /** {@code onInvalid} learns of each leadership that a run has found invalid. */
-  SimulatedTasks(
+  MemberTasks(
       RunContext run,
       SimulatedProcess process,
       Consumer<Leadership> onStart,

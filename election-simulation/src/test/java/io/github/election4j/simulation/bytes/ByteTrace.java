@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /**
  * The events of a run for a reader, and a digest of their times and of every byte that was sent.
  */
-public final class RunTrace {
+public final class ByteTrace {
 
   private final Timeline timeline;
   private final List<Line> lines = new ArrayList<>();
@@ -24,7 +24,7 @@ public final class RunTrace {
 
   private record Line(long nanos, String subject, Object event) {}
 
-  RunTrace(Timeline timeline) {
+  ByteTrace(Timeline timeline) {
     this.timeline = timeline;
   }
 

@@ -4,8 +4,8 @@
  */
 package io.github.election4j.simulation.bytes;
 
-/** What {@link FaultInjector} can do to a run. Each fault ends by itself. */
-enum FaultKind {
+/** What {@link HostFaultInjector} can do to a run. Each fault ends by itself. */
+enum HostFault {
   /** Holds all bytes between two sets of hosts, in both directions. */
   PARTITION,
   /** Holds the bytes of one direction between two hosts. */

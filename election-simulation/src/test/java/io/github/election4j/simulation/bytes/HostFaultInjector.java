@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Injects the faults of a plan at random times. Half of them hit the host of a leader. */
-final class FaultInjector {
+final class HostFaultInjector {
 
   /** Longer than any lease of a plan. */
   private static final long MAX_PREEMPTION_MILLIS = 400;
@@ -30,7 +30,7 @@ final class FaultInjector {
   private final Operator operator;
   private final Impostor impostor;
 
-  FaultInjector(
+  HostFaultInjector(
       RunContext run,
       Network network,
       NameService names,
@@ -72,7 +72,7 @@ final class FaultInjector {
             .orElseGet(() -> dice.oneOf(hosts));
     Host other = hosts.get((host.number() + 1 + dice.below(hosts.size() - 1)) % hosts.size());
     long nanos = dice.millis(5, dice.oneOf(List.of(150, 400, 1_500)));
-    FaultKind kind = dice.oneOf(run.plan().faults());
+    HostFault kind = dice.oneOf(run.plan().faults());
     run.trace()
         .add(
             host.self().id(),
@@ -104,7 +104,7 @@ final class FaultInjector {
         .findFirst();
   }
 
-  private void inject(FaultKind kind, GroupRecord group, Host host, Host other, long nanos) {
+  private void inject(HostFault kind, GroupRecord group, Host host, Host other, long nanos) {
     int at = host.number();
     switch (kind) {
       case PARTITION -> partition(at, other.number(), nanos);
@@ -117,7 +117,7 @@ final class FaultInjector {
       case UNREACHABLE, FIREWALL -> {
         network
             .linksOf(at)
-            .forEach(link -> link.failConnectsFor(nanos, kind == FaultKind.FIREWALL));
+            .forEach(link -> link.failConnectsFor(nanos, kind == HostFault.FIREWALL));
         resetAtPeers(at);
       }
       case WRONG_NAME -> {
@@ -130,10 +130,10 @@ final class FaultInjector {
           host.running()
               .ifPresent(parts -> dice.oneOf(parts.busyThreads()).stallUntil(run.now() + nanos));
       case PREEMPT -> host.running().ifPresent(parts -> preempt(host, parts));
-      case KILL, POWER_LOSS -> crash(host, kind == FaultKind.POWER_LOSS, nanos);
+      case KILL, POWER_LOSS -> crash(host, kind == HostFault.POWER_LOSS, nanos);
       case SLOW_DISK -> host.disk().slowDownFor(nanos);
       case CLOSE_ELECTION -> host.closeMember(group, nanos);
-      case CLOSE_PROCESS, FAIL_PROCESS -> closeAll(host, kind == FaultKind.FAIL_PROCESS, nanos);
+      case CLOSE_PROCESS, FAIL_PROCESS -> closeAll(host, kind == HostFault.FAIL_PROCESS, nanos);
       case HAND_OVER -> {
         Optional<String> successor =
             dice.oneIn(2) ? Optional.of(other.self().id()) : Optional.empty();

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The hosts of one run, from their first start until every group has a leader after the faults. */
-public final class Cluster {
+public final class HostCluster {
 
   /** The longest fault lasts 1.5 s, and a process may then need some fsyncs of 0.7 s to start. */
   private static final long SETTLE_NANOS = 3 * SECOND;
@@ -42,11 +42,11 @@ public final class Cluster {
   private final Network network;
   private final NameService names;
 
-  public Cluster(RunContext run) {
+  public HostCluster(RunContext run) {
     this(run, () -> newClock(run));
   }
 
-  public Cluster(RunContext run, Supplier<NodeClock> newClock) {
+  public HostCluster(RunContext run, Supplier<NodeClock> newClock) {
     this.run = run;
     int size = run.plan().hosts();
     List<NodeClock> clocks = Stream.generate(newClock).limit(size).toList();
@@ -108,7 +108,7 @@ public final class Cluster {
           host -> host.boot(host.number() < run.plan().founders() ? founders : List.of()));
     }
     operator.sync();
-    new FaultInjector(run, network, names, hosts, groups, operator).start();
+    new HostFaultInjector(run, network, names, hosts, groups, operator).start();
     // In one call, because a preemption advances the time from within, and must not pass its end.
     run.timeline().runUntil(Plan.FAULTS_END_NANOS + SETTLE_NANOS);
     awaitNone(
@@ -122,7 +122,7 @@ public final class Cluster {
         3 * run.plan().delayPeriod().toNanos() + 2 * SECOND,
         Invariant.TIMES_SHRINK,
         "members have stretched times in ");
-    if (run.plan().faults().contains(FaultKind.INELIGIBLE)) {
+    if (run.plan().faults().contains(HostFault.INELIGIBLE)) {
       leaveOneEligible(run.dice().oneOf(groups).name());
     }
   }

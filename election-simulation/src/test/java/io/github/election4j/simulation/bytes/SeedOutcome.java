@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param digest differs, most probably, between runs that differ
  * @param report the plan and the last events, if there is a violation
  */
-public record Outcome(
+public record SeedOutcome(
     long seed,
     long digest,
     long nanos,

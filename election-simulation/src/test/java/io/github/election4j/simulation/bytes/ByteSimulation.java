@@ -16,29 +16,29 @@ import java.util.random.RandomGenerator;
  * Runs one seed; a negative one runs replicas. Public, so that the loader of a planted fault can
  * make its own copy.
  */
-public final class Simulation implements LongFunction<Outcome> {
+public final class ByteSimulation implements LongFunction<SeedOutcome> {
 
   private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
 
   @Override
-  public Outcome apply(long seed) {
+  public SeedOutcome apply(long seed) {
     if (seed < 0) {
       RandomGenerator random = new Dice(seed).split();
       return runReplicas(
           seed, seed % 3 == 0 ? ReplicaPlan.drawForPods(random) : ReplicaPlan.draw(random));
     }
     RunContext run = RunContext.of(seed);
-    Cluster cluster = new Cluster(run);
+    HostCluster cluster = new HostCluster(run);
     return outcomeOf(seed, run, run.plan().toString(), cluster::run, cluster::leaderships);
   }
 
-  static Outcome runReplicas(long seed, ReplicaPlan plan) {
+  static SeedOutcome runReplicas(long seed, ReplicaPlan plan) {
     RunContext run = RunContext.of(Plan.of(plan), new Dice(~seed));
     ReplicaCluster cluster = new ReplicaCluster(run, plan);
     return outcomeOf(seed, run, plan.toString(), cluster::run, cluster::leaderships);
   }
 
-  private static Outcome outcomeOf(
+  private static SeedOutcome outcomeOf(
       long seed, RunContext run, String plan, Runnable cluster, IntSupplier leaderships) {
     Optional<Violation> violation = Optional.empty();
     try (LoggedBugs bugs = LoggedBugs.watch()) {
@@ -51,7 +51,7 @@ public final class Simulation implements LongFunction<Outcome> {
           Optional.of(new Violation(Invariant.NODE_FAILS_FOR_A_REASON, "a task threw " + bug, bug));
     }
     String report = violation.isEmpty() ? "" : plan + "\n" + run.trace().lastLines(REPORTED_LINES);
-    return new Outcome(
+    return new SeedOutcome(
         seed,
         run.trace().digest(),
         run.now(),
