@@ -32,7 +32,9 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** {@code MutantsTest} sees most checks fire; the others are shown a history that is wrong. */
+/**
+ * {@code PlantedFaultsTest} sees most checks fire; the others are shown a history that is wrong.
+ */
 @DisplayName("The checker")
 class InvariantsFireTest {
 
@@ -74,7 +76,7 @@ class InvariantsFireTest {
     Set<Invariant> silent = EnumSet.allOf(Invariant.class);
     silent.removeAll(MutantTable.broken());
     silent.removeAll(SHOWN_HERE);
-    // Only the byte-level simulation has files. A fault in its own table makes this one fire.
+    // Only the byte-level simulation has files. One of its planted faults makes this one fire.
     silent.remove(Invariant.RECORD_OUTLIVES_PROCESS);
     assertEquals(Set.of(), silent);
   }

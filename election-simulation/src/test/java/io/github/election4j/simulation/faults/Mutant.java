@@ -36,7 +36,8 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     JOBS,
     ATTACK,
     SCENARIO,
-    EXPLORATION
+    EXPLORATION,
+    BYTES
   }
 
   public record Edit(String file, String original, String mutated) {
@@ -63,11 +64,15 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
 
   /** Reads the table, which says how it is written. */
   public static List<Mutant> all() throws IOException {
-    return all(TABLE);
+    return read(TABLE);
   }
 
-  /** Reads another table of the same form. */
-  public static List<Mutant> all(Path table) throws IOException {
+  /** The changes that may cost leaderships, and must not cost safety. */
+  static List<Mutant> harmless() throws IOException {
+    return read(TABLE.resolveSibling("harmless.txt"));
+  }
+
+  private static List<Mutant> read(Path table) throws IOException {
     List<Mutant> all = new ArrayList<>();
     Ground ground = Ground.CLUSTER;
     String[] original = {};

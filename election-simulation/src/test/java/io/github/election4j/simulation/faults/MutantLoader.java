@@ -9,6 +9,7 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.schedule.Timetable;
+import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.wire.Message;
 import java.io.File;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
@@ -35,9 +35,11 @@ import java.util.stream.Stream;
  */
 public final class MutantLoader extends ClassLoader {
 
-  private static final String CORE = "io.github.election4j.core.";
-
-  private static final String SIMULATION = "io.github.election4j.simulation.";
+  private static final List<String> REDEFINED =
+      List.of(
+          "io.github.election4j.core.",
+          "io.github.election4j.transport.socket.",
+          "io.github.election4j.simulation.");
 
   /** Of the API's module, only the core uses this package, so it can be defined again. */
   private static final String SCHEDULE = Timetable.class.getPackageName() + ".";
@@ -52,12 +54,14 @@ public final class MutantLoader extends ClassLoader {
           MutantSearch.class,
           MutantSearch.Result.class,
           MutantExploration.class,
+          SeedOutcome.class,
           Violation.class,
           Invariant.class);
 
   private static final List<Path> SOURCES =
       List.of(
           Path.of("../election-core/src/main/java"),
+          Path.of("../transport-socket/src/main/java"),
           Path.of("../election-api/src/main/java", SCHEDULE.replace('.', '/')));
 
   /** By resource name. Each fault defines hundreds of classes, and nearly all are unchanged. */
@@ -66,27 +70,14 @@ public final class MutantLoader extends ClassLoader {
   private static final Map<Path, List<Path>> FILES_BY_ROOT = new ConcurrentHashMap<>();
 
   private final Path mutated;
-  private final Predicate<String> redefined;
 
-  /** For a fault in this module, or in the decisions about scheduled jobs. */
+  /** Compiles a fault into the folder. Needs the class path, not the module path. */
   public MutantLoader(Path folder, Mutant mutant) throws IOException {
-    this(folder, mutant, SOURCES, MutantLoader::isRedefined);
-  }
-
-  /**
-   * For a fault in any class below the source roots. Needs the class path, not the module path.
-   *
-   * @param redefined chooses the classes to define again, by name. It must hold for the changed
-   *     ones, for the rest of their packages, and for every class that uses one of those
-   */
-  public MutantLoader(Path folder, Mutant mutant, List<Path> roots, Predicate<String> redefined)
-      throws IOException {
     super(MutantLoader.class.getClassLoader());
-    this.mutated = compile(folder, mutant, roots);
-    this.redefined = redefined;
+    this.mutated = compile(folder, mutant);
   }
 
-  private static Path compile(Path folder, Mutant mutant, List<Path> roots) throws IOException {
+  private static Path compile(Path folder, Mutant mutant) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
     String classPath =
         String.join(
@@ -97,7 +88,7 @@ public final class MutantLoader extends ClassLoader {
     List<String> arguments =
         new ArrayList<>(
             List.of("-proc:none", "-nowarn", "-cp", classPath, "-d", classes.toString()));
-    for (Map.Entry<String, String> changed : changedSources(mutant, roots).entrySet()) {
+    for (Map.Entry<String, String> changed : changedSources(mutant).entrySet()) {
       Path file = folder.resolve("sources").resolve(changed.getKey() + ".java");
       Files.createDirectories(file.getParent());
       arguments.add(Files.writeString(file, changed.getValue()).toString());
@@ -116,18 +107,13 @@ public final class MutantLoader extends ClassLoader {
     return new File(type.getProtectionDomain().getCodeSource().getLocation().getPath()).toString();
   }
 
-  static Map<String, String> changedSources(Mutant mutant) throws IOException {
-    return changedSources(mutant, SOURCES);
-  }
-
   /** The sources that a mutant changes, with the fault in them, by the names in its edits. */
-  public static Map<String, String> changedSources(Mutant mutant, List<Path> roots)
-      throws IOException {
+  static Map<String, String> changedSources(Mutant mutant) throws IOException {
     Map<String, String> changed = new LinkedHashMap<>();
     for (Mutant.Edit edit : mutant.edits()) {
       String source = changed.get(edit.file());
       if (source == null) {
-        source = Files.readString(find(edit.file(), roots));
+        source = Files.readString(find(edit.file()));
       }
       changed.put(edit.file(), edit.apply(source));
     }
@@ -135,10 +121,10 @@ public final class MutantLoader extends ClassLoader {
   }
 
   /** A name that two packages have needs its folder, as in {@code driver/Peer}. */
-  private static Path find(String name, List<Path> roots) {
+  private static Path find(String name) {
     Path ending = Path.of(name + ".java");
     List<Path> found =
-        roots.stream()
+        SOURCES.stream()
             .flatMap(root -> FILES_BY_ROOT.computeIfAbsent(root, MutantLoader::filesBelow).stream())
             .filter(file -> file.endsWith(ending))
             .toList();
@@ -169,12 +155,12 @@ public final class MutantLoader extends ClassLoader {
       if (known != null) {
         return known;
       }
-      return redefined.test(name) ? define(name) : super.loadClass(name, resolve);
+      return isRedefined(name) ? define(name) : super.loadClass(name, resolve);
     }
   }
 
   private static boolean isRedefined(String name) {
-    return (name.startsWith(CORE) || name.startsWith(SIMULATION) || name.startsWith(SCHEDULE))
+    return (REDEFINED.stream().anyMatch(name::startsWith) || name.startsWith(SCHEDULE))
         && !name.startsWith(LOG)
         && SHARED.stream().map(Class::getName).noneMatch(name::equals);
   }

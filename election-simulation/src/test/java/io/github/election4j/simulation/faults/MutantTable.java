@@ -26,17 +26,11 @@ public final class MutantTable {
       Path.of("src/test/resources/io/github/election4j/simulation/faults/mutants.md");
   private static final String HEAD = "| Fault ";
 
-  private final Path file;
   private final Map<String, String> rows = new ConcurrentHashMap<>();
   private final List<String> heading = new ArrayList<>();
 
-  public MutantTable() throws IOException {
-    this(FILE);
-  }
-
-  public MutantTable(Path file) throws IOException {
-    this.file = file;
-    for (String line : Files.readAllLines(file)) {
+  MutantTable() throws IOException {
+    for (String line : Files.readAllLines(FILE)) {
       if (line.startsWith("| ") && !line.startsWith(HEAD)) {
         rows.put(line.substring(2, line.indexOf(" | ")), line);
       } else {
@@ -45,28 +39,26 @@ public final class MutantTable {
     }
   }
 
-  public OptionalLong knownSeed(Mutant mutant) {
+  OptionalLong knownSeed(Mutant mutant) {
     return Optional.ofNullable(rows.get(mutant.fault())).stream()
         .mapToLong(row -> Long.parseLong(row.split(" \\| ")[1]))
         .findFirst();
   }
 
+  /** The invariants that planted faults break first, outside the byte-level simulation. */
   public static Set<Invariant> broken() throws IOException {
-    String table = Files.readString(FILE);
+    Map<String, String> rows = new MutantTable().rows;
+    String table =
+        Mutant.all().stream()
+            .filter(mutant -> mutant.ground() != Mutant.Ground.BYTES)
+            .map(mutant -> rows.getOrDefault(mutant.fault(), ""))
+            .collect(Collectors.joining("\n"));
     return Arrays.stream(Invariant.values())
         .filter(each -> table.contains("| %s |".formatted(each.sentence())))
         .collect(Collectors.toSet());
   }
 
-  /** The faults whose recorded seed a search up to {@code maxSeed} would not reach. */
-  public List<String> withSeedBeyond(long maxSeed, List<Mutant> mutants) {
-    return mutants.stream()
-        .filter(mutant -> knownSeed(mutant).orElse(0) > maxSeed)
-        .map(Mutant::fault)
-        .toList();
-  }
-
-  public void put(Mutant mutant, long seed, long events, Violation broken) {
+  void put(Mutant mutant, long seed, long events, Violation broken) {
     rows.put(
         mutant.fault(),
         "| %s | %d | %d | %s |"
@@ -74,13 +66,13 @@ public final class MutantTable {
   }
 
   /** Writes the rows of these faults, in their order. */
-  public void write(List<Mutant> mutants) throws IOException {
+  void write(List<Mutant> mutants) throws IOException {
     List<String> lines = new ArrayList<>(heading);
     mutants.stream()
         .map(Mutant::fault)
         .filter(rows::containsKey)
         .map(rows::get)
         .forEach(lines::add);
-    Files.writeString(file, String.join("\n", lines) + "\n");
+    Files.writeString(FILE, String.join("\n", lines) + "\n");
   }
 }

@@ -9,6 +9,8 @@ import io.github.election4j.simulation.bootstrap.BootstrapRun;
 import io.github.election4j.simulation.bootstrap.EmptyStartRun;
 import io.github.election4j.simulation.bootstrap.GatheringRun;
 import io.github.election4j.simulation.bootstrap.SurvivorsRun;
+import io.github.election4j.simulation.bytes.ByteSimulation;
+import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.simulation.checks.Run;
 import io.github.election4j.simulation.hostile.Attack;
 import io.github.election4j.simulation.jobs.JobStory;
@@ -23,6 +25,10 @@ public final class SeededRuns implements MutantSearch {
 
   @Override
   public Result run(Mutant.Ground ground, long seed) {
+    if (ground == Mutant.Ground.BYTES) {
+      SeedOutcome outcome = new ByteSimulation().apply(seed);
+      return new Result(outcome.events(), outcome.violation());
+    }
     Run run =
         switch (ground) {
           case FOUNDERS -> new BootstrapRun(BootstrapRun.BootstrapPlan.random(seed));
@@ -35,8 +41,8 @@ public final class SeededRuns implements MutantSearch {
           case JOBS -> new JobStory(seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER -> new SimulatedRun(RunId.of(seed));
-          case SCENARIO, EXPLORATION ->
-              throw new IllegalArgumentException(ground + " has no seeds");
+          case BYTES, SCENARIO, EXPLORATION ->
+              throw new IllegalArgumentException(ground + " has no run of messages");
         };
     Optional<Violation> broken = run.violation();
     return new Result(run.timeline().happened(), broken);

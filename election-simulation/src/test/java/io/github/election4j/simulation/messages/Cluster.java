@@ -48,6 +48,7 @@ public abstract class Cluster {
   private final List<SimulatedNode> nodes = new ArrayList<>();
 
   /** Nodes that have not been started; {@code exclusive} if two must never be active at once. */
+  @SuppressWarnings("this-escape") // The parts call no method that a subclass overrides yet.
   public Cluster(SimulationPlan plan, SplittableRandom root, boolean exclusive, Timeline timeline) {
     this.plan = plan;
 
