@@ -57,7 +57,7 @@ final class ApiServer {
    * @throws InterruptedIOException if the reply misses the deadline, or the thread is interrupted
    * @throws AccessDeniedException if the status is 401
    */
-  <T> T get(Endpoint endpoint, String target, Deadline deadline, BodyReader<T> reader)
+  <T> T get(ServerAddress endpoint, String target, ListDeadline deadline, BodyReader<T> reader)
       throws IOException {
     Optional<Backoff> asked = backoff;
     if (asked.isPresent() && nanoClock.getAsLong() - asked.get().end() < 0) {
@@ -85,7 +85,7 @@ final class ApiServer {
     }
   }
 
-  private static void connect(Socket tcp, Endpoint endpoint) throws IOException {
+  private static void connect(Socket tcp, ServerAddress endpoint) throws IOException {
     try {
       tcp.connect(new InetSocketAddress(endpoint.host(), endpoint.port()), CONNECT_TIMEOUT_MILLIS);
       tcp.setTcpNoDelay(true);
@@ -97,7 +97,7 @@ final class ApiServer {
     }
   }
 
-  private static SSLSocket handshake(SSLContext context, Socket tcp, Endpoint endpoint)
+  private static SSLSocket handshake(SSLContext context, Socket tcp, ServerAddress endpoint)
       throws IOException {
     try {
       SSLSocket tls =
@@ -124,7 +124,7 @@ final class ApiServer {
   }
 
   private <T> T exchange(
-      SSLSocket tls, Endpoint endpoint, String target, Token token, BodyReader<T> reader)
+      SSLSocket tls, ServerAddress endpoint, String target, Token token, BodyReader<T> reader)
       throws IOException {
     try {
       tls.getOutputStream().write(request(endpoint, target, token));
@@ -141,7 +141,7 @@ final class ApiServer {
     }
   }
 
-  private static byte[] request(Endpoint endpoint, String target, Token token) {
+  private static byte[] request(ServerAddress endpoint, String target, Token token) {
     return String.join(
             "\r\n",
             "GET " + target + " HTTP/1.1",
@@ -154,7 +154,7 @@ final class ApiServer {
         .getBytes(US_ASCII);
   }
 
-  private static String describe(Endpoint endpoint) {
+  private static String describe(ServerAddress endpoint) {
     return "the API server at " + endpoint.host();
   }
 

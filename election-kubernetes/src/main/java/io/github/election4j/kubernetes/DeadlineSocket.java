@@ -18,10 +18,10 @@ import java.net.SocketTimeoutException;
  */
 final class DeadlineSocket extends Socket {
 
-  private final Deadline deadline;
+  private final ListDeadline deadline;
   private boolean expired;
 
-  DeadlineSocket(Deadline deadline) {
+  DeadlineSocket(ListDeadline deadline) {
     super(Proxy.NO_PROXY);
     this.deadline = deadline;
   }

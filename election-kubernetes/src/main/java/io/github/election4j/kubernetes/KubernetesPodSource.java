@@ -58,13 +58,13 @@ public final class KubernetesPodSource implements PodSource {
   @Override
   public OwnPod ownPod() throws IOException {
     // Outside of a pod the token is missing too, but its remedy would mislead.
-    Endpoint.from(environment);
+    ServerAddress.from(environment);
     return account.claims().pod();
   }
 
   @Override
   public List<Pod> list(String selector, int port) throws IOException {
-    Deadline deadline = new Deadline(timeout, nanoClock);
+    ListDeadline deadline = new ListDeadline(timeout, nanoClock);
     try {
       List<Pod> pods = readPages(selector, port, deadline);
       allowTwice(deadline.elapsed());
@@ -81,8 +81,8 @@ public final class KubernetesPodSource implements PodSource {
             Math.clamp(2 * time.toNanos(), MIN_TIMEOUT.toNanos(), MAX_TIMEOUT.toNanos()));
   }
 
-  private List<Pod> readPages(String selector, int port, Deadline deadline) throws IOException {
-    Endpoint endpoint = Endpoint.from(environment);
+  private List<Pod> readPages(String selector, int port, ListDeadline deadline) throws IOException {
+    ServerAddress endpoint = ServerAddress.from(environment);
     // Safety: the request has no resourceVersion, which makes it a consistent read. With one, even
     // "0", a cache of any age may answer, and omit a pod whose replica leads. Later pages come from
     // the snapshot of the first.

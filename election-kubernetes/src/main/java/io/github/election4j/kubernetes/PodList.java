@@ -83,7 +83,7 @@ final class PodList {
       if (++items > MAX_PODS) {
         throw exceeds(MAX_PODS + " pods");
       }
-      pods.addAll(ListedPod.read(json).addresses(port));
+      pods.addAll(PodItem.read(json).addresses(port));
     }
   }
 

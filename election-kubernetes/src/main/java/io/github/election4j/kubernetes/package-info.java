@@ -8,7 +8,7 @@
  *
  * <p>{@code KubernetesPodSource} asks {@code ApiServer} for each page, with the credentials of
  * {@code ServiceAccount}. A reply streams through {@code HttpResponse} and {@code JsonReader} into
- * {@code PodList}, and {@code ListedPod} decides whether a pod counts.
+ * {@code PodList}, and {@code PodItem} decides whether a pod counts.
  *
  * <p>The JDK's HTTP clients are not used: {@code java.net.http} adds a module and threads, and
  * {@code HttpURLConnection} logs the header with the token.

@@ -296,7 +296,7 @@ class KubernetesPodSourceTest {
   @Test
   @DisplayName("reaches a server by its IPv6 address")
   void ipv6() throws Exception {
-    assertEquals("[fd00::1]:443", new Endpoint("fd00::1", 443).authority());
+    assertEquals("[fd00::1]:443", new ServerAddress("fd00::1", 443).authority());
     assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null);
     try (MockApiServer six = new MockApiServer("::1", authority.issue("::1"))) {
       six.reply(200, ONE_POD);

@@ -159,8 +159,8 @@ class PodListTest {
   @Test
   @DisplayName("keeps a bounded number of containers and addresses of a pod")
   void podParts() {
-    String names = repeat("{\"name\":\"c%d\"},", ListedPod.MAX_CONTAINERS);
-    String ips = repeat("{\"ip\":\"10.1.0.%d\"},", ListedPod.MAX_ADDRESSES);
+    String names = repeat("{\"name\":\"c%d\"},", PodItem.MAX_CONTAINERS);
+    String ips = repeat("{\"ip\":\"10.1.0.%d\"},", PodItem.MAX_ADDRESSES);
     assertExceeds("256 containers", () -> addresses(POD.replace("ners\":[", "ners\":[" + names)));
     assertExceeds("8 addresses", () -> addresses(POD.replace("IPs\":[", "IPs\":[" + ips)));
   }

@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
-/** Offers each {@link HealthCheck} as the {@code HealthIndicator} of Spring Boot 3.5. */
+/** Offers each {@link HealthResult} as the {@code HealthIndicator} of Spring Boot 3.5. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(HealthIndicator.class)
 class Boot3Health {
@@ -21,18 +21,18 @@ class Boot3Health {
   @Bean
   @Conditional(HealthSwitch.class)
   HealthIndicator electionHealthIndicator(Election election, LeaderScheduledProcessor jobs) {
-    return indicator(HealthCheck.liveness(election, jobs::jobNames));
+    return indicator(HealthResult.liveness(election, jobs::jobNames));
   }
 
   @Bean
   @Conditional(HealthSwitch.class)
   HealthIndicator electionVoteHealthIndicator(Election election) {
-    return indicator(HealthCheck.readiness(election));
+    return indicator(HealthResult.readiness(election));
   }
 
-  private static HealthIndicator indicator(Supplier<HealthCheck> checks) {
+  private static HealthIndicator indicator(Supplier<HealthResult> checks) {
     return () -> {
-      HealthCheck check = checks.get();
+      HealthResult check = checks.get();
       return (check.isUp() ? Health.up() : Health.down()).withDetails(check.details()).build();
     };
   }

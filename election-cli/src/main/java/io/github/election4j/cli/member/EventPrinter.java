@@ -17,7 +17,7 @@ import io.github.election4j.cli.console.Timestamps;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
-import io.github.election4j.cli.supervision.Message;
+import io.github.election4j.cli.supervision.SupervisorMessage;
 import io.github.election4j.settings.ReplicaIds;
 import io.github.election4j.settings.SettingValues;
 import java.time.Duration;
@@ -157,7 +157,7 @@ final class EventPrinter implements ElectionListener {
     }
   }
 
-  void onReport(Message report) {
+  void onReport(SupervisorMessage report) {
     Instant now = Instant.now();
     long term = report.term();
     long number = report.number();

@@ -16,7 +16,7 @@ import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.supervision.LeaderProgram;
-import io.github.election4j.cli.supervision.Message;
+import io.github.election4j.cli.supervision.SupervisorMessage;
 import io.github.election4j.spi.PropertyValues;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -98,7 +98,7 @@ public final class RunSubcommand extends Subcommand {
           member.listener(printer);
           printers.put(group, printer);
         });
-    Consumer<Message> reports =
+    Consumer<SupervisorMessage> reports =
         report -> Objects.requireNonNull(printers.get(report.group())).onReport(report);
     Optional<LeaderProgram> program = Optional.empty();
     if (plan.isPresent()) {

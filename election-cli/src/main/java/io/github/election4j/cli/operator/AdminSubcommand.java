@@ -63,14 +63,14 @@ public final class AdminSubcommand extends Subcommand {
     try (Client client = Client.of(arguments, 15, 15)) {
       Client.Answer answer =
           switch (name()) {
-            case "transfer" -> new HandOver(client, Optional.of(id)).run();
+            case "transfer" -> new HandOverAttempt(client, Optional.of(id)).run();
             case "reset" ->
                 client.execute(
                     replica.isPresent()
                         ? replica.get()
                         : ClusterOptions.required(client.members(), "--id", id),
                     new ResetRequest());
-            default -> new HandOver(client, Optional.empty()).run();
+            default -> new HandOverAttempt(client, Optional.empty()).run();
           };
       return answer.print(name(), arguments.has("json"), terminal);
     }

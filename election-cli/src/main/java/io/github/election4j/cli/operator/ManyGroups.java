@@ -11,7 +11,7 @@ import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.operator.Client.Answer;
 import io.github.election4j.cli.operator.MembersChange.Batch;
-import io.github.election4j.cli.operator.MembersCommand.Verb;
+import io.github.election4j.cli.operator.MembersEdit.Verb;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import java.util.ArrayList;
@@ -124,15 +124,14 @@ final class ManyGroups {
     }
   }
 
-  int change(MembersCommand command) throws InterruptedException {
+  int change(MembersEdit command) throws InterruptedException {
     Map<String, List<Member>> current = new LinkedHashMap<>();
     found.forEach(
         (group, members) ->
             members
                 .source()
                 .ifPresent(
-                    source ->
-                        current.put(group, MembersCommand.membersOf(source.configuration()))));
+                    source -> current.put(group, MembersEdit.membersOf(source.configuration()))));
     if (command.verb() == Verb.REMOVE
         && !current.isEmpty()
         && current.values().stream()
@@ -166,8 +165,7 @@ final class ManyGroups {
     return conclude(answers);
   }
 
-  private Answer change(Client one, MembersCommand command, Batch batch)
-      throws InterruptedException {
+  private Answer change(Client one, MembersEdit command, Batch batch) throws InterruptedException {
     Answer answer;
     if (timeouts.get() >= MAX_TIMEOUTS) {
       String why = "not tried, because %d groups in a row timed out".formatted(MAX_TIMEOUTS);

@@ -8,7 +8,7 @@ import io.github.election4j.Member;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.Client.Answer;
-import io.github.election4j.cli.operator.MembersCommand.Verb;
+import io.github.election4j.cli.operator.MembersEdit.Verb;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.Outcome;
@@ -84,7 +84,7 @@ final class MembersChange {
   private final Consumer<StatusReply> steps;
   private final Duration timeout;
   private long deadlineNanos;
-  private MembersCommand command;
+  private MembersEdit command;
   private Client client;
   private List<Member> wanted = List.of();
   private boolean begun;
@@ -101,7 +101,7 @@ final class MembersChange {
 
   /** Without a batch, {@code steps} receives the status of the leader at short intervals. */
   MembersChange(
-      Client client, MembersCommand command, Optional<Batch> batch, Consumer<StatusReply> steps) {
+      Client client, MembersEdit command, Optional<Batch> batch, Consumer<StatusReply> steps) {
     this.client = client;
     this.command = command;
     this.batch = batch;
@@ -151,7 +151,7 @@ final class MembersChange {
       }
       // A member that was removed only to be added again must not stay out.
       List<Member> members =
-          leavers.isEmpty() ? command.from(current) : MembersCommand.membersOf(current);
+          leavers.isEmpty() ? command.from(current) : MembersEdit.membersOf(current);
       Answer answer =
           withdrawing.execute(leader.orElseThrow(), request(members, current, MIN_REQUEST_TIMEOUT));
       if (answer.isDone() && leavers.isEmpty()) {
@@ -366,7 +366,7 @@ final class MembersChange {
       return answer;
     }
     refusals.putIfAbsent(leader.id(), answer);
-    return !removing && Set.copyOf(wanted).equals(Set.copyOf(MembersCommand.membersOf(current)))
+    return !removing && Set.copyOf(wanted).equals(Set.copyOf(MembersEdit.membersOf(current)))
         ? new Answer(
             Values.word(Outcome.DONE),
             "configuration %s has the requested members".formatted(current.id()),

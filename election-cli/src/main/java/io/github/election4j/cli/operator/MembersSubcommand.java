@@ -15,7 +15,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.TlsOptions;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
-import io.github.election4j.cli.operator.MembersCommand.Verb;
+import io.github.election4j.cli.operator.MembersEdit.Verb;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.ControlReply.StatusReply;
@@ -69,7 +69,7 @@ public final class MembersSubcommand extends Subcommand {
     }
     requireOptionsOfAddOnly(verb, arguments);
     try (Client client = Client.of(arguments, 15, 15)) {
-      MembersCommand command = command(verb, arguments);
+      MembersEdit command = command(verb, arguments);
       List<String> groups = ClusterOptions.groups(arguments);
       boolean json = arguments.has("json");
       if (groups.size() > 1 || arguments.has("groups")) {
@@ -90,7 +90,7 @@ public final class MembersSubcommand extends Subcommand {
     }
   }
 
-  private static MembersCommand command(Verb verb, Arguments arguments) throws UsageException {
+  private static MembersEdit command(Verb verb, Arguments arguments) throws UsageException {
     String word = Values.word(verb);
     List<String> operands = arguments.words().subList(1, arguments.words().size());
     List<Member> members = new ArrayList<>();
@@ -126,7 +126,7 @@ public final class MembersSubcommand extends Subcommand {
     Optional<Integer> priority =
         arguments.optional("priority", PropertyValues.wholeNumber(0, WireLimits.MAX_PRIORITY));
     ClusterOptions.requireReachable(word, members);
-    return new MembersCommand(verb, id, members, priority, !arguments.has("observer"));
+    return new MembersEdit(verb, id, members, priority, !arguments.has("observer"));
   }
 
   /** Read first, because the other rules depend on it. */

@@ -5,7 +5,7 @@
 package io.github.election4j.cli.operator;
 
 import io.github.election4j.Member;
-import io.github.election4j.cli.operator.MembersCommand.Verb;
+import io.github.election4j.cli.operator.MembersEdit.Verb;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ final class Ranking {
       new ConcurrentHashMap<>();
 
   /** {@code current} has the members of each of the groups that have answered. */
-  Ranking(List<String> groups, Map<String, List<Member>> current, MembersCommand command) {
+  Ranking(List<String> groups, Map<String, List<Member>> current, MembersEdit command) {
     this.groups = groups;
     Map<String, Map<String, Integer>> priorities = new HashMap<>();
     current.forEach(

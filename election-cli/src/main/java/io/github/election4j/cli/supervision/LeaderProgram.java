@@ -15,7 +15,7 @@ import io.github.election4j.cli.process.HostSystem;
 import io.github.election4j.cli.process.OwnLauncher;
 import io.github.election4j.cli.process.ProgramProcesses;
 import io.github.election4j.cli.process.ProgramProcesses.Progress;
-import io.github.election4j.cli.supervision.Message.Kind;
+import io.github.election4j.cli.supervision.SupervisorMessage.Kind;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public final class LeaderProgram implements AutoCloseable {
       task -> Thread.ofVirtual().name("hand-over").start(task);
 
   private final Plan plan;
-  private final Consumer<Message> reports;
+  private final Consumer<SupervisorMessage> reports;
   private final Terminal terminal;
   private final ReportSocket socket;
   private final Process supervisor;
@@ -93,7 +93,8 @@ public final class LeaderProgram implements AutoCloseable {
 
   /** Starts the supervisor but no program yet. One thread passes on all reports. */
   @SuppressWarnings("FutureReturnValueIgnored") // Closing the socket has no result.
-  public LeaderProgram(Plan plan, boolean lines, Consumer<Message> reports, Terminal terminal)
+  public LeaderProgram(
+      Plan plan, boolean lines, Consumer<SupervisorMessage> reports, Terminal terminal)
       throws UsageException {
     this.plan = plan;
     this.reports = reports;
@@ -155,7 +156,7 @@ public final class LeaderProgram implements AutoCloseable {
     private final String id;
     private final Election member;
     private final long term;
-    private final CompletableFuture<Message> over = new CompletableFuture<>();
+    private final CompletableFuture<SupervisorMessage> over = new CompletableFuture<>();
 
     /** Whether a renewed lease still has to be sent to the supervisor. */
     private final AtomicBoolean renewed = new AtomicBoolean();
@@ -173,8 +174,8 @@ public final class LeaderProgram implements AutoCloseable {
       leaseUntilNanos = endOfLease(leadership);
     }
 
-    private Message message(Kind kind, long number, String text) {
-      return new Message(kind, group, term, number, text);
+    private SupervisorMessage message(Kind kind, long number, String text) {
+      return new SupervisorMessage(kind, group, term, number, text);
     }
   }
 
@@ -287,7 +288,8 @@ public final class LeaderProgram implements AutoCloseable {
         });
   }
 
-  private void onOver(Run run, Message over, Leadership leadership, RestartBackOff backOff) {
+  private void onOver(
+      Run run, SupervisorMessage over, Leadership leadership, RestartBackOff backOff) {
     if (over.kind() == Kind.TOO_LATE) {
       return;
     }
@@ -349,7 +351,7 @@ public final class LeaderProgram implements AutoCloseable {
   private void readReports() {
     try (DataInputStream in = new DataInputStream(new BufferedInputStream(socket.accept()))) {
       while (true) {
-        take(Message.read(in));
+        take(SupervisorMessage.read(in));
       }
     } catch (IOException supervisorIsGone) {
       socket.close();
@@ -357,7 +359,7 @@ public final class LeaderProgram implements AutoCloseable {
     }
   }
 
-  private void take(Message report) {
+  private void take(SupervisorMessage report) {
     Optional<Run> run =
         Optional.ofNullable(
             report.isOver() ? running.remove(report.group()) : running.get(report.group()));

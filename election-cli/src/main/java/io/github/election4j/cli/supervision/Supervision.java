@@ -10,7 +10,7 @@ import io.github.election4j.cli.process.GatedProgram;
 import io.github.election4j.cli.process.OwnLauncher;
 import io.github.election4j.cli.process.ProgramProcesses;
 import io.github.election4j.cli.process.ProgramProcesses.Progress;
-import io.github.election4j.cli.supervision.Message.Kind;
+import io.github.election4j.cli.supervision.SupervisorMessage.Kind;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -62,14 +62,14 @@ public final class Supervision {
       List<String> program, Map<String, String> environment, Duration grace, boolean lines) {}
 
   private final Plan plan;
-  private final Consumer<Message> member;
-  private final BlockingQueue<Message> messages = new LinkedBlockingQueue<>();
+  private final Consumer<SupervisorMessage> member;
+  private final BlockingQueue<SupervisorMessage> messages = new LinkedBlockingQueue<>();
   private final Thread thread = Thread.ofPlatform().name("supervision").unstarted(this::run);
   private Optional<Run> running = Optional.empty();
   private boolean memberGone;
 
   private static final class Run {
-    private final Message instruction;
+    private final SupervisorMessage instruction;
     private final GatedProgram program;
     private final ProgramProcesses processes;
     private long leaseUntilNanos;
@@ -79,7 +79,7 @@ public final class Supervision {
 
     private long forceAtNanos;
 
-    Run(Message instruction, GatedProgram program) {
+    Run(SupervisorMessage instruction, GatedProgram program) {
       this.instruction = instruction;
       this.program = program;
       processes = program.processes();
@@ -87,13 +87,13 @@ public final class Supervision {
     }
   }
 
-  Supervision(Plan plan, Consumer<Message> member) {
+  Supervision(Plan plan, Consumer<SupervisorMessage> member) {
     this.plan = plan;
     this.member = member;
     thread.start();
   }
 
-  void on(Message message) {
+  void on(SupervisorMessage message) {
     messages.add(message);
   }
 
@@ -104,7 +104,7 @@ public final class Supervision {
   private void run() {
     try {
       while (running.isPresent() || !memberGone) {
-        Message message = messages.poll(untilNextCheckNanos(), TimeUnit.NANOSECONDS);
+        SupervisorMessage message = messages.poll(untilNextCheckNanos(), TimeUnit.NANOSECONDS);
         if (message != null) {
           take(message);
           takeWaiting();
@@ -131,7 +131,7 @@ public final class Supervision {
 
   /** Before the lease is judged, because a later renewal may be among the waiting messages. */
   private void takeWaiting() {
-    for (Message next = messages.poll(); next != null; next = messages.poll()) {
+    for (SupervisorMessage next = messages.poll(); next != null; next = messages.poll()) {
       take(next);
     }
   }
@@ -140,7 +140,7 @@ public final class Supervision {
     return System.nanoTime() - nanos >= 0;
   }
 
-  private void take(Message message) {
+  private void take(SupervisorMessage message) {
     switch (message.kind()) {
       case RUN -> start(message);
       case RENEW -> running.ifPresent(run -> run.leaseUntilNanos = message.number());
@@ -156,7 +156,7 @@ public final class Supervision {
     }
   }
 
-  private void start(Message instruction) {
+  private void start(SupervisorMessage instruction) {
     if (running.isPresent()) {
       return;
     }
@@ -177,7 +177,7 @@ public final class Supervision {
         end(LEASE);
         started.cancel();
       } else {
-        started.go(() -> on(Message.of(Kind.CHECK)));
+        started.go(() -> on(SupervisorMessage.of(Kind.CHECK)));
       }
     } catch (IOException impossible) {
       if (running.isEmpty()) {
@@ -187,7 +187,7 @@ public final class Supervision {
     }
   }
 
-  private ProcessBuilder processBuilder(Message instruction) {
+  private ProcessBuilder processBuilder(SupervisorMessage instruction) {
     ProcessBuilder builder =
         new ProcessBuilder(new ArrayList<>(plan.program()))
             .redirectOutput(
@@ -256,7 +256,7 @@ public final class Supervision {
               Duration.ofNanos(Long.parseLong(words[1])),
               Boolean.parseBoolean(words[2]));
       while (true) {
-        Message next = Message.read(instructions);
+        SupervisorMessage next = SupervisorMessage.read(instructions);
         groups
             .computeIfAbsent(
                 next.group(), group -> new Supervision(plan, report -> write(reports, report)))
@@ -269,7 +269,7 @@ public final class Supervision {
     Runtime.getRuntime().halt(Subcommand.EXIT_DONE);
   }
 
-  private static void write(OutputStream reports, Message report) {
+  private static void write(OutputStream reports, SupervisorMessage report) {
     try {
       report.write(reports);
     } catch (IOException memberIsGone) {
@@ -278,7 +278,7 @@ public final class Supervision {
   }
 
   private static void end(Map<String, Supervision> groups) throws InterruptedException {
-    groups.values().forEach(group -> group.on(Message.of(Kind.MEMBER_GONE)));
+    groups.values().forEach(group -> group.on(SupervisorMessage.of(Kind.MEMBER_GONE)));
     for (Supervision group : groups.values()) {
       group.awaitEnd();
     }
@@ -286,7 +286,7 @@ public final class Supervision {
 
   /** After a signal, which may have gone to the whole terminal, the programs end first. */
   private static void endAfterSignal(Map<String, Supervision> groups, Thread main) {
-    groups.values().forEach(group -> group.on(Message.of(Kind.SIGNALLED)));
+    groups.values().forEach(group -> group.on(SupervisorMessage.of(Kind.SIGNALLED)));
     try {
       main.join(EXIT_TIMEOUT_AFTER_SIGNAL);
       end(groups);

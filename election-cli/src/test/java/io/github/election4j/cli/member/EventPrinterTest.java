@@ -18,7 +18,7 @@ import io.github.election4j.Role;
 import io.github.election4j.cli.console.LineQueue;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
-import io.github.election4j.cli.supervision.Message;
+import io.github.election4j.cli.supervision.SupervisorMessage;
 import io.github.election4j.cli.testkit.UnreadStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -196,8 +196,9 @@ class EventPrinterTest {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     ByteArrayOutputStream json = new ByteArrayOutputStream();
     for (EventPrinter printer : List.of(printer(text, false), printer(json, true))) {
-      printer.onReport(new Message(Message.Kind.STARTED, "g", 7, 4711, ""));
-      printer.onReport(new Message(Message.Kind.ENDED, "g", 7, 143, "leadership was lost"));
+      printer.onReport(new SupervisorMessage(SupervisorMessage.Kind.STARTED, "g", 7, 4711, ""));
+      printer.onReport(
+          new SupervisorMessage(SupervisorMessage.Kind.ENDED, "g", 7, 143, "leadership was lost"));
       awaitWritten(printer);
     }
 

@@ -23,9 +23,9 @@ class ProgramArgumentsTest {
         List.of("job", "", "lib/*", "{\"k\":\"v w\"}", "é\n😀", "x".repeat(100_000));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     ProgramArguments.write(words, bytes);
-    Message.of(Message.Kind.END).write(bytes);
+    SupervisorMessage.of(SupervisorMessage.Kind.END).write(bytes);
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.toByteArray()));
     assertEquals(words, ProgramArguments.read(in));
-    assertEquals(Message.of(Message.Kind.END), Message.read(in));
+    assertEquals(SupervisorMessage.of(SupervisorMessage.Kind.END), SupervisorMessage.read(in));
   }
 }

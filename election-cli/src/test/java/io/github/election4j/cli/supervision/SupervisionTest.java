@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.election4j.cli.process.ControlGroup;
-import io.github.election4j.cli.supervision.Message.Kind;
+import io.github.election4j.cli.supervision.SupervisorMessage.Kind;
 import io.github.election4j.cli.testkit.Processes;
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class SupervisionTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
-  private final BlockingQueue<Message> reports = new LinkedBlockingQueue<>();
+  private final BlockingQueue<SupervisorMessage> reports = new LinkedBlockingQueue<>();
   private Supervision supervision;
 
   private void supervise(Duration grace, String script) {
@@ -53,7 +53,7 @@ class SupervisionTest {
 
   @AfterEach
   void end() {
-    supervision.on(Message.of(Kind.MEMBER_GONE));
+    supervision.on(SupervisorMessage.of(Kind.MEMBER_GONE));
     assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd, "it goes on without a member");
   }
 
@@ -62,9 +62,10 @@ class SupervisionTest {
   void passesOn() throws Exception {
     supervise(
         TIMEOUT, "echo $ELECTION_ID $ELECTION_GROUP $ELECTION_TERM > $FOLDER/out; cat; exit 9");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), "a"));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), "a"));
     started();
-    assertEquals(new Message(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
+    assertEquals(
+        new SupervisorMessage(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
     assertEquals("a g 7\n", Files.readString(folder.resolve("out")));
   }
 
@@ -72,12 +73,12 @@ class SupervisionTest {
   @DisplayName("runs one program after another, one at a time")
   void runsAgain() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
-    instruct(new Message(Kind.RUN, "g", 8, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 8, inAnHour(), ""));
     assertEquals(7, next().term());
-    instruct(new Message(Kind.END, "g", 0, 0, ""));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
-    instruct(new Message(Kind.RUN, "g", 9, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
+    instruct(new SupervisorMessage(Kind.RUN, "g", 9, inAnHour(), ""));
     assertEquals(9, started().term());
   }
 
@@ -85,11 +86,11 @@ class SupervisionTest {
   @DisplayName("ends the program and what that has started, and reports that when all are dead")
   void endsTheTree() throws Exception {
     supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; echo > $FOLDER/ready; wait");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     long pid = started().number();
     awaitReady();
-    instruct(new Message(Kind.END, "g", 0, 0, ""));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
+    instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
     assertTrue(!Processes.isRunning(pid) && !Processes.isRunning(below()));
   }
 
@@ -100,11 +101,11 @@ class SupervisionTest {
         TIMEOUT,
         "sh -c 'setsid sleep 1000 & echo $! > $FOLDER/below'; echo > $FOLDER/ready; wait;"
             + " exec sleep 1000");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
     awaitReady();
-    instruct(new Message(Kind.END, "g", 0, 0, ""));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
+    instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
     assertTrue(!Processes.isRunning(below()));
   }
 
@@ -118,11 +119,11 @@ class SupervisionTest {
         TIMEOUT,
         "sh -c '(exec 9<&-; exec setsid sleep 1000) & echo $! > $FOLDER/below';"
             + " echo > $FOLDER/ready; exec sleep 1000");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
     awaitReady();
-    instruct(new Message(Kind.END, "g", 0, 0, ""));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
+    instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.LOSS), next());
     assertTrue(!Processes.isRunning(below()));
   }
 
@@ -130,9 +131,10 @@ class SupervisionTest {
   @DisplayName("ends what a program leaves behind that ends by itself, and passes on its status")
   void endsWhatIsLeftBehind() throws Exception {
     supervise(TIMEOUT, "sleep 1000 & echo $! > $FOLDER/below; exit 9");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
-    assertEquals(new Message(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
+    assertEquals(
+        new SupervisorMessage(Kind.ENDED_BY_ITSELF, "g", 7, 9, Supervision.ITSELF), next());
     assertTrue(!Processes.isRunning(below()));
   }
 
@@ -145,11 +147,11 @@ class SupervisionTest {
   void usesForce() throws Exception {
     supervise(
         Duration.ofMillis(100), "trap '' TERM; echo > $FOLDER/ready; while :; do sleep 1; done");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     long pid = started().number();
     awaitReady();
-    instruct(new Message(Kind.END, "g", 0, 0, ""));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 137, Supervision.LOSS), next());
+    instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 137, Supervision.LOSS), next());
     assertTrue(!Processes.isRunning(pid));
   }
 
@@ -157,12 +159,12 @@ class SupervisionTest {
   @DisplayName("ends the program when the member does not renew its lease in time")
   void lease() throws Exception {
     supervise(TIMEOUT, "echo > $FOLDER/ready; exec sleep 1000");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
     // A lease that ends before the program runs cancels the start instead.
     awaitReady();
-    instruct(new Message(Kind.RENEW, "g", 0, System.nanoTime(), ""));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.LEASE), next());
+    instruct(new SupervisorMessage(Kind.RENEW, "g", 0, System.nanoTime(), ""));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.LEASE), next());
   }
 
   @Test
@@ -170,9 +172,9 @@ class SupervisionTest {
       "starts nothing if the lease has ended while the instruction waited, and reports that")
   void lateInstruction() throws Exception {
     supervise(TIMEOUT, "echo $ELECTION_TERM >> $FOLDER/out");
-    instruct(new Message(Kind.RUN, "g", 7, System.nanoTime(), ""));
-    assertEquals(new Message(Kind.TOO_LATE, "g", 7, 0, ""), next());
-    instruct(new Message(Kind.RUN, "g", 8, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, System.nanoTime(), ""));
+    assertEquals(new SupervisorMessage(Kind.TOO_LATE, "g", 7, 0, ""), next());
+    instruct(new SupervisorMessage(Kind.RUN, "g", 8, inAnHour(), ""));
     started();
     assertEquals(Kind.ENDED_BY_ITSELF, next().kind());
     assertEquals("8\n", Files.readString(folder.resolve("out")));
@@ -186,12 +188,12 @@ class SupervisionTest {
         new Supervision(
             new Supervision.Plan(List.of("touch", out.toString()), Map.of(), TIMEOUT, false),
             report -> {
-              instruct(new Message(Kind.RENEW, "g", 7, System.nanoTime(), ""));
+              instruct(new SupervisorMessage(Kind.RENEW, "g", 7, System.nanoTime(), ""));
               reports.add(report);
             });
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
-    assertEquals(new Message(Kind.ENDED, "g", 7, 137, Supervision.LEASE), next());
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 137, Supervision.LEASE), next());
     assertTrue(Files.notExists(out));
   }
 
@@ -199,10 +201,10 @@ class SupervisionTest {
   @DisplayName("ends the program when the member is gone, and then itself")
   void memberGone() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
-    supervision.on(Message.of(Kind.MEMBER_GONE));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.MEMBER), next());
+    supervision.on(SupervisorMessage.of(Kind.MEMBER_GONE));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.MEMBER), next());
     assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd);
   }
 
@@ -211,11 +213,11 @@ class SupervisionTest {
       "ends the program on a signal, and goes on reading instructions until the member ends it")
   void signal() throws Exception {
     supervise(TIMEOUT, "exec sleep 1000");
-    instruct(new Message(Kind.RUN, "g", 7, inAnHour(), ""));
+    instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     started();
-    supervision.on(Message.of(Kind.SIGNALLED));
-    assertEquals(new Message(Kind.ENDED, "g", 7, 143, Supervision.SIGNAL), next());
-    supervision.on(Message.of(Kind.MEMBER_GONE));
+    supervision.on(SupervisorMessage.of(Kind.SIGNALLED));
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 143, Supervision.SIGNAL), next());
+    supervision.on(SupervisorMessage.of(Kind.MEMBER_GONE));
     assertTimeoutPreemptively(TIMEOUT, supervision::awaitEnd);
   }
 
@@ -223,18 +225,18 @@ class SupervisionTest {
     return System.nanoTime() + TimeUnit.HOURS.toNanos(1);
   }
 
-  private void instruct(Message instruction) {
+  private void instruct(SupervisorMessage instruction) {
     supervision.on(instruction);
   }
 
-  private Message started() throws InterruptedException {
-    Message report = next();
+  private SupervisorMessage started() throws InterruptedException {
+    SupervisorMessage report = next();
     assertEquals(Kind.STARTED, report.kind());
     return report;
   }
 
-  private Message next() throws InterruptedException {
-    Message report = reports.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+  private SupervisorMessage next() throws InterruptedException {
+    SupervisorMessage report = reports.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     assertNotNull(report, "no report came");
     return report;
   }

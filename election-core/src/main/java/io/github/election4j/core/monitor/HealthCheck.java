@@ -36,7 +36,7 @@ final class HealthCheck {
   private final long identity;
   private final int minimumQuorum;
   private final Clock clock;
-  private final PeerTable peers;
+  private final PeerStatsTable peers;
   private final LeaderSilence leaderSilence;
   private volatile Optional<Supplier<String>> founderSearch = Optional.empty();
   private volatile Set<Eligibility.Reason> ineligible = Set.of();
@@ -55,7 +55,7 @@ final class HealthCheck {
       long identity,
       int minimumQuorum,
       Clock clock,
-      PeerTable peers,
+      PeerStatsTable peers,
       LeaderSilence leaderSilence) {
     this.self = self;
     this.identity = identity;

@@ -88,7 +88,7 @@ public final class Monitor implements GroupListener {
   private final Sources sources;
   private final Thresholds thresholds;
 
-  private final PeerTable peers = new PeerTable();
+  private final PeerStatsTable peers = new PeerStatsTable();
   private final LeaderSilence leaderSilence;
   private final Metrics metrics;
   private final LatencyWarnings latency;

@@ -33,7 +33,7 @@ final class SilenceWarnings {
 
   private final Supplier<Member> self;
   private final LongSupplier longSilenceNanos;
-  private final PeerTable peers;
+  private final PeerStatsTable peers;
   private final LeaderSilence leaderSilence;
   private final HealthCheck health;
   private final MessageSink warnings;
@@ -61,7 +61,7 @@ final class SilenceWarnings {
   SilenceWarnings(
       Supplier<Member> self,
       LongSupplier longSilenceNanos,
-      PeerTable peers,
+      PeerStatsTable peers,
       LeaderSilence leaderSilence,
       HealthCheck health,
       MessageSink warnings,

@@ -35,7 +35,7 @@ class EligibilityReportTest {
           77,
           1,
           clock,
-          new PeerTable(),
+          new PeerStatsTable(),
           new LeaderSilence(1, () -> 100, clock.nanoTime()));
 
   private static NodeView view(Optional<Leader> leader, Member... members) {

@@ -48,7 +48,7 @@ class SilenceWarningsTest {
           .withId(new ConfigurationId(1, 1));
 
   private final ManualPlatform clock = new ManualPlatform();
-  private final PeerTable peers = new PeerTable();
+  private final PeerStatsTable peers = new PeerStatsTable();
   private final LeaderSilence leader = new LeaderSilence(50, () -> LONG_NANOS, clock.nanoTime());
   private final List<String> warnings = new ArrayList<>();
   private final List<String> infos = new ArrayList<>();

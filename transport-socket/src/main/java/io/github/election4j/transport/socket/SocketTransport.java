@@ -21,9 +21,9 @@ import io.github.election4j.transport.socket.limit.Limit;
 import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.operator.LeaderSearch;
 import io.github.election4j.transport.socket.operator.OperatorCall;
-import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
@@ -69,10 +69,10 @@ public final class SocketTransport implements TransportProvider {
 
   /** Creates a transport provider with the default options. */
   public SocketTransport() {
-    this(Options.DEFAULTS);
+    this(TransportOptions.DEFAULTS);
   }
 
-  SocketTransport(Options options) {
+  SocketTransport(TransportOptions options) {
     this(SocketProvider.of(PortRegistry.DEFAULT, options));
   }
 
@@ -135,7 +135,7 @@ public final class SocketTransport implements TransportProvider {
     if (bind.isEmpty() && tls.isEmpty()) {
       return this;
     }
-    Options options = bind.map(provider.options()::withBind).orElse(provider.options());
+    TransportOptions options = bind.map(provider.options()::withBind).orElse(provider.options());
     if (tls.isPresent()) {
       options = options.withTls(tls.get().config());
       properties
@@ -377,7 +377,7 @@ public final class SocketTransport implements TransportProvider {
    */
   public static final class Builder {
 
-    private Options options = Options.DEFAULTS;
+    private TransportOptions options = TransportOptions.DEFAULTS;
 
     private Builder() {}
 

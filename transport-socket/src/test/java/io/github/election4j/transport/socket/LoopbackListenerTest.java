@@ -14,9 +14,9 @@ import io.github.election4j.transport.socket.io.VirtualNetwork;
 import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.log.LineLogger;
 import io.github.election4j.transport.socket.log.Log;
-import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -34,7 +34,7 @@ class LoopbackListenerTest {
   private final List<String> lines = new CopyOnWriteArrayList<>();
   private final VirtualNetwork network = new VirtualNetwork(1);
 
-  private Node serve(Options options, int port) throws IOException {
+  private Node serve(TransportOptions options, int port) throws IOException {
     network.makeRemote(place(FAR).getAddress());
     Rejections rejections =
         new Rejections(new Log(new LineLogger(lines), Runnable::run), Clock.SYSTEM);
@@ -51,7 +51,7 @@ class LoopbackListenerTest {
   @Test
   @DisplayName("is told once, with both addresses, that others are on other machines")
   void warnsOnceOfARemotePeer() throws Exception {
-    try (Node node = serve(Options.DEFAULTS, 7401)) {
+    try (Node node = serve(TransportOptions.DEFAULTS, 7401)) {
       Member far = Member.of("b", FAR + ":7400");
       node.transport.send(far, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
       network.advance(Duration.ofSeconds(1));
@@ -70,10 +70,10 @@ class LoopbackListenerTest {
   @Test
   @DisplayName("is told nothing while all are on its machine, or if it was told to listen there")
   void doesNotWarnOfLocalPeersOrAnExplicitBind() throws Exception {
-    try (Node node = serve(Options.DEFAULTS, 7401)) {
+    try (Node node = serve(TransportOptions.DEFAULTS, 7401)) {
       node.transport.peers().onResolved(List.of(place("127.0.0.1"), place("::1")));
     }
-    Options bound = Options.DEFAULTS.withBind(Address.parse("127.0.0.1:7402"));
+    TransportOptions bound = TransportOptions.DEFAULTS.withBind(Address.parse("127.0.0.1:7402"));
     try (Node node = serve(bound, 7402)) {
       node.transport.peers().onResolved(List.of(place(FAR)));
     }

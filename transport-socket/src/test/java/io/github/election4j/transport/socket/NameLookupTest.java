@@ -11,7 +11,7 @@ import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.Address;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +69,8 @@ class NameLookupTest {
     Timeouts impatient =
         new Timeouts(
             Duration.ofMillis(20), Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofHours(1));
-    SocketTransport provider = Node.provider(Options.DEFAULTS.withTimeouts(impatient), this::make);
+    SocketTransport provider =
+        Node.provider(TransportOptions.DEFAULTS.withTimeouts(impatient), this::make);
     try (Node b = Node.serve("b");
         Node a = Node.serve(provider, Member.of("a", Ports.freeAddress()), 1)) {
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());

@@ -12,9 +12,9 @@ import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.io.NioPlatform;
 import io.github.election4j.transport.socket.wiring.Endpoint;
-import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlReply.Outcome;
@@ -96,7 +96,7 @@ final class Node implements RequestHandler, AutoCloseable {
   }
 
   /** A provider with ports of its own, whose platform takes its threads from a factory. */
-  static SocketTransport provider(Options options, ThreadFactory threads) {
+  static SocketTransport provider(TransportOptions options, ThreadFactory threads) {
     return new SocketTransport(
         SocketProvider.of(new PortRegistry(new NioPlatform(threads)), options));
   }

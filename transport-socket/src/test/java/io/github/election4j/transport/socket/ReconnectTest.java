@@ -13,7 +13,7 @@ import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.frame.Frames;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -131,7 +131,7 @@ class ReconnectTest {
   @Test
   @DisplayName("is made anew when calls go unanswered on it and nothing else comes")
   void silentConnectionIsReplaced() throws Exception {
-    Timeouts usual = Options.DEFAULTS.timeouts();
+    Timeouts usual = TransportOptions.DEFAULTS.timeouts();
     Timeouts impatient =
         new Timeouts(
             usual.connect(), usual.minBackoff(), usual.maxBackoff(), Duration.ofMillis(50));
@@ -141,7 +141,7 @@ class ReconnectTest {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Node a =
             Node.serve(
-                new SocketTransport(Options.DEFAULTS.withTimeouts(impatient)),
+                new SocketTransport(TransportOptions.DEFAULTS.withTimeouts(impatient)),
                 Member.of("a", Ports.freeAddress()),
                 1)) {
       greeter = Thread.ofVirtual().start(() -> sayHelloOnly(silent, sockets, connections));

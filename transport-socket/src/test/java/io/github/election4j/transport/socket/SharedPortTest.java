@@ -29,10 +29,10 @@ import io.github.election4j.transport.socket.log.Log;
 import io.github.election4j.transport.socket.peer.PeerConnector;
 import io.github.election4j.transport.socket.peer.Probers;
 import io.github.election4j.transport.socket.wiring.Endpoint;
-import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.transport.socket.wiring.Port;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.WireCodec;
 import java.io.EOFException;
 import java.io.IOException;
@@ -106,7 +106,7 @@ class SharedPortTest {
         new Rejections(new Log(new LineLogger(new ArrayList<>()), Runnable::run), Clock.SYSTEM);
     for (String bind : List.of("0.0.0.0:7400", "localhost:7401")) {
       Member member = Member.of("a", "127.0.0.1:" + Address.parse(bind).port());
-      Options options = Options.DEFAULTS.withBind(Address.parse(bind));
+      TransportOptions options = TransportOptions.DEFAULTS.withBind(Address.parse(bind));
       SocketTransport provider =
           new SocketTransport(new SocketProvider(ports, options, rejections));
       try (Node one = Node.serve(provider, "x", member, 1);

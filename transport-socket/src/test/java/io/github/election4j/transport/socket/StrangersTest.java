@@ -17,7 +17,7 @@ import io.github.election4j.transport.socket.limit.ProtocolException;
 import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.log.LineLogger;
 import io.github.election4j.transport.socket.log.Log;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -48,7 +48,7 @@ class StrangersTest {
     return serve(SocketTransport.builder());
   }
 
-  private Node serve(Options limits) throws IOException {
+  private Node serve(TransportOptions limits) throws IOException {
     Node node = Node.serve(new SocketTransport(limits), Member.of("a", Ports.freeAddress()), 1);
     opened.add(node);
     return node;
@@ -208,7 +208,7 @@ class StrangersTest {
   void rejectsConnectionsOverTheLimit() throws Exception {
     Node node =
         serve(
-            Options.DEFAULTS
+            TransportOptions.DEFAULTS
                 .with(Limit.CONNECTIONS, 8)
                 .with(Limit.CONNECTIONS_OF_STRANGERS, 3)
                 .with(Limit.CONNECTIONS_OF_HOST, 8));

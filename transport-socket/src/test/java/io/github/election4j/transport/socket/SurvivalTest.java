@@ -19,8 +19,8 @@ import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.io.NioInternals;
 import io.github.election4j.transport.socket.wiring.Endpoint;
-import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.transport.socket.wiring.Port;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -57,7 +57,7 @@ class SurvivalTest {
           }
           return Thread.ofPlatform().daemon().unstarted(body);
         };
-    try (Node a = serve(Node.provider(Options.DEFAULTS, threads));
+    try (Node a = serve(Node.provider(TransportOptions.DEFAULTS, threads));
         Node b = Node.serve("b")) {
       // A name, for which a thread is needed that asks what it stands for.
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());

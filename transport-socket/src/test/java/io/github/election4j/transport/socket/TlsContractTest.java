@@ -10,7 +10,7 @@ import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.limit.Limit;
 import io.github.election4j.transport.socket.tls.CertificateNames;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ class TlsContractTest extends SocketTransportContractTest {
   SocketTransport transportFor(TransportContext context) {
     String name = CertificateNames.uri(context.group(), context.self().id());
     return new SocketTransport(
-        Options.DEFAULTS
+        TransportOptions.DEFAULTS
             .withTls(MADE.computeIfAbsent(name, TlsContractTest::make).config())
             .withTimeouts(BUSY)
             .with(Limit.HANDSHAKE_TIME, BUSY.connect().toMillis()));

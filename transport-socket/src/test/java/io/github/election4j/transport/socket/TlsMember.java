@@ -12,9 +12,9 @@ import io.github.election4j.transport.socket.limit.Limit;
 import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.log.LineLogger;
 import io.github.election4j.transport.socket.log.Log;
-import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,20 +24,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 final class TlsMember implements AutoCloseable {
 
   /** The first handshakes of a process may take seconds on a busy machine. */
-  static final Options PATIENT =
-      Options.DEFAULTS
+  static final TransportOptions PATIENT =
+      TransportOptions.DEFAULTS
           .with(Limit.HANDSHAKE_TIME, Node.TIMEOUT.toMillis())
           .withTimeouts(
               new Timeouts(
                   Node.TIMEOUT,
-                  Options.DEFAULTS.timeouts().minBackoff(),
-                  Options.DEFAULTS.timeouts().maxBackoff(),
-                  Options.DEFAULTS.timeouts().silence()));
+                  TransportOptions.DEFAULTS.timeouts().minBackoff(),
+                  TransportOptions.DEFAULTS.timeouts().maxBackoff(),
+                  TransportOptions.DEFAULTS.timeouts().silence()));
 
   final List<String> lines = new CopyOnWriteArrayList<>();
   final Node node;
 
-  private TlsMember(String id, Options options) throws IOException {
+  private TlsMember(String id, TransportOptions options) throws IOException {
     Log log = new Log(new LineLogger(lines), Runnable::run);
     this.node =
         Node.serve(

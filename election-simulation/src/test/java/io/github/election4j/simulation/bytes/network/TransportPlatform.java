@@ -15,9 +15,9 @@ import io.github.election4j.transport.socket.io.Resolver;
 import io.github.election4j.transport.socket.io.SocketPlatform;
 import io.github.election4j.transport.socket.io.Workers;
 import io.github.election4j.transport.socket.limit.Limits;
-import io.github.election4j.transport.socket.wiring.Options;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -50,7 +50,7 @@ public final class TransportPlatform implements SocketPlatform {
     Address bind = Address.parse(Address.text(Network.addressOf(host)));
     return SocketProvider.of(
         new PortRegistry(this),
-        new Options(Optional.of(bind), Optional.empty(), LIMITS, Timeouts.DEFAULTS));
+        new TransportOptions(Optional.of(bind), Optional.empty(), LIMITS, Timeouts.DEFAULTS));
   }
 
   public Optional<SimulatedThread> latestLoop() {

@@ -47,7 +47,7 @@ public final class Port {
 
   private final EventLoop loop;
   private final ServerChannel server;
-  private final Options options;
+  private final TransportOptions options;
   private final Rejections rejections;
   private final ConnectionContext connectionContext;
   private final PeerContext peerContext;
@@ -63,7 +63,7 @@ public final class Port {
       SocketPlatform platform,
       EventLoop loop,
       ServerChannel server,
-      Options options,
+      TransportOptions options,
       LocalMember first)
       throws IOException {
     this.loop = loop;
@@ -109,7 +109,7 @@ public final class Port {
     return peerContext;
   }
 
-  Options options() {
+  TransportOptions options() {
     return options;
   }
 

@@ -69,7 +69,7 @@ public final class PortRegistry {
     return platform;
   }
 
-  Endpoint open(TransportContext context, Options options, Rejections rejections)
+  Endpoint open(TransportContext context, TransportOptions options, Rejections rejections)
       throws IOException {
     Hello own = new Hello(context.group(), context.self().id(), context.incarnation());
     LocalMember local = new LocalMember(own, new WireCodec(own.group()), rejections);
@@ -108,7 +108,7 @@ public final class PortRegistry {
 
   /** A port that cannot be shared is bound again: that succeeds if its loop has failed. */
   private Port findOrBind(
-      Address address, InetSocketAddress wanted, Options options, LocalMember local)
+      Address address, InetSocketAddress wanted, TransportOptions options, LocalMember local)
       throws IOException {
     Port port = ports.get(wanted);
     if (port != null && conflict(address, port, options, local.hello().group()).isEmpty()) {
@@ -130,7 +130,7 @@ public final class PortRegistry {
 
   /** Why a further member cannot share a port; empty if it can. */
   private static Optional<String> conflict(
-      Address address, Port port, Options options, String group) {
+      Address address, Port port, TransportOptions options, String group) {
     if (port.hasMember(group)) {
       return Optional.of(
           ("address %s is in use by this process, for another member of group '%s'; close that"
@@ -148,7 +148,8 @@ public final class PortRegistry {
     return Optional.empty();
   }
 
-  private Port bind(Address address, InetSocketAddress wanted, Options options, LocalMember first)
+  private Port bind(
+      Address address, InetSocketAddress wanted, TransportOptions options, LocalMember first)
       throws IOException {
     EventLoop loop = platform.newEventLoop("election-socket-" + first.hello().memberId());
     Optional<ServerChannel> server = Optional.empty();

@@ -29,7 +29,7 @@ import java.util.Set;
  *
  * @param rejections the counters of all transports that this provider opens
  */
-public record SocketProvider(PortRegistry registry, Options options, Rejections rejections)
+public record SocketProvider(PortRegistry registry, TransportOptions options, Rejections rejections)
     implements TransportProvider {
 
   private static final Duration DESTINATIONS_TIMEOUT = Duration.ofSeconds(1);
@@ -39,11 +39,11 @@ public record SocketProvider(PortRegistry registry, Options options, Rejections 
    * transports are {@link NonBlockingTransport}s, and block only where the platform does.
    */
   public static SocketProvider on(SocketPlatform platform) {
-    return of(new PortRegistry(platform), Options.DEFAULTS);
+    return of(new PortRegistry(platform), TransportOptions.DEFAULTS);
   }
 
   /** A provider with new counters. */
-  public static SocketProvider of(PortRegistry registry, Options options) {
+  public static SocketProvider of(PortRegistry registry, TransportOptions options) {
     return new SocketProvider(registry, options, new Rejections(Log.SHARED, registry.platform()));
   }
 

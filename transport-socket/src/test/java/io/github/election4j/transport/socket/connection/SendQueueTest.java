@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.limit.Quota;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.SplittableRandom;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The queue of unwritten frames")
 class SendQueueTest {
 
-  private final Quota quota = Quota.ofBytes(Options.DEFAULTS.limits());
+  private final Quota quota = Quota.ofBytes(TransportOptions.DEFAULTS.limits());
   private final SendQueue queue = new SendQueue(quota.newShare());
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
   private boolean expired;

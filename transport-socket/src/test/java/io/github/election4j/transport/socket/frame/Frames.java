@@ -6,7 +6,7 @@ package io.github.election4j.transport.socket.frame;
 
 import io.github.election4j.transport.socket.io.Clock;
 import io.github.election4j.transport.socket.limit.Quota;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -26,7 +26,7 @@ public final class Frames {
 
   /** Takes frames whose bodies are as long as this at most. */
   public static FrameReader reader(int maxBodyBytes) {
-    Quota bytes = Quota.ofBytes(Options.DEFAULTS.limits());
+    Quota bytes = Quota.ofBytes(TransportOptions.DEFAULTS.limits());
     FrameReader reader = new FrameReader(bytes.newShare(), Clock.SYSTEM);
     reader.setMaxBodyBytes(maxBodyBytes);
     return reader;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.transport.socket.io.Clock;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -68,7 +68,7 @@ class AdmissionTest {
 
   private static Admission few(int inAll, int ofStrangers, int ofHost, int ofMember) {
     Limits limits =
-        Options.DEFAULTS
+        TransportOptions.DEFAULTS
             .limits()
             .with(Limit.CONNECTIONS, inAll)
             .with(Limit.CONNECTIONS_OF_STRANGERS, ofStrangers)

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.FrameReader;
 import io.github.election4j.transport.socket.io.Clock;
-import io.github.election4j.transport.socket.wiring.Options;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class QuotaTest {
 
   private static final Limits FEW =
-      Options.DEFAULTS
+      TransportOptions.DEFAULTS
           .limits()
           .with(Limit.REQUESTS_OF_CONNECTION, 10)
           .with(Limit.REQUESTS, 16)

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
  * One {@code resign} or {@code transfer}: finds the leader, sends the admin command, and waits for
  * the next leader, all within the client's timeout.
  */
-final class HandOver {
+final class HandOverAttempt {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -30,7 +30,7 @@ final class HandOver {
   private final long deadlineNanos;
 
   /** Without a successor, the leader resigns. */
-  HandOver(Client client, Optional<String> successor) {
+  HandOverAttempt(Client client, Optional<String> successor) {
     this.client = client;
     this.successor = successor;
     deadlineNanos = System.nanoTime() + client.timeout().toNanos();
@@ -59,7 +59,8 @@ final class HandOver {
           return answer;
         }
       } else {
-        answer = named.map(HandOver::unresponsiveLeader).orElseGet(() -> Answer.noLeader(report));
+        answer =
+            named.map(HandOverAttempt::unresponsiveLeader).orElseGet(() -> Answer.noLeader(report));
       }
       if (report.isRefusedByAll() || !pause()) {
         return answer;

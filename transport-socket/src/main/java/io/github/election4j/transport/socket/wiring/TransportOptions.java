@@ -19,30 +19,31 @@ import java.util.Optional;
  *
  * @param bind where to listen, if not at the member's own address
  */
-public record Options(
+public record TransportOptions(
     Optional<Address> bind, Optional<TlsConfig> tls, Limits limits, Timeouts timeouts) {
 
-  public static final Options DEFAULTS =
-      new Options(Optional.empty(), Optional.empty(), new Limits(Map.of()), Timeouts.DEFAULTS);
+  public static final TransportOptions DEFAULTS =
+      new TransportOptions(
+          Optional.empty(), Optional.empty(), new Limits(Map.of()), Timeouts.DEFAULTS);
 
-  public Options withBind(Address address) {
-    return new Options(Optional.of(address), tls, limits, timeouts);
+  public TransportOptions withBind(Address address) {
+    return new TransportOptions(Optional.of(address), tls, limits, timeouts);
   }
 
-  public Options withTls(TlsConfig changed) {
-    return new Options(bind, Optional.of(changed), limits, timeouts);
+  public TransportOptions withTls(TlsConfig changed) {
+    return new TransportOptions(bind, Optional.of(changed), limits, timeouts);
   }
 
-  public Options withTimeouts(Timeouts changed) {
-    return new Options(bind, tls, limits, changed);
+  public TransportOptions withTimeouts(Timeouts changed) {
+    return new TransportOptions(bind, tls, limits, changed);
   }
 
-  public Options with(Limit limit, long value) {
-    return new Options(bind, tls, limits.with(limit, value), timeouts);
+  public TransportOptions with(Limit limit, long value) {
+    return new TransportOptions(bind, tls, limits.with(limit, value), timeouts);
   }
 
   /** Names what keeps two members from sharing a port, given that they listen at one address. */
-  List<String> differences(Options other) {
+  List<String> differences(TransportOptions other) {
     List<String> differences = new ArrayList<>();
     if (tls.isPresent() != other.tls.isPresent()) {
       differences.add("the use of TLS");

@@ -8,13 +8,13 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /** The time that all pages of one list may take together. It starts with its construction. */
-final class Deadline {
+final class ListDeadline {
 
   private final Duration timeout;
   private final LongSupplier nanoClock;
   private final long startNanos;
 
-  Deadline(Duration timeout, LongSupplier nanoClock) {
+  ListDeadline(Duration timeout, LongSupplier nanoClock) {
     this.timeout = timeout;
     this.nanoClock = nanoClock;
     this.startNanos = nanoClock.getAsLong();

@@ -17,7 +17,7 @@ import java.io.OutputStream;
  * by as long as the message waits in the pipe. Both processes run the same JVM binary on one host,
  * which reads the system's monotonic clock, so their readings can be compared.
  */
-public record Message(Kind kind, String group, long term, long number, String text) {
+public record SupervisorMessage(Kind kind, String group, long term, long number, String text) {
 
   private static final int MAX_TEXT_LENGTH = 2_000;
 
@@ -48,16 +48,16 @@ public record Message(Kind kind, String group, long term, long number, String te
     MEMBER_GONE
   }
 
-  public Message {
+  public SupervisorMessage {
     text = text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH) + "...";
   }
 
-  static Message of(Kind kind) {
-    return new Message(kind, "", 0, 0, "");
+  static SupervisorMessage of(Kind kind) {
+    return new SupervisorMessage(kind, "", 0, 0, "");
   }
 
-  Message reply(Kind about, long aboutNumber, String aboutText) {
-    return new Message(about, group, term, aboutNumber, aboutText);
+  SupervisorMessage reply(Kind about, long aboutNumber, String aboutText) {
+    return new SupervisorMessage(about, group, term, aboutNumber, aboutText);
   }
 
   public boolean isOver() {
@@ -82,10 +82,10 @@ public record Message(Kind kind, String group, long term, long number, String te
   }
 
   /** Waits for the next message. Throws at the end of the stream. */
-  static Message read(DataInputStream in) throws IOException {
+  static SupervisorMessage read(DataInputStream in) throws IOException {
     String kind = in.readUTF();
     try {
-      return new Message(
+      return new SupervisorMessage(
           Kind.valueOf(kind), in.readUTF(), in.readLong(), in.readLong(), in.readUTF());
     } catch (IllegalArgumentException unknown) {
       throw new IOException("unknown kind of message '%s'".formatted(kind), unknown);

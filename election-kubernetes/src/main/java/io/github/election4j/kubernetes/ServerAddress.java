@@ -12,12 +12,12 @@ import java.util.Map;
  *
  * @param host an IP address, without brackets; some providers put a DNS name there
  */
-record Endpoint(String host, int port) {
+record ServerAddress(String host, int port) {
 
   private static final String HOST = "KUBERNETES_SERVICE_HOST";
   private static final String PORT = "KUBERNETES_SERVICE_PORT";
 
-  static Endpoint from(Map<String, String> environment) throws IOException {
+  static ServerAddress from(Map<String, String> environment) throws IOException {
     String host = variable(environment, HOST);
     String port = variable(environment, PORT);
     if (!host.matches("[\\w.:-]{1,254}")) {
@@ -27,7 +27,7 @@ record Endpoint(String host, int port) {
     if (!port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
       throw new IOException("the variable " + PORT + " must be a number from 1 to 65535");
     }
-    return new Endpoint(host, Integer.parseInt(port));
+    return new ServerAddress(host, Integer.parseInt(port));
   }
 
   private static String variable(Map<String, String> environment, String name) throws IOException {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.supervision.Message.Kind;
+import io.github.election4j.cli.supervision.SupervisorMessage.Kind;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -18,14 +18,14 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A message between a member and the supervisor of its program")
-class MessageTest {
+class SupervisorMessageTest {
 
   @Test
   @DisplayName("is read as it was written, whatever it is")
   void written() throws IOException {
     for (Kind kind : Kind.values()) {
-      Message message =
-          new Message(kind, "orders-17", 7, -4711, "process 12 is root's\nline \u00e9");
+      SupervisorMessage message =
+          new SupervisorMessage(kind, "orders-17", 7, -4711, "process 12 is root's\nline \u00e9");
       assertEquals(message, read(bytes(message)));
     }
   }
@@ -33,7 +33,7 @@ class MessageTest {
   @Test
   @DisplayName("is none if its writer was killed half-way, or if its kind is unknown")
   void damaged() throws IOException {
-    byte[] bytes = bytes(new Message(Kind.RUN, "g", 7, 8, ""));
+    byte[] bytes = bytes(new SupervisorMessage(Kind.RUN, "g", 7, 8, ""));
     for (int length = 0; length < bytes.length; length++) {
       byte[] part = Arrays.copyOf(bytes, length);
       assertThrows(IOException.class, () -> read(part));
@@ -46,16 +46,17 @@ class MessageTest {
   @DisplayName("has as much text as a person reads")
   void bounded() throws IOException {
     assertTrue(
-        bytes(new Message(Kind.ENDED, "g", 7, 8, "\u00e9".repeat(1_000_000))).length < 5_000);
+        bytes(new SupervisorMessage(Kind.ENDED, "g", 7, 8, "\u00e9".repeat(1_000_000))).length
+            < 5_000);
   }
 
-  private static byte[] bytes(Message message) throws IOException {
+  private static byte[] bytes(SupervisorMessage message) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     message.write(bytes);
     return bytes.toByteArray();
   }
 
-  private static Message read(byte[] bytes) throws IOException {
-    return Message.read(new DataInputStream(new ByteArrayInputStream(bytes)));
+  private static SupervisorMessage read(byte[] bytes) throws IOException {
+    return SupervisorMessage.read(new DataInputStream(new ByteArrayInputStream(bytes)));
   }
 }

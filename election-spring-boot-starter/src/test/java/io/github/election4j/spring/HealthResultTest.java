@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** The readiness of replicas is tested with real ones, by {@code .ci/spring}. */
 @DisplayName("The health check")
-class HealthCheckTest {
+class HealthResultTest {
 
   private final ManualElection manual = new ManualElection("a");
   private Condition condition = Condition.NOT_STARTED;
@@ -36,9 +36,9 @@ class HealthCheckTest {
   @Test
   @DisplayName("of liveness shows leader, term and reason, and is down only after the end")
   void liveness() {
-    Supplier<HealthCheck> liveness = HealthCheck.liveness(manual, List::of);
+    Supplier<HealthResult> liveness = HealthResult.liveness(manual, List::of);
     assertEquals(
-        new HealthCheck(
+        new HealthResult(
             true,
             Map.of("member", "a", "role", "FOLLOWER", "term", 0L, "reason", "no leader is known")),
         liveness.get());
@@ -55,7 +55,7 @@ class HealthCheckTest {
   @Test
   @DisplayName("of readiness is down until a member with a disk was ready, and without its vote")
   void readiness() {
-    Supplier<HealthCheck> readiness = HealthCheck.readiness(scripted());
+    Supplier<HealthResult> readiness = HealthResult.readiness(scripted());
     List<Boolean> answers = new ArrayList<>();
     for (String name : "JOINING NO_LEADER WELL NO_LEADER JOINING WELL".split(" ")) {
       condition = Condition.valueOf(name);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 
 /** One item of a list, reduced to what tells whether a replica may take part in it, and where. */
-final class ListedPod {
+final class PodItem {
 
   static final int MAX_CONTAINERS = 256;
 
@@ -28,10 +28,10 @@ final class ListedPod {
   private final Set<String> containers = new HashSet<>();
   private final Set<String> createdContainers = new HashSet<>();
 
-  private ListedPod() {}
+  private PodItem() {}
 
-  static ListedPod read(JsonReader json) throws IOException {
-    ListedPod pod = new ListedPod();
+  static PodItem read(JsonReader json) throws IOException {
+    PodItem pod = new PodItem();
     for (json.beginObject(); json.hasNext(); ) {
       switch (json.nextName()) {
         case "metadata" -> pod.metadata = Metadata.read(json);

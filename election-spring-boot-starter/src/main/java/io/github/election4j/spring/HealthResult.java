@@ -15,13 +15,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The result of a health indicator, without the types that differ between versions of Boot. */
-record HealthCheck(boolean isUp, Map<String, Object> details) {
+record HealthResult(boolean isUp, Map<String, Object> details) {
 
   /** Down only if the member must be restarted. A missing leader is no reason for that. */
-  static Supplier<HealthCheck> liveness(Election election, Supplier<List<String>> jobNames) {
+  static Supplier<HealthResult> liveness(Election election, Supplier<List<String>> jobNames) {
     return () -> {
       ElectionHealth health = election.health();
-      HealthCheck check = of(health.live(), health, election.status());
+      HealthResult check = of(health.live(), health, election.status());
       List<String> jobs = jobNames.get();
       if (!jobs.isEmpty()) {
         check.details().put("jobs", jobs);
@@ -34,7 +34,7 @@ record HealthCheck(boolean isUp, Map<String, Object> details) {
    * Down until the member has joined, so that a rollout waits for it. It then stays up without a
    * leader, or each failover would take all pods out of service.
    */
-  static Supplier<HealthCheck> readiness(Election election) {
+  static Supplier<HealthResult> readiness(Election election) {
     AtomicBoolean hasJoined = new AtomicBoolean();
     return () -> {
       ElectionHealth health = election.health();
@@ -55,13 +55,13 @@ record HealthCheck(boolean isUp, Map<String, Object> details) {
     };
   }
 
-  private static HealthCheck of(boolean isUp, ElectionHealth health, ElectionStatus status) {
+  private static HealthResult of(boolean isUp, ElectionHealth health, ElectionStatus status) {
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("member", status.memberId());
     details.put("role", status.role().name());
     status.leader().ifPresent(leader -> details.put("leader", leader.id()));
     details.put("term", status.term());
     details.put("reason", health.detail());
-    return new HealthCheck(isUp, details);
+    return new HealthResult(isUp, details);
   }
 }

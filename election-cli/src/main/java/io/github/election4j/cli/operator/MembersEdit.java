@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param priority the value of {@code --priority}
  * @param voter false with {@code --observer}
  */
-record MembersCommand(
+record MembersEdit(
     Verb verb, String id, List<Member> members, Optional<Integer> priority, boolean voter) {
 
   enum Verb {
@@ -93,7 +93,7 @@ record MembersCommand(
   }
 
   /** A replacement takes the priority of the old member, or keeps its own if that one has left. */
-  MembersCommand inheritingFrom(Configuration current) {
+  MembersEdit inheritingFrom(Configuration current) {
     if (verb != Verb.REPLACE || priority.isPresent()) {
       return this;
     }
@@ -102,7 +102,7 @@ record MembersCommand(
             .member(id)
             .or(() -> current.member(members.getFirst().id()))
             .map(ConfigurationMember::priority);
-    return new MembersCommand(verb, id, members, inherited, voter);
+    return new MembersEdit(verb, id, members, inherited, voter);
   }
 
   /** The members after the change. With move and set, known ones keep their vote and priority. */

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The statistics of each peer. Steps change the set of peers; any thread reads it. */
-final class PeerTable {
+final class PeerStatsTable {
 
   /** Immutable and replaced as a whole. */
   private volatile Map<String, PeerStats> byId = Map.of();
