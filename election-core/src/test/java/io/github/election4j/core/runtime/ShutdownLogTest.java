@@ -174,7 +174,7 @@ class ShutdownLogTest {
           ShutdownHookTest.ShutdownProcess.member()
               .handOverOnShutdown(hook == Hook.OF_LIBRARY)
               .taskGrace(Duration.ofMillis(100))
-              .closeTimeout(Duration.ofSeconds(1))
+              .closeTimeout(Duration.ofSeconds(2))
               .listener((at, event) -> print(event))
               .start();
       if (hook != Hook.OF_LIBRARY) {
