@@ -132,7 +132,7 @@ class ComposeProcessTest {
         "a leader works",
         () -> countLogsWith("begins a report") > 0,
         () -> HOSTS.stream().map(this::logOf).toList());
-    assertEquals(0, countLogsWith("is raised"));
+    assertEquals(0, countLogsWith("The staleness of"));
   }
 
   private long countLogsWith(String text) {
