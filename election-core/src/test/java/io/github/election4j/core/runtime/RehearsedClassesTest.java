@@ -94,8 +94,14 @@ class RehearsedClassesTest {
             found.group(1) != null ? found.group(1) : found.group(2).replace('/', '.') + CALL_SITE);
       }
     }
-    return met.subList(
-        met.indexOf(RehearsedProcess.Loss.class.getName()) + 1,
-        met.indexOf(RehearsedProcess.Gain.class.getName()));
+    // The gain is marked on the listener's thread. A leader records the identities of its members
+    // only after its gain, so that step ends the interval too if it overtakes the listener.
+    return met
+        .subList(
+            met.indexOf(RehearsedProcess.Loss.class.getName()) + 1,
+            met.indexOf(RehearsedProcess.Gain.class.getName()))
+        .stream()
+        .takeWhile(type -> !type.matches(".*\\.Reconfiguration(\\$\\$Lambda.*| \\(call site\\))"))
+        .toList();
   }
 }
