@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The command lines of the pages")
 class PagesUsageTest {
 
-  private static final List<Path> FOLDERS =
-      List.of(Path.of(".."), Path.of("..", "module-info-docs"));
+  private static final Path ROOT = Path.of("..");
+  private static final Path MANUAL = ROOT.resolve("module-info-docs");
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(sh|ini|yaml)$(.*?)^ *```$");
   private static final Pattern LIST = Pattern.compile("\\[([^\\]]*)\\]");
@@ -164,13 +164,14 @@ class PagesUsageTest {
     }
   }
 
+  /** The pages at the root, and those of the manual at any depth. */
   private static List<Path> pages() throws IOException {
-    List<Path> pages = new ArrayList<>();
-    for (Path folder : FOLDERS) {
-      try (Stream<Path> files = Files.list(folder)) {
-        files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
-      }
+    try (Stream<Path> root = Files.list(ROOT);
+        Stream<Path> manual = Files.walk(MANUAL)) {
+      return Stream.concat(root, manual)
+          .filter(file -> file.toString().endsWith(".md"))
+          .sorted()
+          .toList();
     }
-    return pages;
   }
 }

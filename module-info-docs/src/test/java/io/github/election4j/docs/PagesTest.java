@@ -34,7 +34,7 @@ class PagesTest {
   /** Built from the staged artifacts alone, as a release is tried. */
   private static final Path CONSUMER = Path.of("..", "system-tests", "consumer", "pom.xml");
 
-  private static final Path README = Path.of("..", "README.md");
+  private static final Path README = Project.ROOT.resolve("README.md");
   private static final Path SPRING_TEMPLATE = Path.of("examples", "spring-boot", "pom.xml");
 
   private static final Pattern REVISION = Pattern.compile("<revision>(.*)</revision>");
@@ -58,13 +58,12 @@ class PagesTest {
             link.group(2).isEmpty() || sections(target).contains(link.group(2)),
             () -> page + " links to " + link.group());
         if (page.equals(README)) {
-          linked.add(Project.ROOT.resolve("module-info-docs").resolve(target).normalize());
+          linked.add(target);
         }
       }
     }
     for (Path page : Project.pages()) {
-      Path file = page.toAbsolutePath().normalize();
-      assertTrue(file.getParent().equals(Project.ROOT) || linked.contains(file), page::toString);
+      assertTrue(!page.startsWith(Project.MANUAL) || linked.contains(page), page::toString);
     }
   }
 
@@ -73,7 +72,7 @@ class PagesTest {
   void length() throws IOException {
     int words = 0;
     for (Path page : Project.pages()) {
-      boolean atRoot = page.startsWith("..");
+      boolean atRoot = !page.startsWith(Project.MANUAL);
       if (!atRoot || page.equals(README) || page.endsWith("CHANGELOG.md")) {
         words += results(WORD, Files.readString(page)).size();
       }

@@ -5,19 +5,23 @@
 package io.github.election4j.docs;
 
 import java.io.File;
-import java.io.IOException;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What the project consists of. */
 final class Project {
 
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  static final Path MANUAL = ROOT.resolve("module-info-docs");
+
+  private static final Pattern GENERATED =
+      Pattern.compile("/src/test/resources/|^benchmarks/results/");
 
   private Project() {}
 
@@ -46,15 +50,13 @@ final class Project {
         .flatMap(file -> file.isDirectory() ? below(file) : Stream.of(file.toPath()));
   }
 
-  /** The pages for people: those of the book, those at the root, and that of the system tests. */
-  static List<Path> pages() throws IOException {
-    try (Stream<Path> book = Files.list(Path.of("."));
-        Stream<Path> root = Files.list(Path.of(".."))) {
-      return Stream.of(book, root, Stream.of(Path.of("..", "system-tests", "README.md")))
-          .flatMap(files -> files)
-          .filter(file -> file.toString().endsWith(".md"))
-          .sorted()
-          .toList();
-    }
+  /** Every Markdown page at any depth, except those that a test or a benchmark generates. */
+  static List<Path> pages() {
+    return files(".md").stream().filter(file -> !GENERATED.matcher(relative(file)).find()).toList();
+  }
+
+  /** The path from the root, with {@code /} as the separator on every system. */
+  static String relative(Path file) {
+    return ROOT.relativize(file).toString().replace(File.separatorChar, '/');
   }
 }
