@@ -11,7 +11,7 @@ from contestants import COMPARISONS, CONTESTANTS, OURS
 from figures import PHASES, contestants, key_of, median, number, rank, values
 
 RESULTS = os.path.join(BENCHMARKS, 'results')
-PAGE = os.path.join(CHECKOUT, 'module-info-docs', 'performance.md')
+PAGE = os.path.join(CHECKOUT, 'module-info-docs', 'reference/performance.md')
 BEGIN, END = '<!-- written by benchmarks/run, {} -->\n', '<!-- end of what benchmarks/run wrote -->\n'
 PAGE_WIDTH = 140
 BUSY = 0.1

@@ -67,7 +67,7 @@ class Cluster:
         """With the changes that kubernetes.md names for a Spring Boot service."""
         def change(container):
             del container['command']
-            container.update(manual.parse_container(self.api, manual.yaml_blocks('kubernetes.md')[0]), image=SPRING_IMAGE)
+            container.update(manual.parse_container(self.api, manual.yaml_blocks('guide/kubernetes.md')[0]), image=SPRING_IMAGE)
             if not self.dns:
                 # The recipe's properties then take effect.
                 container['env'] = [each for each in container['env'] if not each['name'].startswith('ELECTION_')]
@@ -77,7 +77,7 @@ class Cluster:
 
     def apply_fixed_list(self):
         """The StatefulSet without volumes of kubernetes-dns.md."""
-        stateful_set, fields = manual.yaml_blocks('kubernetes-dns.md')
+        stateful_set, fields = manual.yaml_blocks('guide/kubernetes-dns.md')
         objects = manual.objects(self.api, manual.DNS_MANIFEST)
         objects['StatefulSet'] = manual.parse(self.api, stateful_set)
         objects['StatefulSet']['spec']['template'] = objects.pop('Deployment')['spec']['template']

@@ -20,7 +20,7 @@ def yaml_blocks(name):
 
 def spring_properties():
     """The settings for Kubernetes and for the probes. The page's other blocks are for one machine."""
-    blocks = re.findall(r'(?ms)^```properties\n(.*?)^```$', page('spring.md'))
+    blocks = re.findall(r'(?ms)^```properties\n(.*?)^```$', page('guide/spring.md'))
     settings, probes = (block for block in blocks if 'kubernetes:' in block or block.startswith('management.'))
     return (settings + probes).splitlines()
 

@@ -141,7 +141,7 @@ class StatefulSetSteps:
 
     def objects(self):
         """By their kinds: the page's manifest for Spring, with the map and the container's fields for the command."""
-        manifest, config_map, fields = manual.yaml_blocks('kubernetes-disks.md')
+        manifest, config_map, fields = manual.yaml_blocks('guide/kubernetes-disks.md')
         parsed = [manual.parse(self.api, document) for document in [config_map, *manifest.split('---\n')]]
         objects = {each['kind']: each for each in parsed}
         spec = objects['StatefulSet']['spec']['template']['spec']
@@ -150,6 +150,6 @@ class StatefulSetSteps:
         return objects
 
     def joining(self, objects):
-        [words] = re.findall(r'`("--joining".*?)`', manual.page('kubernetes-disks.md'))
+        [words] = re.findall(r'`("--joining".*?)`', manual.page('guide/kubernetes-disks.md'))
         objects['StatefulSet']['spec']['template']['spec']['containers'][0]['command'][2:2] = json.loads(f'[{words}]')
         return objects

@@ -1,4 +1,4 @@
-# Prometheus alerting rules for the meters of election-spring-boot-starter. monitoring.md explains them.
+# Prometheus alerting rules for the meters of election-spring-boot-starter. metrics.md explains them.
 groups:
   - name: election
     rules:

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The page about the settings")
 class SettingsPageTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "settings.md");
+  private static final Path PAGE = Path.of("..", "module-info-docs", "reference/settings.md");
 
   /** Components of the records that the builder has another name for. */
   private static final Map<String, String> BUILDER_NAMES =

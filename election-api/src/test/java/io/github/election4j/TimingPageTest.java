@@ -29,7 +29,7 @@ class TimingPageTest {
     String time = "([\\d.]+ m?s) \\|";
     List<MatchResult> rows =
         rows(
-            "settings.md",
+            "reference/settings.md",
             "(`[A-Z]+`|none).*?\\| "
                 + time
                 + " ([\\d.]+) to "

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the command lines and variables of the Compose files for replicas in {@code docker.md}. Each
- * container is a process with a loopback address, and a hosts file stands for Docker's DNS.
+ * Runs the command lines and variables of the Compose files for replicas in {@code platforms.md}.
+ * Each container is a process with a loopback address, and a hosts file stands for Docker's DNS.
  */
 @DisplayName("Three replicas elect a leader after a bootstrap wait of 2.2 s with the Compose file")
 @Tag("thorough")
@@ -79,7 +79,7 @@ class ComposeProcessTest {
             .map(module -> Path.of("..", module, "target", "classes").toAbsolutePath().toString())
             .collect(joining(":", "", ":" + folder));
     Path source = folder.resolve("Report.java");
-    Files.writeString(source, block("getting-started.md", "public class Report {"));
+    Files.writeString(source, block("guide/getting-started.md", "public class Report {"));
     run(new ProcessBuilder(TOOLS.resolve("javac").toString(), "-cp", classPath, "" + source));
 
     List<String> words = readService("eclipse-temurin:21-jre");
@@ -150,7 +150,7 @@ class ComposeProcessTest {
   /** Reads the Compose file that has this text, and returns the words of its command. */
   private List<String> readService(String text) throws Exception {
     service =
-        block("docker.md", "services:", text)
+        block("guide/platforms.md", "services:", text)
             .replace(":7400", ":" + LoopbackPorts.find(1).getFirst())
             .replace("${COMPOSE_PROJECT_NAME}", "shop");
     Matcher command = COMMAND.matcher(service);

@@ -70,12 +70,12 @@ class RecipesProcessTest {
   @DisplayName(
       "start three members, ask them, hand over, replace one, and recover a survivor of them all")
   void work() throws Exception {
-    String deployment = Files.readString(BOOK.resolve("deployment.md"));
-    String changes = Files.readString(BOOK.resolve("members.md"));
+    String deployment = Files.readString(BOOK.resolve("guide/operations.md"));
+    String changes = Files.readString(BOOK.resolve("guide/persistent-members.md"));
 
     follow(block(deployment, "--priority 0"));
     follow(block(deployment, "until election status"));
-    List<String> hooks = all(HOOK, Files.readString(BOOK.resolve("kubernetes-disks.md")));
+    List<String> hooks = all(HOOK, Files.readString(BOOK.resolve("guide/kubernetes-disks.md")));
     assertFalse(hooks.isEmpty(), "no manifest has a command");
     String leader = leader();
     for (String hook : hooks) {
@@ -91,7 +91,7 @@ class RecipesProcessTest {
   @Test
   @DisplayName("restart each member in turn, and stop at one that is down or has lost its disk")
   void restart() throws Exception {
-    String deployment = Files.readString(BOOK.resolve("deployment.md"));
+    String deployment = Files.readString(BOOK.resolve("guide/operations.md"));
     List<String> starts = block(deployment, "--priority 0").lines().toList();
     String gate = block(deployment, "until election status --all");
     String once = here(gate.strip().replaceFirst("^until ([^;]*);.*", "$1")) + " || echo closed";

@@ -76,11 +76,11 @@ class ShardsLifeProcessTest {
   @Test
   @DisplayName("use commands from the manual")
   void commandsAreInTheManual() throws IOException {
-    String page = Files.readString(MANUAL.resolve("many-elections.md"));
+    String page = Files.readString(MANUAL.resolve("guide/many-elections.md"));
     for (String command : List.of(RUN, JOIN, GATE, LIST, SPREAD, REPLACE, RETIRE)) {
       assertTrue(page.contains(command), command);
     }
-    assertTrue(Files.readString(MANUAL.resolve("members.md")).contains(READMIT));
+    assertTrue(Files.readString(MANUAL.resolve("guide/persistent-members.md")).contains(READMIT));
   }
 
   @Test

@@ -34,7 +34,7 @@ class TlsGuideProcessTest {
 
   private static final Pattern BLOCK = Pattern.compile("(?sm)^```(sh|text)\\n(.*?)^```$");
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "tls.md");
+  private static final Path PAGE = Path.of("..", "module-info-docs", "guide/tls.md");
   private static final Pattern FOR_REPLICAS =
       Pattern.compile("(?sm)^## One certificate for all replicas$.*?(?=^## )");
 

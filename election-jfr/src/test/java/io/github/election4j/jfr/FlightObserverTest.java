@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The flight recorder")
 class FlightObserverTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "monitoring.md");
+  private static final Path PAGE = Path.of("..", "module-info-docs", "reference/metrics.md");
   private static final Duration BOUND = Duration.ofSeconds(20);
   private static final Duration TOOK = Duration.ofMillis(7);
 

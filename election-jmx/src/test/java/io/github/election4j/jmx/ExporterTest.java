@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 class ExporterTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "monitoring.md");
+  private static final Path PAGE = Path.of("..", "module-info-docs", "reference/metrics.md");
   private static final Pattern RECIPE = Pattern.compile("(?s)```yaml exporter\n(.*?)```");
 
   /** A program of one member, which ends with its input. */

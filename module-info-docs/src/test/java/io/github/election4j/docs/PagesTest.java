@@ -139,7 +139,7 @@ class PagesTest {
   void design() throws IOException {
     Set<String> places = new TreeSet<>();
     String section = "";
-    for (String line : Files.readAllLines(Path.of("design.md"))) {
+    for (String line : Files.readAllLines(Path.of("internals/design.md"))) {
       if (line.matches("(## )?\\d+\\. .*")) {
         String number = line.replaceAll("\\D*(\\d+)\\..*", "$1");
         section = line.startsWith("#") ? number : section;

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The page about the protocol")
 class ProtocolPageTest {
 
-  private static final Path PAGE = Path.of("protocol.md");
+  private static final Path PAGE = Path.of("internals/protocol.md");
   private static final Path GOLDEN =
       Path.of("../election-api/src/test/resources/io/github/election4j/wire/golden-frames.txt");
   private static final Pattern LINE =

@@ -126,7 +126,7 @@ class RecipesTest {
     Map<String, String> ports = freePorts();
     String output = "";
     int commands = 0;
-    for (MarkdownBlock block : MarkdownBlock.read(Path.of("jlink.md"))) {
+    for (MarkdownBlock block : MarkdownBlock.read(Path.of("reference/packaging.md"))) {
       if (block.note().equals(SINCE_25) && Runtime.version().feature() < 25) {
         continue;
       }
@@ -231,7 +231,7 @@ class RecipesTest {
    */
   private List<String> lead(int term, String duringReport, String... times) throws Exception {
     String script =
-        MarkdownBlock.read(Path.of("command.md")).stream()
+        MarkdownBlock.read(Path.of("reference/command.md")).stream()
             .map(MarkdownBlock::text)
             .filter(text -> text.contains("# /usr/local/bin/nightly"))
             .findFirst()
@@ -275,7 +275,7 @@ class RecipesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"systemd.md, ini, Environment=", "docker.md, yaml, '- '"})
+  @CsvSource({"guide/systemd.md, ini, Environment=", "guide/platforms.md, yaml, '- '"})
   @DisplayName(
       "the variables of the unit and of the Compose file for a Java program start a member")
   void variables(String page, String language, String prefix) throws IOException {
@@ -308,7 +308,7 @@ class RecipesTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
   void switchToTls() throws Exception {
     run(
-        MarkdownBlock.read(Path.of("tls.md")).stream()
+        MarkdownBlock.read(Path.of("guide/tls.md")).stream()
             .map(MarkdownBlock::text)
             .filter(text -> text.contains("/CN=members-ca"))
             .findFirst()

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("election run --config FILE --check")
 class RunConfigTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "command.md");
+  private static final Path PAGE = Path.of("..", "module-info-docs", "reference/command.md");
   private static final Pattern OWN_KEYS = Pattern.compile("The command adds [^:]*");
   private static final Pattern KEY = Pattern.compile("`([^`]+)`");
   private static final Pattern FILE =
@@ -124,8 +124,8 @@ class RunConfigTest {
   @DisplayName("accepts the files that the manual shows for systemd and Kubernetes")
   void acceptsThePage() throws Exception {
     String recipes =
-        Files.readString(PAGE.resolveSibling("systemd.md"))
-            + Files.readString(PAGE.resolveSibling("kubernetes-disks.md"));
+        Files.readString(PAGE.resolveSibling("../guide/systemd.md"))
+            + Files.readString(PAGE.resolveSibling("../guide/kubernetes-disks.md"));
     List<String> files = FILE.matcher(recipes).results().map(found -> found.group(1)).toList();
     assertEquals(2, files.size());
     for (String text : files) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The manual's table of waits")
 class WaitsPageTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "replicas.md");
+  private static final Path PAGE = Path.of("..", "module-info-docs", "guide/replicas.md");
   private static final Pattern SECONDS = Pattern.compile("([\\d.]+) s\\b");
 
   private final ElectionBuilder defaults = Election.builder("a");

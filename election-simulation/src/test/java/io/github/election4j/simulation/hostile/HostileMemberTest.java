@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * What those can do and cannot do who send whatever they like: the table of {@code
- * module-info-docs/threat-model.md}. {@code -Dhostile.seed=N} runs one seed alone, {@code
+ * module-info-docs/reference/threat-model.md}. {@code -Dhostile.seed=N} runs one seed alone, {@code
  * -Dhostile.runs} sets how many there are of each.
  */
 @DisplayName("Somebody who sends any message at any time")

@@ -43,7 +43,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 @DisplayName("The scrape of a stalled replica with TLS and a job")
 class AlertRulesTest {
 
-  private static final Path MANUAL = Path.of(System.getProperty("page")).getParent();
+  private static final Path MANUAL = Path.of(System.getProperty("page")).getParent().getParent();
   private static final String PASSWORD = "only-for-this-test";
 
   private static ConfigurableApplicationContext service;
@@ -183,7 +183,7 @@ class AlertRulesTest {
   }
 
   private static String page() throws IOException {
-    return Files.readString(MANUAL.resolve("monitoring.md"));
+    return Files.readString(MANUAL.resolve("reference/metrics.md"));
   }
 
   private static double value(String metric) {

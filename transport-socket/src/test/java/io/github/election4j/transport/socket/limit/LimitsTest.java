@@ -58,7 +58,7 @@ class LimitsTest {
   @Test
   @DisplayName("stand in the page for operators, by the names that they are counted under")
   void everyLimitIsDocumented() throws Exception {
-    String page = Files.readString(Path.of("..", "module-info-docs", "threat-model.md"));
+    String page = Files.readString(Path.of("..", "module-info-docs", "reference/threat-model.md"));
     for (Limit limit : Limit.values()) {
       assertTrue(page.contains("`%s`".formatted(limit.counter())), limit.counter());
     }
