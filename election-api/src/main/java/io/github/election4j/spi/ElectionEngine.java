@@ -33,11 +33,11 @@ public interface ElectionEngine {
   Election start(ElectionPlan plan) throws ElectionException;
 
   /**
-   * Starts a member whose leader hands over to a voter of higher priority.
+   * Starts a member that, as the leader, hands over to a voter of higher priority.
    *
    * @param plan the member to start, checked by the builder; not null
-   * @param yieldAfter for how long that voter must answer without a gap before; 0 for never; not
-   *     null
+   * @param yieldAfter how long that voter must respond without interruption before the hand-over; 0
+   *     to disable these hand-overs; not null
    * @return a running member; never null
    * @throws ElectionException if the member cannot start; nothing is left open
    */
@@ -49,8 +49,8 @@ public interface ElectionEngine {
   }
 
   /**
-   * Starts a member with options. The builder calls this method. The default keeps the times of the
-   * plan fixed, which is always safe.
+   * Starts a member with options. The builder calls this method. The default implementation keeps
+   * the timeouts of the plan fixed, which is always safe.
    *
    * @param plan the member to start, checked by the builder; not null
    * @param options further settings, checked by the builder; not null
@@ -72,7 +72,7 @@ public interface ElectionEngine {
 
   /**
    * Replaces the members in the state directory of a member that is not running, for a cluster that
-   * has lost its majority permanently. Blocks for as long as the disk takes.
+   * has lost its majority permanently. Blocks for disk I/O.
    *
    * @param plan the new members, checked by the caller; not null
    * @return the recovered state
@@ -121,11 +121,13 @@ public interface ElectionEngine {
   }
 
   /**
-   * Checks that this many more members may be open in this process. {@link Election#startAll} calls
-   * it before it starts any. It reserves nothing. The default accepts any number.
+   * Checks that the given number of additional members can be opened in this process, without
+   * reserving any capacity. {@link Election#startAll} calls this method before it starts any
+   * member. The default implementation accepts any number.
    *
-   * @param members how many are about to start
-   * @throws ElectionException if they would exceed the engine's limit; the message names it
+   * @param members the number of members that are about to start
+   * @throws ElectionException if the members would exceed the engine's limit, which the message
+   *     states
    */
   default void requireRoom(int members) throws ElectionException {}
 }

@@ -12,12 +12,13 @@ import java.time.Instant;
  * Created by an {@link ElectionObserverProvider}.
  *
  * <p>A plug-in has its own platform thread. All its methods are called on that thread, one at a
- * time, in the order of the observations. A plug-in may block, which delays only its own later
- * observations; if too many wait, some are {@linkplain Observation.LeftOut dropped}. An exception
- * is logged, and the next observation follows. No election waits for a plug-in.
+ * time, in the order of the observations. A plug-in may block, which delays only the delivery of
+ * later observations to the same plug-in. If too many observations are queued, some are {@linkplain
+ * Observation.LeftOut dropped}. If a plug-in throws, the exception is logged and delivery continues
+ * with the next observation. No election waits for a plug-in.
  *
- * <p>With many elections, a provider can {@linkplain ElectionObserverProvider#needsOwnThread do
- * without} these threads.
+ * <p>To save threads in a process with many elections, a provider can run its plug-ins on
+ * {@linkplain ElectionObserverProvider#needsOwnThread shared threads} instead.
  *
  * @since 0.1
  */
@@ -28,15 +29,15 @@ public interface ElectionObserver extends AutoCloseable {
    *
    * @param at the time of the observation, by the wall clock
    * @param observation the observation; not null
-   * @throws Exception is logged
+   * @throws Exception if the plug-in fails; the exception is logged
    */
   void observe(Instant at, Observation observation) throws Exception;
 
   /**
    * Releases the plug-in's resources after the member was closed. This is the last call. A failed
    * member can be observed until its program closes it. {@link
-   * io.github.election4j.Election#close()} waits for this method within its bound. The default does
-   * nothing.
+   * io.github.election4j.Election#close()} waits for this method within its time limit. The default
+   * implementation does nothing.
    */
   @Override
   default void close() {}

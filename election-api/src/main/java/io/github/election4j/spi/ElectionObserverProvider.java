@@ -13,7 +13,8 @@ import io.github.election4j.Election;
  *
  * <p>An implementation needs a public constructor without arguments, an entry in its module's
  * {@code provides} clause and, for the class path, in {@code META-INF/services}. If a provider
- * cannot be created or fails, a warning names it; the member starts, and the other plug-ins work.
+ * cannot be created or fails, a warning identifies the provider. The member still starts, and the
+ * other plug-ins are not affected.
  *
  * @since 0.1
  */
@@ -22,8 +23,8 @@ public interface ElectionObserverProvider {
 
   /**
    * Creates the monitoring plug-in of a member at its start. Called on the plug-in's thread, so it
-   * may block; the member does not wait. The plug-in then receives all observations from the first
-   * one.
+   * may block; the member does not wait. The plug-in then receives all observations, starting with
+   * the first observation.
    *
    * @param election the member, for its status and for operator actions; the plug-in must not close
    *     it; not null
@@ -33,15 +34,15 @@ public interface ElectionObserverProvider {
   ElectionObserver observe(Election election) throws Exception;
 
   /**
-   * Returns whether each plug-in needs a platform thread of its own. Called at the start of each
-   * member, which waits for the answer.
+   * Returns whether each plug-in needs a dedicated platform thread. This method is called at the
+   * start of each member, and the start waits for the result.
    *
-   * <p>If not, {@link #observe} and the plug-in's methods are called on platform threads that all
-   * elections share, and an idle plug-in has no thread. The calls are still made one at a time and
-   * in order, and each happens before the next. They have the context class loader of the thread
-   * that started the member, but not its thread locals. They should return promptly: while several
-   * block, the other plug-ins on these threads are late until more threads have started. No
-   * election waits for them.
+   * <p>If the result is false, {@link #observe} and the plug-in's methods are called on platform
+   * threads that all elections share, and an idle plug-in occupies no thread. The calls are still
+   * made one at a time and in order, and each call happens-before the next. The calls run with the
+   * context class loader of the thread that started the member, but without its thread locals. They
+   * should return promptly, because while several calls block, the other plug-ins on the shared
+   * threads are delayed until more threads have started. No election waits for these calls.
    *
    * @return true by default
    */

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  *
  * @param self the member to run
  * @param founders the first configuration, including the member itself; empty for a member that
- *     joins, and for one that searches for the initial members
+ *     joins, and for a member that discovers the initial members
  * @param settings timing and rules
  * @param seams the transport and the vote store
  * @param users the application's code and how to run it
@@ -76,7 +76,7 @@ public record ElectionPlan(
    * @param threads the kind of thread for listeners and tasks
    * @param expected how to find the initial members; empty if they are listed, or if the member
    *     joins
-   * @param rehearse whether the engine may rehearse a failover, see {@link
+   * @param rehearse whether the engine may warm up the failover code, see {@link
    *     io.github.election4j.ElectionBuilder#rehearse}; an engine may ignore it
    * @param observers create the monitoring plug-ins of the member, each on its own thread
    * @since 0.1

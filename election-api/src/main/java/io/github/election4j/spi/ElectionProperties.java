@@ -31,9 +31,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads the settings of a member from a {@link PropertySource}, to which it reports all errors. For
- * tools with a source of their own, such as the command; programs call {@link
- * Election#builderFrom(Function)}. No argument may be null.
+ * Reads the settings of a member from a {@link PropertySource}, to which it reports all errors.
+ * This class is for tools that have their own source, such as the {@code election} command;
+ * applications call {@link Election#builderFrom(Function)}. No argument may be null.
  *
  * @since 0.1
  * @hidden
@@ -53,7 +53,7 @@ public final class ElectionProperties {
    *
    * @param properties the source
    * @param rank gives the listed or discovered members their priorities
-   * @return a new builder; after an error it serves only to find further errors
+   * @return a new builder; after an error, the builder is useful only for finding further errors
    */
   public static ElectionBuilder builder(
       PropertySource properties, UnaryOperator<List<Member>> rank) {
@@ -129,7 +129,7 @@ public final class ElectionProperties {
   }
 
   /**
-   * Reads the times that all members of a cluster share.
+   * Reads the timing settings that all members of a cluster share.
    *
    * @param properties the source
    * @param builder receives the valid values
@@ -201,7 +201,8 @@ public final class ElectionProperties {
   }
 
   /**
-   * Refuses a wildcard address among the members, because it leads each caller to itself.
+   * Rejects a wildcard address among the members, because a caller that connects to such an address
+   * reaches its own host.
    *
    * @param properties receives the error
    * @param members as {@link #members} has read them

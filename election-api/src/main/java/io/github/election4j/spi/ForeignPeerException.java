@@ -9,8 +9,8 @@ import java.io.IOException;
 
 /**
  * Thrown if a different member than the expected one replies at an address. A transport that can
- * detect this throws it from {@link Transport#call}; the caller's {@linkplain PeerStatus status}
- * then reports it.
+ * detect the mismatch throws this exception from {@link Transport#call}; the caller's {@linkplain
+ * PeerStatus status} then reports the problem.
  *
  * @since 0.1
  */
@@ -24,8 +24,8 @@ public final class ForeignPeerException extends IOException {
   /**
    * Creates an exception that describes the member that was found.
    *
-   * @param message names the member found and the expected one; not null
-   * @param otherGroup true for a member of another group, false for another member of this one
+   * @param message identifies the member that was found and the member that was expected; not null
+   * @param otherGroup true for a member of another group, false for another member of this group
    */
   public ForeignPeerException(String message, boolean otherGroup) {
     super(message);

@@ -16,24 +16,24 @@ import java.util.concurrent.ExecutionException;
 
 /**
  * A transport that sends and answers without blocking, on a few threads of its own. The lease then
- * depends on no other thread: the thread that makes a heartbeat also writes it, and the thread that
- * reads the answer also delivers it.
+ * depends on no other thread: the thread that creates a heartbeat also writes it to the network,
+ * and the thread that reads the reply also delivers the reply.
  *
  * <p>This interface is optional: {@link Transport#call} and {@link Transport#close} are all that an
  * election needs. For {@link #peersChanged} and {@link #close}, a request sent with {@link #send}
  * counts as a call.
  *
  * <p>Such a transport passes requests of other members to {@link RequestHandler#receive} instead of
- * {@link RequestHandler#handle}. If its threads have died, it calls {@link RequestHandler#failed},
- * so that a member never loses its network unnoticed.
+ * {@link RequestHandler#handle}. If the transport's threads have died, the transport calls {@link
+ * RequestHandler#failed}, so that a member never loses its network unnoticed.
  *
  * @since 0.1
  */
 public interface NonBlockingTransport extends Transport {
 
   /**
-   * Sends a request and returns without blocking: it waits neither for a connection or a name
-   * service, nor for a full network or another caller. The receiver is called exactly once: on a
+   * Sends a request and returns without blocking. The method does not wait for a connection, a name
+   * service, a congested network or another caller. The receiver is called exactly once: on a
    * thread of the transport, on the calling thread if the request fails at once, or on the thread
    * that closes the transport. The transport holds no lock during that call, so a receiver may
    * send, or close the transport.
@@ -41,18 +41,18 @@ public interface NonBlockingTransport extends Transport {
    * <p>May be called from any thread, also before {@link #serve}. The method ignores the interrupt
    * status of the calling thread and leaves it set; an interrupt affects no other request.
    *
-   * @param member the receiver of the request; its address is resolved again for each new
+   * @param member the member to send the request to; its address is resolved again for each new
    *     connection; not null
    * @param request the request; not null
-   * @param timeout how long to wait for the reply in all, including the connection; positive. A
-   *     timeout may be reported some milliseconds late
+   * @param timeout how long to wait for the reply in total, including the time to connect;
+   *     positive. A timeout may be reported some milliseconds late
    * @param receiver takes the reply, or an IOException in the cases in which {@link Transport#call}
    *     throws one; not null
    * @throws IllegalArgumentException if the timeout is not positive
    */
   void send(Member member, Request request, Duration timeout, ReplyReceiver receiver);
 
-  /** {@inheritDoc} The default calls {@link #send} and waits for the result. */
+  /** {@inheritDoc} The default implementation calls {@link #send} and waits for the result. */
   @Override
   default Reply call(Member member, Request request, Duration timeout)
       throws IOException, InterruptedException {

@@ -51,8 +51,8 @@ public sealed interface Observation {
   }
 
   /**
-   * An activity has started. An observation of its end follows, unless one of the two was dropped.
-   * At most one activity of each kind runs at a time.
+   * An activity has started. An observation of its end follows, although either observation may be
+   * dropped. At most one activity of each kind runs at a time.
    *
    * @param term the member's term
    * @param activity the activity
@@ -81,12 +81,12 @@ public sealed interface Observation {
   }
 
   /**
-   * This member's campaign has ended in victory or defeat. A campaign starts with the first
-   * pre-vote and may last for several terms.
+   * This member's campaign has been won or lost. A campaign starts with the first pre-vote and may
+   * last for several terms.
    *
-   * @param term the term in which it ended
+   * @param term the term in which the campaign ended
    * @param won whether this member was elected
-   * @param reason why it ended, as human-readable text
+   * @param reason why the campaign ended, as human-readable text
    * @param took the time from the first pre-vote to the end
    * @since 0.1
    */
@@ -104,8 +104,8 @@ public sealed interface Observation {
    * A hand-over of this leader has ended, or could not begin.
    *
    * @param term the leader's term
-   * @param released whether a successor campaigns with this leader's release; if not, this member
-   *     continues to lead, or its lease expires
+   * @param released whether this leader has released its lease to a successor, which is
+   *     campaigning; if not, this member continues to lead, or its lease expires
    * @param reason the result, as human-readable text
    * @param took the time since this leader stopped being active; zero if the hand-over did not
    *     begin
@@ -122,8 +122,8 @@ public sealed interface Observation {
   }
 
   /**
-   * A durable write of the vote record has ended. Each vote needs one, so an election waits for the
-   * slowest disk of the majority.
+   * A durable write of the vote record has ended. Each vote needs such a write, so an election
+   * waits for the slowest disk of the majority.
    *
    * @param term the member's term
    * @param durable whether the record is durable; if not, the member has failed
@@ -139,8 +139,8 @@ public sealed interface Observation {
   }
 
   /**
-   * A heartbeat reached this follower more than two heartbeat intervals after the one before. One
-   * heartbeat was lost, or the leader, the network or this member paused.
+   * A heartbeat reached this follower more than two heartbeat intervals after the previous
+   * heartbeat. Either a heartbeat was lost, or the leader, the network or this member paused.
    *
    * @param term the leader's term
    * @param leader the id of the leader
@@ -196,9 +196,9 @@ public sealed interface Observation {
   }
 
   /**
-   * This monitoring plug-in was too slow, and observations were dropped at this point: at most
-   * 1,024 wait for a plug-in. Gained and lost leaderships and the end of the member are never
-   * dropped.
+   * Observations were dropped at this point, because this monitoring plug-in was too slow. At most
+   * 1,024 observations are queued for a plug-in. Observations of a gained or lost leadership, and
+   * of the end of the member, are never dropped.
    *
    * @param term the member's term at the last dropped observation
    * @param count the number of dropped observations, at least 1

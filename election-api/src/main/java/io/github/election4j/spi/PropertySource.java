@@ -11,9 +11,10 @@ import java.util.function.Function;
 
 /**
  * Provides settings as text, and collects the errors in them. The sources are the properties of
- * {@link io.github.election4j.Election#builderFrom(Function)} and the options of the command. A
- * reader reports an error and continues, so that the user sees all errors at once. An error that is
- * reported twice counts once. Not thread-safe; no argument or result is null.
+ * {@link io.github.election4j.Election#builderFrom(Function)} and the options of the {@code
+ * election} command. A reader reports an error and continues, so that the user sees all errors at
+ * once. An error that is reported twice counts once. Not thread-safe; no argument or result is
+ * null.
  *
  * @since 0.1
  */
@@ -23,7 +24,7 @@ public interface PropertySource {
    * Returns the text of a property.
    *
    * @param key for example {@code tls-cert}
-   * @return empty if it is not given
+   * @return the value; empty if the property is absent
    */
   Optional<String> value(String key);
 
@@ -31,7 +32,7 @@ public interface PropertySource {
    * Reports the error "KEY is FOUND; RULE".
    *
    * @param key the property
-   * @param found its value in quotes, or words such as {@code missing}
+   * @param found the property's value in quotes, or words such as {@code missing}
    * @param rule what was expected
    */
   void refuse(String key, String found, String rule);
@@ -40,7 +41,7 @@ public interface PropertySource {
    * Returns whether a property is given.
    *
    * @param key the property
-   * @return true also if its value is invalid
+   * @return true if the property is given, even if its value is invalid
    */
   default boolean has(String key) {
     return value(key).isPresent();
@@ -50,7 +51,7 @@ public interface PropertySource {
    * Returns the elements of a property that is a list.
    *
    * @param key the property
-   * @return empty if it is not given
+   * @return the elements; empty if the property is absent
    */
   default List<String> values(String key) {
     return value(key).map(text -> Settings.valuesOf(key, text)).orElse(List.of());
@@ -60,7 +61,7 @@ public interface PropertySource {
    * Returns how a message refers to another property.
    *
    * @param key the property
-   * @return its name as the user writes it
+   * @return the property's name as the user writes it
    */
   default String name(String key) {
     return key;
@@ -80,7 +81,7 @@ public interface PropertySource {
    * Reports that a value has the right form but cannot be used.
    *
    * @param key the property
-   * @param found its value in quotes, or other words if it may be a secret
+   * @param found the property's value in quotes, or other words if the value may be a secret
    * @param reason a sentence that is complete without {@code found}
    */
   default void unusable(String key, String found, String reason) {
@@ -92,8 +93,9 @@ public interface PropertySource {
    *
    * @param <T> the type of the value
    * @param key the property
-   * @param parser fails like those of {@link PropertyValues}
-   * @return empty if it is not given or invalid
+   * @param parser parses the text, and fails in the same way as the parsers of {@link
+   *     PropertyValues}
+   * @return the parsed value; empty if the property is absent or invalid
    */
   default <T> Optional<T> read(String key, Function<String, T> parser) {
     Optional<String> text = value(key);

@@ -17,8 +17,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Parsers for the values of a {@link PropertySource}. Each throws an {@link
- * IllegalArgumentException} whose message is the expected form. No argument may be null.
+ * Parsers for the values of a {@link PropertySource}. For an invalid value, each parser throws an
+ * {@link IllegalArgumentException} whose message describes the expected form. No argument may be
+ * null.
  *
  * @since 0.1
  */
@@ -176,8 +177,9 @@ public final class PropertyValues {
   }
 
   /**
-   * Decodes a file that a property names. Unlike those of the other parsers, the exception's
-   * message continues the name of the file: "is in UTF-16; expected ...".
+   * Decodes the contents of a file that a property refers to. Unlike the messages of the other
+   * parsers, the exception's message is written to follow the name of the file: "is in UTF-16;
+   * expected ...".
    *
    * @param bytes UTF-8, with or without a byte-order mark
    * @return the text without the mark
@@ -221,10 +223,10 @@ public final class PropertyValues {
   }
 
   /**
-   * Returns a parser of the id of one of some members.
+   * Returns a parser that accepts the id of one of the given members.
    *
-   * @param members those that may be named
-   * @param source the property that lists them, for the message
+   * @param members the members whose ids are accepted
+   * @param source the property that lists the members, for the message
    * @return the parser
    */
   public static Function<String, Member> oneOf(List<Member> members, String source) {

@@ -15,9 +15,10 @@ import java.util.OptionalInt;
  *
  * @param directory the state directory of a member that is not running
  * @param members the new members
- * @param longestLease the longest promise that any member of the lost cluster may have asked for
- * @param era the new era of terms if the record is wrong: then only the owner's identity is read
- *     from it; empty to start the era after the record's
+ * @param longestLease the longest lease duration that any member of the lost cluster may have asked
+ *     for
+ * @param era the new era of terms if the record is incorrect, in which case only the owner's
+ *     identity is read from the record; empty to start the era that follows the era of the record
  * @since 0.1
  * @hidden
  */
@@ -35,7 +36,7 @@ public record RecoveryPlan(
    *
    * @param directory the state directory of a member that is not running
    * @param members the new members
-   * @param longestLease the longest promise that any member may have asked for
+   * @param longestLease the longest lease duration that any member may have asked for
    * @deprecated Use {@link #RecoveryPlan(Path, List, Duration, OptionalInt)}.
    */
   @Deprecated

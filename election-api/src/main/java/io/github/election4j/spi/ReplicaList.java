@@ -62,13 +62,13 @@ public final class ReplicaList {
   /**
    * Reads one {@code NAME:PORT}, which stands for all addresses of that DNS name, a fixed list of
    * addresses that are separated by commas or blanks, or {@code kubernetes:SELECTOR:PORT}. Quotes
-   * or brackets may enclose the list, and a comma may follow the last of several addresses. Looks
-   * nothing up.
+   * or brackets may enclose the list, and a comma may follow the last of several addresses.
+   * Performs no lookup.
    *
    * @param text the name or the list; not null
    * @return the source of addresses
-   * @throws IllegalArgumentException if an entry is empty, is malformed, or occurs twice; or if
-   *     pods are named, and no {@link PodSource} is installed
+   * @throws IllegalArgumentException if an entry is empty, is malformed, or occurs twice; or if the
+   *     text specifies pods and no {@link PodSource} is installed
    */
   public static ReplicaList parse(String text) {
     if (WrittenList.isCut(text)) {
@@ -115,10 +115,11 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns the replica at an address. Its id is the address in lower case. If that is no valid id,
-   * the other characters are replaced, and a hash keeps different addresses apart.
+   * Returns the replica at an address. Its id is the address in lower case. If the result is not a
+   * valid id, the invalid characters are replaced, and a hash keeps the ids of different addresses
+   * distinct.
    *
-   * @param address as the list spells it; not null
+   * @param address as spelled in the replica list; not null
    * @return a member with the default priority
    */
   public static Member memberAt(String address) {
@@ -126,16 +127,17 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns the addresses as the user has written them. Looks nothing up.
+   * Returns the addresses as the user has written them. Performs no lookup.
    *
-   * @return those of a fixed list, or the DNS name with its port; none for pods and for a supplier
+   * @return the addresses of a fixed list, or the DNS name with its port; none for pods and for a
+   *     supplier
    */
   public List<String> entries() {
     return source.entries();
   }
 
   /**
-   * Looks the replicas up. Blocks for as long as the name service or the supplier does.
+   * Looks up the replicas. Blocks for as long as the name service or the supplier does.
    *
    * @return each listed replica once, ordered by id
    * @throws UncheckedIOException if the name cannot be resolved, or the {@linkplain #checkedBy
@@ -157,7 +159,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Looks the pods up. Blocks for the request to the API server.
+   * Looks up the pods. Blocks for the request to the API server.
    *
    * @return each pod once, with the address that {@link #members} would have for it
    * @throws UncheckedIOException if the API server gives no list
@@ -182,10 +184,10 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns an address as this list would spell it. For a DNS name and for pods that is an IP
-   * address with a port, so the host is looked up, and the port may be left out. For a fixed list
-   * it is the one entry that differs at most in case, a trailing dot, the form of an IP address, or
-   * a port that is left out.
+   * Returns an address as this list would spell it. For a DNS name and for pods, the result is an
+   * IP address with a port; the host is looked up, and the argument may omit the port. For a fixed
+   * list, the result is the single entry that differs from the argument at most in case, a trailing
+   * dot, the notation of an IP address, or an omitted port.
    *
    * @param address an address or a host; not null
    * @return the address; unchanged for a supplier, and if a fixed list has no such entry or several
@@ -208,7 +210,8 @@ public final class ReplicaList {
 
   /**
    * Returns the replicas that may run on this machine. A new pod or container is not listed yet, so
-   * the address of its host name counts if no listed one is local. Blocks for lookups.
+   * the address of the machine's host name is used if no listed address is local. Blocks for
+   * lookups.
    *
    * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
    * @return in the given order; empty if there is none
@@ -250,7 +253,8 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns whether the addresses are a fixed list, which also names processes that do not run.
+   * Returns whether the addresses are a fixed list, which also contains processes that are not
+   * running.
    *
    * @return false for a DNS name, for pods and for a supplier
    */
@@ -259,33 +263,32 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns how far an answer may lag behind the running processes.
+   * Returns how far the result of a lookup may lag behind the running processes.
    *
    * @return by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for a
    *     supplier. For a DNS name it is 40 s more than the JVM's address cache, which counts as 30 s
    *     at least
-   * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses without an
-   *     end
+   * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses forever
    */
   public Duration staleness() {
     return source.staleness(staleness);
   }
 
   /**
-   * Returns a copy that takes the IPv6 addresses of a DNS name or a pod with both families, where
-   * this list takes the IPv4 ones. Call it before {@link #checkedBy}, because the copy has no
-   * checks.
+   * Returns a copy that uses the IPv6 addresses, instead of the IPv4 addresses, of a DNS name or a
+   * pod that has both. Call this method before {@link #checkedBy}, because the copy has no checks.
    *
-   * @return the changed source; this one for a fixed list and for a supplier
+   * @return the changed source; this instance for a fixed list and for a supplier
    */
   public ReplicaList preferringIpv6() {
     return source.preferringIpv6().map(ipv6 -> new ReplicaList(ipv6, staleness)).orElse(this);
   }
 
   /**
-   * Returns a copy whose {@link #members} fails for an answer that cannot be right.
+   * Returns a copy whose {@link #members} fails if the result of the lookup does not pass the given
+   * check.
    *
-   * @param check returns the fault of an answer, or empty if it has none; not null
+   * @param check returns the error in a result, or empty if the result is acceptable; not null
    * @return the changed source
    */
   public ReplicaList checkedBy(Function<List<Member>, Optional<String>> check) {

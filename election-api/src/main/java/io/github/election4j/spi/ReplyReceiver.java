@@ -14,9 +14,10 @@ import java.time.Duration;
  * thread that reads all replies, so no method may block. An exception is logged and has no other
  * effect.
  *
- * <p>A leader sends the same heartbeat again and again, and gets the same answer. A transport may
- * spare both sides that work: it repeats the requests and the replies of many elections together,
- * in one message to a process. A transport that does not do so can ignore all methods but two.
+ * <p>A leader repeatedly sends the same heartbeat and gets the same reply. As an optimization, a
+ * transport may take over this repetition, and combine the repeated requests and replies of many
+ * elections into one message per process. A transport without this optimization needs only {@link
+ * #replied(Reply)} and {@link #failed}.
  *
  * @since 0.1
  */
@@ -38,7 +39,8 @@ public interface ReplyReceiver {
   void failed(IOException reason);
 
   /**
-   * Returns how often the sender would send this request again. The default sends it once.
+   * Returns how often the sender would send this request again. By default the request is sent only
+   * once.
    *
    * @return the interval; zero for a request that is sent once
    */
@@ -51,8 +53,9 @@ public interface ReplyReceiver {
    * It calls {@link #repliedAgain} for each repetition.
    *
    * @param reply the reply; not null
-   * @param end ends the repetition. Any thread may run it, and it does not block. The other member
-   *     receives no further repetitions, except those that are already being sent; not null
+   * @param end ends the repetition. Any thread may run this action, and the action does not block.
+   *     The other member receives no further repetitions, except those that are already being sent;
+   *     not null
    */
   default void replied(Reply reply, Runnable end) {
     end.run();
@@ -61,7 +64,7 @@ public interface ReplyReceiver {
 
   /**
    * Reports that the other member has confirmed a repetition of this request. A leader extends its
-   * lease by this call, so a transport must keep the guarantee of {@link
+   * lease in response to this call, so a transport must uphold the guarantee of {@link
    * RequestHandler.Answer#replyAgain}.
    *
    * @param sentNanos {@link System#nanoTime}, read before the repetition was sent
@@ -69,9 +72,10 @@ public interface ReplyReceiver {
   default void repliedAgain(long sentNanos) {}
 
   /**
-   * Reports that the repetition has ended: the other member has ended it or confirms it no longer,
-   * or the connection was lost. A leader sends no heartbeat of its own to that member until this
-   * call. It does not come when the receiver itself has ended the repetition.
+   * Reports that the repetition has ended, because the other member has ended it or no longer
+   * confirms it, or because the connection was lost. Until this call, a leader sends no heartbeats
+   * of its own to that member. This method is not called if the receiver itself has ended the
+   * repetition.
    */
   default void repliesNoMore() {}
 }

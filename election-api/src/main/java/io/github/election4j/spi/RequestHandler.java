@@ -11,17 +11,19 @@ import io.github.election4j.wire.Request;
 
 /**
  * Handles the requests that a transport receives. Implemented by the engine. A transport may call
- * it from any thread, but must not hold a lock of its own. A blocking transport calls {@link
- * #handle}, best from a virtual thread for each request; a non-blocking one calls {@link #receive}.
+ * the handler from any thread, but must not hold any of its own locks during the call. A blocking
+ * transport calls {@link #handle}, preferably on one virtual thread per request; a non-blocking
+ * transport calls {@link #receive}.
  *
  * @since 0.1
  */
 public interface RequestHandler {
 
   /**
-   * Answers a request. May block: for a peer's request about as long as an fsync; for an admin
-   * command ({@link io.github.election4j.wire.ControlRequest}) until it is carried out, which may
-   * take seconds. So call it from several threads at the same time.
+   * Answers a request. This method may block. A peer's request takes about as long as an fsync, and
+   * an admin command ({@link io.github.election4j.wire.ControlRequest}) blocks until it has been
+   * carried out, which may take seconds. A transport should therefore call this method from several
+   * threads concurrently.
    *
    * @param request the request, already checked by the codec; not null
    * @param origin the source of the request; not null
@@ -32,11 +34,11 @@ public interface RequestHandler {
   Reply handle(Request request, Origin origin) throws RequestRefusedException;
 
   /**
-   * Accepts a request and returns without blocking. For transports that answer without blocking, on
-   * the thread that reads all requests. The reply goes to {@code answer} exactly once, from any
-   * thread, possibly before this method returns. An exception counts as a refusal.
+   * Accepts a request and returns without blocking. This method is for non-blocking transports,
+   * which call it on the thread that reads all requests. The reply goes to {@code answer} exactly
+   * once, from any thread, possibly before this method returns. An exception counts as a refusal.
    *
-   * <p>The default calls {@link #handle} on a separate thread.
+   * <p>The default implementation calls {@link #handle} on a separate thread.
    *
    * @param request the request, already checked by the codec; not null
    * @param origin the source of the request; not null
@@ -47,45 +49,55 @@ public interface RequestHandler {
   }
 
   /**
-   * Reports that the transport has failed permanently: it delivers no more requests and must be
-   * closed. The member then stops taking part. Call it at most once, on the failed thread,
-   * <em>before</em> the transport stops listening. It returns when the member has stopped being
-   * active and its tasks have ended, or when its lease would have expired, so it may block for as
-   * long as a lease, or two if the member is stalled. So do not call it from within {@code send} or
-   * {@code peersChanged}, which run on threads that elections share. A transport that cannot fail
-   * in this way never calls it.
+   * Reports that the transport has failed permanently, so that it delivers no more requests and
+   * must be closed. The member then stops taking part in elections. Call this method at most once,
+   * on the failed thread, <em>before</em> the transport stops listening. A transport that cannot
+   * fail in this way never calls it.
+   *
+   * <p>The method returns when the member has stopped being active and its tasks have ended, or
+   * when the member's lease would have expired. It may therefore block for the length of one lease,
+   * or of two leases if the member is unresponsive. Do not call it from within {@code send} or
+   * {@code peersChanged}, which run on threads that elections share.
    *
    * @param reason a description of the failure; not null
    */
   default void failed(String reason) {}
 
   /**
-   * Reports evidence that a peer's process has ended. Returns at once. The rules of the election
-   * decide how to react. Each transport reports the signs that it can detect; a transport that
-   * detects none never calls this method.
+   * Reports evidence that a peer's process has ended. Returns immediately. The rules of the
+   * election decide how to react. Each transport reports the signs that it can detect; a transport
+   * that detects none never calls this method.
    *
-   * @param memberId the id that the peer gave, or that it was called by; not null
+   * @param memberId the id that the peer gave, or the id under which the transport contacted the
+   *     peer; not null
    * @param evidence the sign; not null
    */
   default void suspect(String memberId, Evidence evidence) {}
 
   /**
-   * Reports that there is a connection with a peer again, after evidence about it or after a lost
-   * connection. This withdraws the evidence, and the member sends the peer its configuration.
-   * Returns at once. A transport that {@linkplain ReplyReceiver repeats requests} must call it: a
-   * leader sends few heartbeats to a suspected peer while its others are repeated.
+   * Reports that a connection with a peer has been re-established, after evidence about the peer
+   * was reported or a connection was lost. This call withdraws the evidence, and the member sends
+   * its configuration to the peer. Returns immediately. A transport that {@linkplain ReplyReceiver
+   * repeats requests} must call this method, because a leader sends few heartbeats to a suspected
+   * peer while its heartbeats to the other peers are being repeated.
    *
    * @param memberId the id of the peer; not null
    */
   default void acquit(String memberId) {}
 
   /**
-   * Reports that a peer's own host refuses connections, so no process listens there. Returns at
-   * once. Call it before {@link Evidence#CONNECT_REFUSED}, and only under these conditions: every
-   * address of the peer's name has refused; one of them is the address at which this transport
-   * itself had connected to that incarnation; and it has seen no later incarnation since. A
-   * timeout, a reset or an unreachable host is not a refusal. A transport that cannot check this
-   * never calls the method.
+   * Reports that a peer's own host refuses connections, so that no process is listening there.
+   * Returns immediately. Call this method before reporting {@link Evidence#CONNECT_REFUSED}, and
+   * only if all of these conditions hold:
+   *
+   * <ul>
+   *   <li>Every address of the peer's host name has refused the connection.
+   *   <li>This transport had itself connected to the given incarnation at one of those addresses.
+   *   <li>This transport has seen no later incarnation since then.
+   * </ul>
+   *
+   * <p>A timeout, a reset or an unreachable host is not a refusal. A transport that cannot check
+   * these conditions never calls this method.
    *
    * <p>Only the user knows whether a refusal proves that the process has ended: see {@link
    * io.github.election4j.ElectionSettings.Lease}.
@@ -119,8 +131,7 @@ public interface RequestHandler {
     void refuse(String reason);
 
     /**
-     * Returns whether the caller would send the same request again and again, see {@link
-     * ReplyReceiver}.
+     * Returns whether the caller would send the same request repeatedly: see {@link ReplyReceiver}.
      *
      * @return whether {@link #replyAgain} makes a difference
      */
@@ -129,25 +140,27 @@ public interface RequestHandler {
     }
 
     /**
-     * Sends a reply that also answers each repetition of the request, until the returned action
-     * runs. Any thread may run that action, and it does not block.
+     * Sends a reply that also answers each repetition of the request, until the returned action is
+     * run. Any thread may run that action, and the action does not block.
      *
-     * <p><b>The guarantee that leases rest on.</b> A transport calls {@link
-     * ReplyReceiver#repliedAgain} for a repetition only if {@code again} has run for it, after it
-     * was sent, and if the action had not been run when {@code again} <em>had returned</em>. So a
-     * handler that writes the time to a volatile field in {@code again}, and reads the field after
-     * the action, knows a time at least as late as each repetition that the caller will ever count.
+     * <p><b>The guarantee on which leases depend.</b> A transport calls {@link
+     * ReplyReceiver#repliedAgain} for a repetition only if {@code again} has run for that
+     * repetition after the repetition was sent, and if the returned action had not yet been run
+     * when {@code again} <em>returned</em>. Suppose that a handler writes the current time to a
+     * volatile field in {@code again}, and reads the field after running the action. The time that
+     * the handler reads is then at least as late as every repetition that the caller will ever
+     * count.
      *
-     * <p>This must hold whatever message is lost or late, and wherever a thread is descheduled. So
-     * let the answer to a repetition name the requests that it confirms, and never take the absence
-     * of a refusal for a confirmation. {@code again} may still run during or shortly after the
-     * action; that repetition is not confirmed. {@code TransportContract} of the test kit checks
-     * the guarantee with real threads.
+     * <p>The guarantee must hold no matter which messages are lost or delayed, and at which point a
+     * thread is descheduled. The answer to a repetition should therefore identify the requests that
+     * it confirms, and the absence of a refusal must never be treated as a confirmation. {@code
+     * again} may still run during or shortly after the action, but that repetition is not
+     * confirmed. {@code TransportContract} in the test kit checks the guarantee with real threads.
      *
      * @param reply the reply; not null
      * @param again runs at each repetition before it is confirmed, on a thread of the transport,
      *     for one repetition at a time; must not block; not null
-     * @return ends the repetition; never null
+     * @return the action that ends the repetition; never null
      */
     default Runnable replyAgain(Reply reply, Runnable again) {
       reply(reply);
@@ -155,9 +168,9 @@ public interface RequestHandler {
     }
 
     /**
-     * Computes the reply on a thread that may block, and sends it. The default uses a virtual
-     * thread. A transport that counts its threads starts its own one, which {@link Transport#close}
-     * interrupts and waits for.
+     * Computes the reply on a thread that may block, and sends it. The default implementation uses
+     * a virtual thread. A transport that tracks its threads starts a thread of its own, which
+     * {@link Transport#close} interrupts and waits for.
      *
      * @param work returns the reply, or refuses like {@link RequestHandler#handle}; not null
      */
@@ -193,7 +206,7 @@ public interface RequestHandler {
      * Computes the reply.
      *
      * @return the reply; never null
-     * @throws RequestRefusedException if there is none
+     * @throws RequestRefusedException if there is no reply
      */
     Reply reply() throws RequestRefusedException;
   }
@@ -204,8 +217,8 @@ public interface RequestHandler {
    * @param address the address, as human-readable text
    * @param loopback whether the request came from the same machine, without a network. False if the
    *     transport cannot be sure, because such callers may send admin commands
-   * @param speaker the peer on the connection; the handler refuses a request that names another
-   *     sender
+   * @param speaker the peer on the connection; the handler refuses a request that states a
+   *     different sender
    * @since 0.1
    */
   record Origin(String address, boolean loopback, Speaker speaker) {
@@ -226,7 +239,7 @@ public interface RequestHandler {
     /**
      * Returns whether the peer is authenticated.
      *
-     * @return whether it has proved its identity
+     * @return whether the peer has proved its identity
      * @deprecated Use {@link #speaker()}.
      */
     @Deprecated

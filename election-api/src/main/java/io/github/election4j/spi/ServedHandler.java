@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Calls the handler of a transport as the contract of {@link Transport} requires: only after {@link
  * #serve}, on as many threads as there are requests, and never after {@link #close} has returned.
- * An exception of the handler becomes a refusal. A helper for blocking transports; its use is
- * optional.
+ * An exception thrown by the handler becomes a refusal. This class is an optional helper for
+ * blocking transports.
  *
  * <p>All methods are thread-safe, and none takes a lock.
  *
@@ -64,9 +64,9 @@ public final class ServedHandler {
    * @param request the request; not null
    * @param origin the source of the request; not null
    * @return the reply; never null
-   * @throws RequestRefusedException if there is no reply: there is no handler yet, or it was
-   *     closed; a thousand requests are being answered; or the handler refused, failed, or returned
-   *     null
+   * @throws RequestRefusedException if there is no reply: there is no handler yet, or this instance
+   *     was closed; a thousand requests are already in progress; or the handler refused, failed, or
+   *     returned null
    */
   public Reply handle(Request request, Origin origin) throws RequestRefusedException {
     Handling handling = new Handling(Thread.currentThread(), new CountDownLatch(1));

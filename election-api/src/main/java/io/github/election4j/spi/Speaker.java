@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * The peer on the connection of a request, as far as the transport knows it. A transport only
- * reports its findings. The engine decides what a speaker may send, by the same rules for all
- * transports.
+ * reports what it knows about the peer. The engine decides what a speaker may send, by the same
+ * rules for all transports.
  *
  * @since 0.1
  */

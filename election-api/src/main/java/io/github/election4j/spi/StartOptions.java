@@ -59,7 +59,8 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#yieldAfter}.
    *
-   * @return for how long a voter of higher priority must reply without a gap; 0 for never
+   * @return how long a voter of higher priority must respond without interruption; 0 if the leader
+   *     never yields
    */
   public Duration yieldAfter() {
     return values.yieldAfter;
@@ -68,8 +69,8 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#stretchUpTo(Duration)}.
    *
-   * @return the ceiling of the shortest election timeout. The times are fixed unless it is above
-   *     the timeout of the plan
+   * @return the highest value to which the minimum election timeout may grow. The timeouts are
+   *     fixed unless this value is above the minimum election timeout of the plan
    */
   public Duration stretchUpTo() {
     return values.stretchUpTo;
@@ -115,8 +116,8 @@ public final class StartOptions {
   }
 
   /**
-   * Returns the list of {@link io.github.election4j.ElectionBuilder#replicas(String)}. The plan of
-   * a replica has no founders, and volatile storage.
+   * Returns the replica list of {@link io.github.election4j.ElectionBuilder#replicas(String)}. The
+   * plan of a replica has no initial members, and volatile storage.
    *
    * @return empty unless the member is a replica
    */
@@ -137,8 +138,8 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#firstTermFromClock}.
    *
-   * @return whether a new cluster begins at a term from the wall clock, as that of replicas always
-   *     does
+   * @return whether a new cluster begins at a term from the wall clock, as a cluster of replicas
+   *     always does
    */
   public boolean firstTermFromClock() {
     return values.firstTermFromClock;
@@ -157,7 +158,7 @@ public final class StartOptions {
   /**
    * Returns the value of {@link io.github.election4j.ElectionBuilder#minimumFounders}.
    *
-   * @return the fewest replicas that may bootstrap a cluster; 1 by default
+   * @return the minimum number of replicas needed to bootstrap a cluster; 1 by default
    */
   public int minimumFounders() {
     return values.minimumFounders;
@@ -193,8 +194,8 @@ public final class StartOptions {
   }
 
   /**
-   * Returns whether a replica without a cluster may move to another address of its machine that its
-   * list names.
+   * Returns whether a replica without a cluster may move to another address of its machine that is
+   * in the replica list.
    *
    * @return false by default, and if {@link io.github.election4j.ElectionBuilder#replicaAddress} is
    *     set
@@ -217,7 +218,8 @@ public final class StartOptions {
    * Returns how long a hand-over waits for {@linkplain io.github.election4j.Election#schedule
    * scheduled jobs}.
    *
-   * @return their grace, which counts only if it is longer than the task grace of the plan
+   * @return the grace period of scheduled jobs, which applies only if it is longer than the task
+   *     grace period of the plan
    */
   public Duration jobGrace() {
     return values.jobGrace;

@@ -15,10 +15,10 @@ import java.util.Map;
  * Carries requests to other members and delivers their requests. Requests may be lost, delayed,
  * duplicated or reordered, and some get no answer. All methods are thread-safe.
  *
- * <p>A peer that could not be reached is tried again at the next call, at the latest half a second
- * after the attempt that failed. A member that bootstraps a cluster relies on that: it may have
- * lost the record of an earlier cluster, and waits this long, plus a stretched election timeout,
- * for that cluster's leader to call it.
+ * <p>A transport retries an unreachable peer on the next call, at the latest half a second after
+ * the failed attempt. A member that bootstraps a cluster relies on this bound. Such a member may
+ * have lost the record of an earlier cluster, so it waits for half a second plus a lengthened
+ * election timeout for the earlier cluster's leader to contact it.
  *
  * @since 0.1
  */
@@ -33,14 +33,14 @@ public interface Transport extends AutoCloseable {
   void serve(RequestHandler handler);
 
   /**
-   * Sends a request and waits for its reply. Blocks the calling thread, a virtual one, for at most
-   * the timeout. May be called before {@link #serve}.
+   * Sends a request and waits for its reply. Blocks the calling thread, which is a virtual thread,
+   * for at most the timeout. May be called before {@link #serve}.
    *
-   * @param member the receiver of the request; its address is resolved again for each new
+   * @param member the member to send the request to; its address is resolved again for each new
    *     connection; not null
    * @param request the request; not null. A transport with a smaller limit than {@link
    *     io.github.election4j.wire.WireLimits#MAX_MESSAGE_BYTES} refuses a larger request at once
-   * @param timeout how long to wait in total, including the connection; positive
+   * @param timeout how long to wait in total, including the time to connect; positive
    * @return the reply; never null
    * @throws IOException if no reply came: the timeout has passed (any IOException will do, it need
    *     not be a {@link java.net.SocketTimeoutException} or an {@link
@@ -53,9 +53,9 @@ public interface Transport extends AutoCloseable {
       throws IOException, InterruptedException;
 
   /**
-   * Announces the current peers, so that a transport can keep connections to them and close the
-   * others. Returns without blocking. The default does nothing. Calls to members that are not in
-   * the list must still work.
+   * Announces the current peers, so that a transport can keep connections to them and close its
+   * other connections. Returns without blocking. The default implementation does nothing. Calls to
+   * members that are not in the list must still work.
    *
    * @param peers all other members; not null
    */
@@ -65,7 +65,7 @@ public interface Transport extends AutoCloseable {
    * Returns the counters of this transport since it was opened, for operators: for example
    * connections and refusals. Each counter has a fixed, short name of lower-case words joined by
    * hyphens, and never decreases. Returns without blocking, also after {@link #close()}. The
-   * default has no counters.
+   * default implementation has no counters.
    *
    * @return names and values, in display order; never null
    */
@@ -75,14 +75,14 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Closes the transport. Only this method, or the return of {@link RequestHandler#failed}, may
-   * make a transport stop listening. Until then it must not refuse connections, because peers would
-   * take a member that may be active for dead.
+   * make a transport stop listening. Until then the transport must not refuse connections, because
+   * peers would conclude that the member is dead while it may still be active.
    *
-   * <p>When it returns, the address is free, the handler is not called again, and all threads of
-   * the transport end. Every pending and later {@link #call} throws {@link IOException}. Takes at
-   * most a second. Idempotent; never throws. May be called from a handler, and then does not wait
-   * for that handler to return. If the calling thread is interrupted, the method continues without
-   * waiting and restores the interrupt.
+   * <p>When this method returns, the address is free, the handler is not called again, and all
+   * threads of the transport end. Every pending and later {@link #call} throws {@link IOException}.
+   * Takes at most a second. Idempotent; never throws. May be called from a handler, and then does
+   * not wait for that handler to return. If the calling thread is interrupted, the method continues
+   * without waiting and restores the interrupt.
    */
   @Override
   void close();

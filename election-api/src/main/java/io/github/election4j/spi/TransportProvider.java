@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Creates transports. {@code ServiceLoader} finds providers, or a program passes one to {@link
+ * Creates transports. A provider is either found by {@code ServiceLoader}, or passed to {@link
  * io.github.election4j.ElectionBuilder#transport(TransportProvider)}.
  *
  * <p>To be found by {@code ServiceLoader}, an implementation needs a public constructor without
@@ -33,8 +33,8 @@ public interface TransportProvider {
   String name();
 
   /**
-   * Describes this transport for the first log line of a member, in particular whether it is
-   * encrypted. It must not block.
+   * Describes this transport for the first log line of a member, in particular whether the
+   * transport is encrypted. This method must not block.
    *
    * @return for example {@code socket with TLS}; by default the {@link #name()}; never null
    */
@@ -43,8 +43,9 @@ public interface TransportProvider {
   }
 
   /**
-   * Checks the form of an address. The builder calls it before anything is opened, to report all
-   * errors together. It must not block. The default accepts every address.
+   * Checks the form of an address. The builder calls this method before anything is opened, so that
+   * it can report all errors together. This method must not block. The default implementation
+   * accepts every address.
    *
    * @param address a member's address as the user wrote it; not null
    * @return the broken rule, as human-readable text, beginning with {@code expected}; empty if the
@@ -56,8 +57,8 @@ public interface TransportProvider {
 
   /**
    * Resolves addresses, so that the builder can detect two members with the same destination under
-   * two names, such as {@code localhost} and {@code 127.0.0.1}. The builder calls it for the
-   * initial members of a cluster if their addresses have no error. May block for a name service,
+   * two names, such as {@code localhost} and {@code 127.0.0.1}. The builder calls this method for
+   * the initial members of a cluster if their addresses are valid. May block for a name service,
    * for one or two seconds at most. By default each address is its own destination.
    *
    * @param addresses the addresses of all members; not null
@@ -73,12 +74,13 @@ public interface TransportProvider {
   /**
    * Applies the properties that belong to this transport. A builder that was {@linkplain
    * io.github.election4j.Election#builderFrom(java.util.function.Function) made from properties}
-   * calls it before anything is opened. May block to read files. The default takes no property, and
-   * refuses {@code bind} and those of TLS, so that they are not silently ignored.
+   * calls this method before anything is opened. May block to read files. The default
+   * implementation accepts no properties, and rejects {@code bind} and the TLS properties, so that
+   * they are not silently ignored.
    *
    * @param properties all properties of the member; receives the errors; not null
    * @param groups the groups in which the member will use the transport; not null
-   * @return a provider with these properties, or this one, which is not changed; never null
+   * @return a provider with these properties, or this provider, which is never modified; never null
    */
   default TransportProvider withProperties(PropertySource properties, Collection<String> groups) {
     for (Setting setting : Settings.ALL) {
@@ -92,8 +94,8 @@ public interface TransportProvider {
   }
 
   /**
-   * Opens a transport for one member. When it returns, the address (a port, a name) is bound, but
-   * requests of peers are not served yet. May block until the address is bound.
+   * Opens a transport for one member. When this method returns, the address, such as a port or a
+   * name, is bound, but requests of peers are not served yet. May block until the address is bound.
    *
    * @param context the member; not null
    * @return a new transport, which the caller closes; never null

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Stores the record that a member must still have after a crash. The engine calls one method at a
- * time, but not always from the same thread. {@link #load} and {@link #save} may block for as long
- * as the disk takes. The member does nothing else in that time, so a store must not call the {@link
+ * time, but not always from the same thread. {@link #load} and {@link #save} may block for disk
+ * I/O. The member does nothing else in that time, so a store must not call the {@link
  * io.github.election4j.Election} that it serves, nor wait for another thread that does.
  *
  * @since 0.1
@@ -19,8 +19,8 @@ import java.util.Optional;
 public interface VoteStore extends AutoCloseable {
 
   /**
-   * Reads the newest completely saved record. The returned record must be durable: fsync a record
-   * that a failed save left in a cache first.
+   * Reads the newest completely saved record. The returned record must be durable, so if a failed
+   * save has left the record in a cache, fsync the record before returning it.
    *
    * @return the record, or empty if none was ever saved here; never null
    * @throws IOException if there is a record that cannot be read; the message says what to do.
@@ -31,11 +31,11 @@ public interface VoteStore extends AutoCloseable {
   /**
    * Makes a record durable: once this method has returned, a crash of the process or the machine
    * does not lose the record. If the method fails or the process dies during the call, {@link
-   * #load()} returns either this record or the one before it, complete.
+   * #load()} returns either this record or the previous record, but never a partial record.
    *
    * @param record the record; not null
-   * @throws IOException if the record may not be durable, or the store is closed; the member stops
-   *     taking part
+   * @throws IOException if the record may not be durable, or the store is closed; the member then
+   *     stops taking part in elections
    */
   void save(VoteRecord record) throws IOException;
 

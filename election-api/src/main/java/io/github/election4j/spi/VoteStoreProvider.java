@@ -12,7 +12,8 @@ import java.io.IOException;
  *
  * <p>The library never deletes a record of such a store. To retire a group, close its election and
  * delete its whole record, under the rules of {@link io.github.election4j.Election#retire}. Never
- * reset a part of a record: with its old identity, the member could vote twice in a term.
+ * reset only a part of a record, because the member would keep its old identity and could vote
+ * twice in a term.
  *
  * @since 0.1
  */
@@ -20,8 +21,7 @@ import java.io.IOException;
 public interface VoteStoreProvider {
 
   /**
-   * Opens the store and makes sure that no other process uses it. May block for as long as the disk
-   * takes.
+   * Opens the store and makes sure that no other process uses it. May block for disk I/O.
    *
    * @param group the name of the cluster. A provider may keep the records of several groups apart,
    *     or refuse a store that belongs to another group

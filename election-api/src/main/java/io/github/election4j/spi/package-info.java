@@ -13,7 +13,7 @@
  *
  * <ul>
  *   <li>The library passes in a {@link io.github.election4j.spi.TransportContext}, a {@link
- *       io.github.election4j.spi.RequestHandler} for what arrives, and a {@link
+ *       io.github.election4j.spi.RequestHandler} for incoming requests, and a {@link
  *       io.github.election4j.spi.ReplyReceiver} for each call that does not block.
  *   <li>A transport reports through {@link io.github.election4j.spi.Speaker}, {@link
  *       io.github.election4j.spi.Evidence}, {@link io.github.election4j.spi.ForeignPeerException}
@@ -37,12 +37,13 @@
  *
  * <h2>For the library itself</h2>
  *
- * <p>The types that connect the builder with {@code election-core} and with the command are public
- * only because they cross modules. No provider needs them, so this documentation omits them.
+ * <p>The types that connect the builder with {@code election-core} and with the {@code election}
+ * command are public only because they cross modules. No provider needs them, so this documentation
+ * omits them.
  *
  * <h2>Tests</h2>
  *
- * <p>The test-jar of this module has an abstract test class for the contract of a transport and of
- * a vote store, with a test for each sentence.
+ * <p>The test-jar of this module contains abstract test classes for the contracts of a transport
+ * and of a vote store, with a test for each sentence of the contract.
  */
 package io.github.election4j.spi;

@@ -16,10 +16,10 @@ import java.util.function.UnaryOperator;
 /**
  * The members of a cluster, with a totally ordered id. Immutable.
  *
- * @param id the term of the leader that wrote it, and its version
- * @param origin identifies the first configuration of the cluster, and so tells apart initial
- *     members with different lists and members of different clusters; {@link #UNKNOWN_ORIGIN} at a
- *     node that joins
+ * @param id the term of the leader that wrote the configuration, and its version
+ * @param origin identifies the first configuration of the cluster, which makes it possible to
+ *     detect initial members with different lists, and members of different clusters; {@link
+ *     #UNKNOWN_ORIGIN} at a node that joins
  * @param members voters and observers, ordered by id; each id occurs once
  * @since 0.1
  */
@@ -41,7 +41,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /**
    * Creates a configuration of unknown origin.
    *
-   * @param id the term of the leader that wrote it, and its version
+   * @param id the term of the leader that wrote the configuration, and its version
    * @param members voters and observers; each id occurs once
    */
   public Configuration(ConfigurationId id, List<ConfigurationMember> members) {
@@ -132,8 +132,8 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Returns the number of voters. It allocates nothing, because it is called several times for each
-   * heartbeat.
+   * Returns the number of voters. This method allocates nothing, because it is called several times
+   * for each heartbeat.
    *
    * @return 0 or more
    */

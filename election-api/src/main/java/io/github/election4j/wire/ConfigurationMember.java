@@ -10,20 +10,20 @@ import io.github.election4j.address.HostPort;
  * A member in a configuration.
  *
  * @param id the member's id, unique in the configuration
- * @param address the address of its transport, in the form that the transport expects
+ * @param address the address of the member's transport, in the form that the transport expects
  * @param priority its rank among candidates, higher first; 0 makes a voter a witness, which votes
  *     and never leads
- * @param voter whether it votes; an observer only follows the leader
- * @param identity the identity of its state directory at its first confirmation, or one of the
- *     constants
+ * @param voter whether the member votes; an observer only follows the leader
+ * @param identity the identity of the member's state directory when the member first confirmed a
+ *     configuration, or one of the constants of this record
  * @since 0.1
  */
 public record ConfigurationMember(
     String id, String address, int priority, boolean voter, long identity) {
 
   /**
-   * The identity of an initial member that has not confirmed a configuration yet. Until then the
-   * priority that it sends itself counts.
+   * The identity of an initial member that has not confirmed a configuration yet. Until the member
+   * confirms a configuration, the priority in its own messages applies.
    */
   public static final long UNKNOWN_IDENTITY = 0;
 
@@ -78,7 +78,7 @@ public record ConfigurationMember(
   /**
    * Returns whether the member has confirmed a configuration, so that its state directory is known.
    *
-   * @return false for an initial member or a new member that has not confirmed one yet
+   * @return false for an initial member or a new member that has not confirmed a configuration yet
    */
   public boolean isIdentified() {
     return identity != UNKNOWN_IDENTITY && identity != EXPECTED_IDENTITY;
@@ -105,11 +105,11 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns whether this member has an address, ignoring the case of a host name and the spelling
-   * of an IPv6 address. Looks no name up.
+   * Returns whether this member has the given address, ignoring the case of a host name and the
+   * spelling of an IPv6 address. Performs no name lookup.
    *
    * @param other the address to compare; not null
-   * @return true if both differ at most in their spelling
+   * @return true if the two addresses differ at most in their spelling
    */
   public boolean isAt(String other) {
     return address.equals(other) || HostPort.canonical(address).equals(HostPort.canonical(other));
@@ -146,7 +146,8 @@ public record ConfigurationMember(
   }
 
   /**
-   * Returns the components as text, with the identity masked, because it authenticates a member.
+   * Returns the components as text, with the identity masked, because the identity authenticates a
+   * member.
    */
   @Override
   public String toString() {

@@ -21,12 +21,13 @@ public sealed interface ControlReply extends Reply {
    * A member's view of itself and the cluster.
    *
    * @param sender the member
-   * @param role its role
-   * @param term its term
-   * @param leader the id of the leader that it knows
-   * @param active whether it leads with a valid lease
-   * @param leaseRemainingNanos its remaining lease time in nanoseconds; 0 if it has none
-   * @param configuration the configuration that it holds
+   * @param role the member's role
+   * @param term the member's term
+   * @param leader the id of the leader that the member knows
+   * @param active whether the member leads with a valid lease
+   * @param leaseRemainingNanos the remaining lease time in nanoseconds; 0 if the member holds no
+   *     lease
+   * @param configuration the configuration that the member holds
    * @since 0.1
    */
   record StatusReply(
@@ -51,11 +52,11 @@ public sealed interface ControlReply extends Reply {
    * A member's view of each other member.
    *
    * @param memberId the id of the answering member
-   * @param diagnosis why it has no leader, why the leader does not reach it, or which job its
-   *     hand-over is waiting for, as human-readable text; empty if all is well
+   * @param diagnosis why the member has no leader, why the leader does not reach the member, or
+   *     which job its hand-over is waiting for, as human-readable text; empty if all is well
    * @param peers the other members
-   * @param counters its counters since its start, by name; at most {@link WireLimits#MAX_COUNTERS},
-   *     in display order
+   * @param counters the counters since the member started, by name; at most {@link
+   *     WireLimits#MAX_COUNTERS}, in display order
    * @since 0.1
    */
   record PeersReply(
@@ -89,7 +90,7 @@ public sealed interface ControlReply extends Reply {
   /**
    * The result of an admin command.
    *
-   * @param outcome whether it was carried out, or the kind of reason
+   * @param outcome whether the command was carried out, and if not, why
    * @param detail a human-readable sentence
    * @param leader the leader that the member knows, for an admin command that only the leader
    *     accepts
@@ -119,7 +120,7 @@ public sealed interface ControlReply extends Reply {
     NOT_ALLOWED(1),
     /** Not carried out: the member does not lead. */
     NOT_LEADER(2),
-    /** Started, but not finished; the detail names the current configuration. */
+    /** Started, but not finished; the detail states the current configuration. */
     NOT_FINISHED(3),
     /** Not carried out: the request is invalid. */
     INVALID(4),

@@ -22,7 +22,7 @@ public sealed interface ControlRequest extends Request {
 
   /**
    * Asks a member for its view of each other member, and why it has no leader. Only callers that
-   * may send admin commands get an answer, because it contains addresses.
+   * may send admin commands get an answer, because the answer contains addresses.
    *
    * @since 0.1
    */

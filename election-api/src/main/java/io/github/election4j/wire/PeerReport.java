@@ -12,18 +12,19 @@ import java.util.OptionalLong;
  *
  * @param id the id of the other member
  * @param address the address that requests are sent to
- * @param contact the time since its last message, and how long its answers take
- * @param trouble why it cannot help to elect a leader, as human-readable text; empty if no reason
- *     is known
- * @param useless whether its vote does not count because of the trouble, although it answers
+ * @param contact the time since the other member's last message, and how long its answers take
+ * @param trouble why the other member cannot help to elect a leader, as human-readable text; empty
+ *     if no reason is known
+ * @param useless whether the other member's vote does not count because of the trouble, although
+ *     the member responds
  * @since 0.1
  */
 public record PeerReport(
     String id, String address, Contact contact, Optional<String> trouble, boolean useless) {
 
   /**
-   * The longest text of a trouble, in bytes of UTF-8. With this limit the reports of all members
-   * fit into one message.
+   * The maximum length of the {@code trouble} text, in bytes of UTF-8. With this limit the reports
+   * of all members fit into one message.
    */
   public static final int MAX_TROUBLE_BYTES = 320;
 

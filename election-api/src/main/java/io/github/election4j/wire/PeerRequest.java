@@ -25,10 +25,10 @@ public sealed interface PeerRequest extends Request {
    * Asks whether the receiver would vote for the sender, before the sender changes any durable
    * state (thesis 9.6).
    *
-   * @param header contains the sender's current term, not the proposed one
+   * @param header contains the sender's current term, not the proposed term
    * @param proposedTerm the term in which the sender would campaign
-   * @param configuration the sender's configuration, so that a receiver with an older one can catch
-   *     up before it answers
+   * @param configuration the sender's configuration, so that a receiver with an older configuration
+   *     can catch up before it answers
    * @since 0.1
    */
   record PreVoteRequest(RequestHeader header, long proposedTerm, Configuration configuration)
@@ -45,7 +45,7 @@ public sealed interface PeerRequest extends Request {
    *
    * @param header contains the term of the campaign
    * @param configuration the sender's configuration
-   * @param promiseNanos how long the receiver must help no other member become active, in
+   * @param promiseNanos how long the receiver must not help any other member become active, in
    *     nanoseconds of its own clock
    * @param release the release by the earlier leader after a hand-over, which cancels the promises
    *     made to its term
@@ -68,7 +68,7 @@ public sealed interface PeerRequest extends Request {
    * A leader's heartbeat (Raft 5.2), which also asks for a promise.
    *
    * @param header contains the leader's term
-   * @param promiseNanos how long the receiver must help no other member become active, in
+   * @param promiseNanos how long the receiver must not help any other member become active, in
    *     nanoseconds of its own clock
    * @param configurationId the id of the leader's configuration
    * @param configuration the configuration itself, for a receiver that has not confirmed it yet
@@ -114,8 +114,8 @@ public sealed interface PeerRequest extends Request {
   }
 
   /**
-   * A leader's statement that it has stopped being active in a term for good. It cancels the
-   * promises made to that term.
+   * A leader's statement that it has permanently stopped being active in a term. The release
+   * cancels the promises made to that term.
    *
    * @param leader the id of that leader
    * @param term the released term

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 /**
  * Makes untrusted text safe for a log or a terminal. It replaces characters that could start a
  * line, move the cursor or change the direction of writing. Decoding already checks the texts of
- * messages. Use this class before you print any text from a peer, an operator or an unknown client.
+ * messages. Use this class before you print any text from a peer, an operator or an unauthenticated
+ * client.
  *
  * @since 0.1
  */
@@ -86,7 +87,7 @@ public final class PlainText {
 
   /**
    * Returns the text as one argument of a command that a message suggests, so that a shell neither
-   * splits nor runs it. The quotes are those of a POSIX shell.
+   * splits nor executes the text. The quoting follows the rules of a POSIX shell.
    *
    * @param text a path, an address or another value; not null
    * @return as from {@link #line}, and in quotes if it needs them; never null

@@ -34,12 +34,12 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
    *
    * @param leader the leader that the answering node knows, so that a node with partial
    *     connectivity learns of it
-   * @param configuration the answering node's configuration, if it is newer than the one of the
-   *     request, or if the two nodes have different initial members ({@link
+   * @param configuration the answering node's configuration, if it is newer than the configuration
+   *     of the request, or if the two nodes have different initial members ({@link
    *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, earlier releases pass on the
-   *     list of a third node, which is ignored
+   *     member list of a third node, which is ignored
    * @param incarnation the latest known incarnation of the asking member, if the request was
-   *     refused because it comes from an earlier one
+   *     refused because it comes from an earlier incarnation
    * @since 0.1
    */
   public record Hints(

@@ -11,8 +11,8 @@ package io.github.election4j.wire;
  * @param incarnation increases with each start of the sender's process; messages of an earlier
  *     incarnation have no effect
  * @param identity the random identity of the sender's state directory
- * @param priority the priority setting of the sender; for an initial member it counts until a
- *     configuration records it
+ * @param priority the priority setting of the sender; for an initial member, this value applies
+ *     until a configuration records the priority
  * @since 0.1
  */
 public record Sender(String id, long incarnation, long identity, int priority) {
@@ -57,7 +57,8 @@ public record Sender(String id, long incarnation, long identity, int priority) {
   }
 
   /**
-   * Returns the components as text, with the identity masked, because it authenticates a member.
+   * Returns the components as text, with the identity masked, because the identity authenticates a
+   * member.
    */
   @Override
   public String toString() {

@@ -15,7 +15,7 @@ public enum Verdict {
   GRANTED(0),
   /** The request's term is below the answering node's (Raft 5.1). */
   STALE_TERM(1),
-  /** The answering node still has a live leader, or is one (thesis 4.2.3 and 9.6). */
+  /** The answering node still has a live leader, or is itself the leader (thesis 4.2.3 and 9.6). */
   LEADER_ALIVE(2),
   /** A node votes only in a term above its own, or again for the same candidate. */
   TERM_NOT_NEWER(3),
@@ -31,7 +31,10 @@ public enum Verdict {
    * The message comes from an earlier incarnation: the sender's process has been restarted since.
    */
   STALE_INCARNATION(8),
-  /** The sender's state directory is not the one of its first confirmation: its disk was wiped. */
+  /**
+   * The sender's state directory has changed since the sender first confirmed a configuration,
+   * because its disk was wiped.
+   */
   WRONG_IDENTITY(9),
   /** The two initial members have different first configurations. */
   FOUNDERS_DIFFER(10),
@@ -46,8 +49,8 @@ public enum Verdict {
   /** An earlier process with the sender's id is still alive. */
   ANOTHER_ALIVE(13),
   /**
-   * The heartbeat was a duplicate, or arrived after a later one of the same leader. It renews no
-   * promise, and the leader ignores this answer.
+   * The heartbeat was a duplicate, or arrived after a later heartbeat from the same leader. It
+   * renews no promise, and the leader ignores this answer.
    */
   ALREADY_HEARD(14);
 

@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param ballot the term and the vote in it
  * @param configuration the newest configuration installed
  * @param longestPromiseNanos the longest promise ever made, in nanoseconds. A restarted member has
- *     forgotten its promises and assumes that one of this length is still valid
+ *     forgotten its promises and assumes that a promise of this length is still valid
  * @param incarnation at least the number of starts with this record
- * @param identity the random identity of this state directory; a wiped disk gets a new one
+ * @param identity the random identity of this state directory; a wiped disk gets a new identity
  * @since 0.1
  */
 public record VoteRecord(
@@ -37,7 +37,8 @@ public record VoteRecord(
   }
 
   /**
-   * Returns the components as text, with the identity masked, because it authenticates a member.
+   * Returns the components as text, with the identity masked, because the identity authenticates a
+   * member.
    */
   @Override
   public String toString() {

@@ -7,7 +7,7 @@ package io.github.election4j.wire;
 /**
  * The bounds of all values in messages and vote records.
  *
- * <p>Received values are checked against these bounds before they are used. So no peer can make a
+ * <p>Received values are checked against these bounds before they are used, so no peer can make a
  * node allocate memory without limit or adopt an absurd term.
  *
  * @since 0.1
@@ -23,19 +23,21 @@ public final class WireLimits {
   /** The longest human-readable text (a reason, a failure), in bytes of UTF-8. */
   public static final int MAX_TEXT_BYTES = 4_096;
 
-  /** The most members, voters and observers together, that a configuration can hold. */
+  /**
+   * The maximum number of members, voters and observers together, that a configuration can hold.
+   */
   public static final int MAX_MEMBERS = 255;
 
-  /** The most counters in a reply to an operator. */
+  /** The maximum number of counters in a reply to an operator. */
   public static final int MAX_COUNTERS = 128;
 
-  /** The highest term; a node refuses any higher one. */
+  /** The highest term; a node refuses any higher term. */
   public static final long MAX_TERM = 1L << 62;
 
   /** The longest promise that a message may ask for, in nanoseconds (one hour). */
   public static final long MAX_PROMISE_NANOS = 3_600_000_000_000L;
 
-  /** The highest priority of a member; 0 makes it a witness. */
+  /** The highest priority of a member; a priority of 0 makes a member a witness. */
   public static final int MAX_PRIORITY = 1_000_000;
 
   /** The largest encoded message, in bytes. */
