@@ -4,8 +4,9 @@
  */
 
 /**
- * Leader election for the JVM without dependencies: the election part of Raft, a lease that keeps
- * two leaders from being active at once, and membership changes at run time.
+ * Leader election for the JVM, without dependencies. The library provides the election part of
+ * Raft, a lease that keeps two leaders from being active at once, and membership changes at run
+ * time.
  *
  * <h2>Packages</h2>
  *
@@ -22,28 +23,34 @@
  * <p>This module finds the engine, the transports and the monitoring plug-ins with {@link
  * java.util.ServiceLoader}. It searches the context class loader of the thread that calls {@link
  * io.github.election4j.ElectionBuilder#start()}. It also searches its own module layer or, on the
- * class path, its own class loader. No module requires a provider module. Name provider modules
- * with {@code --add-modules} when you link an image with {@code jlink}, and when the program's own
- * descriptor does not require them.
+ * class path, its own class loader. No module requires a provider module, so list the provider
+ * modules in {@code --add-modules} when you link an image with {@code jlink}, and when the
+ * program's own descriptor does not require them.
  *
  * <ul>
  *   <li>An engine: {@code io.github.election4j.core} (artifact {@code election-core}). Exactly one
  *       must be found.
- *   <li>A transport: {@code io.github.election4j.transport.socket} or another one. The builder uses
- *       the instance that the program gave it, else the transport of the given name, else the only
- *       one found; {@code inmemory} counts only if there is no other. Otherwise the error lists the
- *       transports found and where they are. A broken provider does not hide the others.
- *   <li>Monitoring plug-ins: any number, or none. Each one monitors every member. The modules
- *       {@code io.github.election4j.jfr} and {@code io.github.election4j.jmx} provide one each.
+ *   <li>A transport: {@code io.github.election4j.transport.socket} or another one. The builder
+ *       uses, in order of preference, the instance that the program has passed to it, the transport
+ *       with the configured name, or the only transport found. {@code inmemory} is considered only
+ *       if there is no other transport. If the builder cannot choose, the error message lists the
+ *       transports that were found and their locations. A broken provider does not prevent the
+ *       other providers from being found.
+ *   <li>Monitoring plug-ins: any number, or none. Each plug-in monitors every member. The modules
+ *       {@code io.github.election4j.jfr} and {@code io.github.election4j.jmx} each provide a
+ *       plug-in.
  *   <li>For replicas with a list of pods: {@code io.github.election4j.kubernetes}.
  * </ul>
  *
  * <h2>Logging</h2>
  *
- * <p>{@link java.lang.System.Logger}, one logger for each module, with the module's name: INFO when
- * the leader changes, WARNING for problems that need an operator, DEBUG for everything else. The
- * library reads no environment variable, and no system property but those of the JDK's address
- * cache. Only {@code io.github.election4j.kubernetes} reads those that locate the API server.
+ * <p>Each module logs to a {@link java.lang.System.Logger} with the name of the module. Leader
+ * changes are logged at INFO, problems that need an operator at WARNING, and everything else at
+ * DEBUG.
+ *
+ * <p>The library reads no environment variables, and no system properties other than those of the
+ * JDK's address cache. The only exception is {@code io.github.election4j.kubernetes}, which reads
+ * the variables and properties that locate the API server.
  *
  * @uses io.github.election4j.spi.ElectionObserverProvider monitors each member; any number
  * @uses io.github.election4j.spi.PodSource lists the pods of replicas on Kubernetes; at most one

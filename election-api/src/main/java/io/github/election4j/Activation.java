@@ -7,27 +7,27 @@ package io.github.election4j;
 /**
  * Determines when an elected member becomes the active leader.
  *
- * <p>The votes decide an election at once and determine the term. But voters may still be bound by
- * a promise to the earlier leader: to help no other member become active, for the length of the
- * lease setting. Choose {@link #WHEN_ELECTED} only if every system that the leader writes to
- * rejects an old term; it saves the wait. In all other cases, and when in doubt, choose {@link
- * #WHEN_EXCLUSIVE}.
+ * <p>The votes decide an election and its term immediately. However, voters may still be committed
+ * to the previous leader's lease, which means that they do not help any other member become active
+ * until the lease duration has passed. {@link #WHEN_EXCLUSIVE} waits for these commitments to end,
+ * and is the right choice in general and when in doubt. {@link #WHEN_ELECTED} avoids the wait;
+ * choose it only if every system that the leader writes to rejects an old term.
  *
  * @since 0.1
  */
 public enum Activation {
   /**
-   * The default: the new leader becomes active when every promise to an earlier leader has expired
-   * or was released. At most one member is active at any instant, as long as every clock's rate is
-   * within the configured drift. After a crash the new leader waits until the promises have
-   * expired, at most the length of the lease setting. After a hand-over it does not wait.
+   * The new leader becomes active when every commitment to an earlier leader's lease has expired or
+   * has been released. This is the default. At most one member is active at any instant, as long as
+   * the rate of every clock is within the configured drift. After a crash, the new leader waits for
+   * at most the lease duration. After a hand-over, it does not wait.
    */
   WHEN_EXCLUSIVE,
   /**
    * The new leader becomes active as soon as it is elected. Each term has at most one leader, and
-   * terms grow. But an earlier leader that has not noticed its loss may be active at the same time,
-   * for at most the length of a lease. Only the term, used as a fencing token, keeps their effects
-   * apart.
+   * terms increase. However, an earlier leader that has not yet noticed that it was replaced may be
+   * active at the same time, for at most the length of a lease. Only the term, used as a fencing
+   * token, protects against the earlier leader's writes.
    */
   WHEN_ELECTED
 }

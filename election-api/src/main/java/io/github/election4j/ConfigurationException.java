@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 
 /**
  * Thrown if the configuration is invalid; nothing was started or changed. The exception lists all
- * errors, each with the setting, its value and the broken rule; the message has a line for each.
+ * errors, each with the setting, its value and the violated rule. The message has one line for each
+ * error.
  *
  * @since 0.1
  */
@@ -55,9 +56,10 @@ public final class ConfigurationException extends ElectionException {
   }
 
   /**
-   * An invalid setting, with its value and the rule that it breaks. A rule names other settings in
-   * braces, as in {@code {minElectionTimeout}}. A program whose users know the settings by other
-   * names, such as options, can replace them: see {@link #toText}.
+   * An invalid setting, with its value and the rule that it violates. The text of a rule refers to
+   * other settings in braces, as in {@code {minElectionTimeout}}. A program that presents the
+   * settings under other names, such as command-line options, can substitute those names with
+   * {@link #toText}.
    *
    * @param setting the name of the setting in the builder; not null
    * @param value its value as text; not null

@@ -38,8 +38,8 @@ import java.util.function.Supplier;
  *   }
  * }
  *
- * <p>Run three copies of this program: one works, and another takes over when it stops. Most
- * applications need only six methods:
+ * <p>Run three copies of this program. One copy becomes the leader and runs the job, and another
+ * copy takes over when the leader stops. Most applications need only six methods:
  *
  * <ul>
  *   <li>{@link #schedule schedule(name, schedule, job)} runs a job on a schedule, on whichever
@@ -47,35 +47,44 @@ import java.util.function.Supplier;
  *   <li>{@link #whileLeader(LeadershipTask, OnFailure) whileLeader(task, onFailure)} runs a task
  *       whenever this member leads.
  *   <li>{@link #runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member leads. A
- *       hand-over waits for the job, within the task grace.
+ *       hand-over waits for the job, for at most the task grace period.
  *   <li>{@link #isLeader isLeader()} tells whether this member leads at this moment.
  *   <li>{@link #health health()} answers liveness and readiness probes.
- *   <li>{@link #close close()} hands over and stops this member.
+ *   <li>{@link #close close()} hands over the leadership and stops this member.
  * </ul>
  *
  * <p><b>Elected and active.</b> The member that wins an election is the leader: {@link #leader()},
- * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} report it. It does the leader's work
- * only once it is also <em>active</em>, that is, when no other member can be active: {@link
- * #isLeader()}, {@link Leadership#isValid()}, tasks and {@link ElectionEvent.LeadershipGained}
- * refer to the active leader. {@link Activation} says when an elected member becomes active.
+ * {@link #awaitLeader} and {@link ElectionEvent.LeaderElected} refer to the elected leader. The
+ * leader starts its work only once it is also <em>active</em>, that is, when no other member can be
+ * active. {@link #isLeader()}, {@link Leadership#isValid()}, tasks and {@link
+ * ElectionEvent.LeadershipGained} refer to the active leader. {@link Activation} determines when an
+ * elected member becomes active.
  *
- * <p><b>Threads.</b> All methods may be called from any thread, also at the same time, and from
- * tasks and listeners. Methods that block say so, can be interrupted, and mostly take a {@code
- * timeout}; a timeout of zero or less does not wait. The library holds no lock while a task, a
+ * <p><b>Threads.</b> All methods are thread-safe, and may be called from tasks and listeners.
+ * Blocking methods are documented as such and can be interrupted. Most of them take a {@code
+ * timeout}, and do not wait if it is zero or negative. The library holds no lock while a task, a
  * listener or a transport runs.
  *
- * <p><b>Limit.</b> A process has at most 65,535 open elections. A start beyond that throws {@link
- * ElectionException}. An election counts until it is closed and its threads have ended.
+ * <p><b>Limit.</b> A process can have at most 65,535 open elections. An attempt to start more
+ * throws {@link ElectionException}. An election counts toward the limit until it is closed and its
+ * threads have ended.
  *
- * <p><b>Null.</b> No argument may be null; the {@link NullPointerException} names the argument. No
- * result is null.
+ * <p><b>Null.</b> No argument may be null; a null argument causes a {@link NullPointerException}
+ * with the name of the parameter. No method returns null.
  *
  * <p><b>After {@link #close()}, or after a failure</b> ({@link Role#FAILED}), {@link #isLeader()}
  * is false, {@link #leader()} is empty, and {@link #status()} and {@link #health()} report how the
- * member ended. {@code close()}, {@link #eligible}, the calls that run a task on the caller's
- * thread and the {@code close()} of registrations do nothing, and {@link #awaitStop()} does not
- * wait. Every other method throws {@link IllegalStateException}, with the reason after a failure. A
- * call that waits at that moment ends with the same exception.
+ * member ended. {@code close()}, {@link #eligible}, the methods that run a task on the calling
+ * thread and {@link Registration#close()} do nothing, and {@link #awaitStop()} does not wait. Every
+ * other method throws {@link IllegalStateException}, which includes the reason if the member has
+ * failed. A call that is blocked when the member stops throws the same exception.
+ *
+ * <p><b>Default methods.</b> The engine in the current version of {@code election-core} supports
+ * all methods. With an engine that does not override the default methods, {@link
+ * #whileLeader(LeadershipTask, OnFailure)}, {@link #runIfLeader}, {@link #schedule}, {@link
+ * #runJobIfLeader}, {@link #eligible} and {@link #awaitStop()} throw {@link
+ * UnsupportedOperationException}, {@link #timing()} returns {@link ElectionSettings.Timing#LOCAL},
+ * {@link #runsCutShort()} returns 0, and {@link #tasks()} returns {@link TaskStatus#NONE}.
  *
  * @since 0.1
  */
@@ -92,8 +101,8 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns a builder for a replica, which has no id of its own and no disk. Call {@link
-   * ElectionBuilder#replicas(String)} on it.
+   * Returns a builder for a replica, which is a member that needs neither a configured id nor a
+   * disk. Call {@link ElectionBuilder#replicas(String)} on the builder.
    *
    * @return a builder with the default settings
    */
@@ -102,33 +111,40 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns a builder that is configured from the keys of a map that begin with a prefix, and that
-   * refuses each such key that it does not know. The keys and values are those of the options file
-   * of {@code election run}; the page {@code settings.md} has them all.
+   * Returns a builder that is configured from the entries of a map whose keys begin with the given
+   * prefix. An unknown key with that prefix is an error. The keys and values are the same as in the
+   * options file of {@code election run}, and are listed on the manual's page {@code settings.md}.
    *
    * {@snippet :
    * Election fromVariables = Election.builderFrom(System.getenv(), "election").start();      // ELECTION_ID
    * Election fromOptions = Election.builderFrom(System.getProperties(), "election").start(); // election.id
    * }
    *
-   * <p>A replica needs only the key {@code replicas}, or a call of {@link
-   * ElectionBuilder#replicas(Supplier)}. Any other member needs these keys: {@code id}; {@code
-   * member} (or {@code members}) as {@code ID=HOST:PORT} for each member, or {@code expect} with
-   * {@code discover}; and {@code state}, unless the builder is given another vote store. A list has
-   * commas, or the keys {@code member[0]}, {@code member[1]} and so on.
+   * <p>A replica needs only the key {@code replicas}, or a call to {@link
+   * ElectionBuilder#replicas(Supplier)}. Any other member needs the following keys:
    *
-   * <p>Case, hyphens, dots and underscores make no difference in a key or in the prefix, and the
-   * name of a builder's method serves as a key too. Two spellings with different values are
-   * refused. The variables that Kubernetes sets for a service are skipped.
+   * <ul>
+   *   <li>{@code id};
+   *   <li>either {@code member} (or {@code members}), with {@code ID=HOST:PORT} for each member, or
+   *       {@code expect} together with {@code discover};
+   *   <li>{@code state}, unless the builder is given another vote store.
+   * </ul>
    *
-   * <p>The methods of the builder can then change or add settings. {@link ElectionBuilder#start()}
-   * reads the keys of the transport, such as {@code bind} and {@code tls-cert}, and reports all
-   * faults together, each with its key and value.
+   * <p>Write a list either as one comma-separated value, or with the indexed keys {@code
+   * member[0]}, {@code member[1]} and so on.
    *
-   * @param properties for example {@link java.util.Properties}, or the environment; copied. A value
-   *     may be a list, a nested map, or anything whose {@code toString()} is its text. One that is
-   *     null or blank is absent
-   * @param prefix such as {@code election}; empty for all keys
+   * <p>Case, hyphens, dots and underscores are ignored in keys and in the prefix, and the name of a
+   * builder method is also accepted as a key. It is an error if two spellings of the same key have
+   * different values. The environment variables that Kubernetes sets for a service are skipped.
+   *
+   * <p>You can use the methods of the builder to change or add settings afterwards. {@link
+   * ElectionBuilder#start()} reads the keys of the transport, such as {@code bind} and {@code
+   * tls-cert}, and reports all errors together, each with its key and value.
+   *
+   * @param properties the settings, for example {@link java.util.Properties} or the environment;
+   *     the map is copied. A value may be a list, a nested map, or any other object, which is read
+   *     with {@code toString()}. A null or blank value is treated as absent
+   * @param prefix the prefix of the keys, such as {@code election}; empty to read all keys
    * @return a new builder
    */
   static ElectionBuilder builderFrom(Map<?, ?> properties, String prefix) {
@@ -139,16 +155,16 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns a builder that is configured from a source that cannot list its keys. Otherwise like
-   * {@link #builderFrom(Map, String)}, which is the better choice: this method asks the source for
-   * the usual spellings of each key and takes the first that has a value, but <b>it cannot detect a
-   * misspelt key</b>.
+   * Returns a builder that is configured from a source whose keys cannot be enumerated. This method
+   * looks up the usual spellings of each key and uses the first spelling that has a value. It
+   * otherwise behaves like {@link #builderFrom(Map, String)}. Prefer the map variant where
+   * possible, because <b>this method cannot detect a misspelt key</b>.
    *
    * {@snippet :
    * Election election = Election.builderFrom(key -> System.getProperty("election." + key)).start();
    * }
    *
-   * @param properties returns the value of a key; null or a blank text if it is absent
+   * @param properties returns the value of a key, or null or a blank string if the key is absent
    * @return a new builder
    */
   static ElectionBuilder builderFrom(Function<String, String> properties) {
@@ -157,24 +173,24 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Starts many members in parallel, usually one for each group that this process takes part in.
-   * Blocks like {@link ElectionBuilder#start()}, but members with the same state directory share
-   * its fsyncs. All builders are checked first, and the members start on virtual threads. If one of
-   * them cannot start, all others are closed.
+   * Starts many members in parallel, typically one member for each group that this process takes
+   * part in. This method blocks like {@link ElectionBuilder#start()}, but members that use the same
+   * state directory share their fsyncs. All builders are validated first, and the members are then
+   * started on virtual threads. If any member cannot start, all the others are closed.
    *
    * @param builders one builder for each member
-   * @return the running members, in the same order; {@link #closeAll} closes them
+   * @return the running members, in the order of the builders; close them with {@link #closeAll}
    * @throws ConfigurationException if the settings of a builder are invalid
    * @throws ElectionException if a member cannot start, or if the process would have more than
-   *     65,535 open elections; in that case none was started
+   *     65,535 open elections; in the latter case no member was started
    */
   static List<Election> startAll(Collection<ElectionBuilder> builders) {
     return SideBySide.start(builders);
   }
 
   /**
-   * Closes many members in parallel. Blocks until all are closed, for at most the longest of their
-   * close timeouts. Otherwise like {@link #close()}.
+   * Closes many members in parallel, each as by {@link #close()}. Blocks until all members are
+   * closed, for at most the longest of their close timeouts.
    *
    * @param elections the elections to close
    */
@@ -185,27 +201,31 @@ public interface Election extends AutoCloseable {
 
   /**
    * Removes the records of groups that are no longer needed from a state directory, and frees their
-   * space. The other elections of this process may keep running in that directory. Blocks for a few
-   * fsyncs, however many groups there are. A crash removes all of the records or none.
+   * disk space. Other elections of this process may keep using the directory meanwhile. Blocks for
+   * a few fsyncs, regardless of the number of groups. The removal is atomic: after a crash, either
+   * all of the records are gone or none of them.
    *
-   * <p>Close a group on all members before you retire it on any, and retire it on all before you
-   * use its name again. A retired member has forgotten its votes, so members that still have their
-   * records treat it like one that has lost its disk: its vote does not count.
+   * <p>Close a group on all members before you retire it on any member, and retire it on all
+   * members before you reuse its name. A member on which the group was retired has forgotten its
+   * votes. Members that still have their records therefore treat it like a member that has lost its
+   * disk, and do not count its vote.
    *
-   * <p><b>Fencing tokens.</b> If the name returns, its terms start again at 1. A resource that
-   * remembers the highest token then refuses the new leader, and would accept a late request of the
-   * old one. Prefer a new name; otherwise reset the resource's token when the old work has ended.
+   * <p><b>Fencing tokens.</b> If the name of a retired group is reused, the terms start again at 1.
+   * A resource that remembers the highest fencing token then rejects the new leader, and would
+   * accept a late request from the old leader. Prefer a new group name. Otherwise, reset the token
+   * in the resource after the old leader's work has ended.
    *
    * <p>Records in an application's own {@linkplain ElectionBuilder#voteStore vote store} are not
-   * affected. Delete such a record yourself, as a whole and under the same rules.
+   * affected. Delete such a record yourself, completely and under the same rules.
    *
    * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
-   * @param groups the groups to retire; those without a record are ignored, so a call can be
-   *     repeated
+   * @param groups the groups to retire; groups without a record are ignored, so the call can safely
+   *     be repeated
    * @return the groups whose records were removed, sorted; unmodifiable
-   * @throws ElectionException if one of the groups is open, another process uses the directory, or
-   *     it holds no state; nothing is removed then. Also if the disk fails: the records may then be
-   *     gone, and the directory's other elections fail at their next save
+   * @throws ElectionException if one of the groups is open, another process is using the directory,
+   *     or the directory holds no state; in these cases nothing is removed. Also thrown if the disk
+   *     fails, in which case the records may be gone, and the other elections in the directory fail
+   *     at their next write
    */
   static List<String> retire(Path stateDirectory, Collection<String> groups) {
     Set<String> distinct = Set.copyOf(Objects.requireNonNull(groups, "groups"));
@@ -213,12 +233,13 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the groups that have a record in a state directory, whether they are open or not.
-   * Blocks for as long as the disk takes. A group that is not among them starts as a new election.
+   * Returns the groups that have a record in a state directory, whether or not they are open.
+   * Blocks for disk I/O. A group that is not in the result starts as a new election.
    *
    * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
    * @return the groups, sorted; empty if the directory holds no state; unmodifiable
-   * @throws ElectionException if another process uses the directory, or it cannot be read
+   * @throws ElectionException if another process is using the directory, or the directory cannot be
+   *     read
    */
   static List<String> groupsOnRecord(Path stateDirectory) {
     return engineFor(stateDirectory).groupsOnRecord(stateDirectory);
@@ -233,38 +254,38 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns whether this member is the active leader at this moment. Compares the lease with the
-   * monotonic clock during the call. A volatile read: never blocks, never throws, also after {@link
-   * #close()}.
+   * Returns whether this member is the active leader at this moment. Each call checks the lease
+   * against the monotonic clock. This method is a volatile read that never blocks or throws, even
+   * after {@link #close()}.
    *
-   * <p>The answer may be out of date before the caller acts on it. Work that must not happen twice
-   * belongs in a {@link #whileLeader task}, and carries {@link Leadership#term()} as its fencing
-   * token.
+   * <p>The result may be out of date by the time the caller acts on it. Run work that must not
+   * happen twice in a {@linkplain #whileLeader task}, and use {@link Leadership#term()} as its
+   * fencing token.
    *
-   * @return true while it leads with a valid lease
+   * @return true while this member is the leader and holds a valid lease
    */
   boolean isLeader();
 
   /**
-   * Returns the elected leader that this member knows of, which may not be active yet. A volatile
-   * read: never blocks, never throws, also after {@link #close()}.
+   * Returns the elected leader, as known to this member. The leader may not be active yet. This
+   * method is a volatile read that never blocks or throws, even after {@link #close()}.
    *
    * @return the leader, possibly this member; empty if none is known
    */
   Optional<Leader> leader();
 
   /**
-   * Returns a snapshot of this member's state and its view of the cluster. A volatile read: never
-   * blocks, never throws, also after {@link #close()}. All parts except the counters are of one
-   * moment.
+   * Returns a snapshot of this member's state and its view of the cluster. All components except
+   * the counters describe the same instant. This method is a volatile read that never blocks or
+   * throws, even after {@link #close()}.
    *
    * @return the status
    */
   ElectionStatus status();
 
   /**
-   * Returns whether this member is live and ready, for the probes of a supervisor. Never blocks,
-   * never throws, also after {@link #close()}.
+   * Returns whether this member is live and ready, for liveness and readiness probes. Never blocks
+   * or throws, even after {@link #close()}.
    *
    * @return the health, with the reason; {@link ElectionHealth} lists the cases
    */
@@ -272,23 +293,22 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns the heartbeat interval and timeouts that this member currently uses. They are longer
-   * than the configured ones while this member, or the leader that it follows, has {@linkplain
-   * ElectionBuilder#stretchUpTo(Duration) stretched} them. A volatile read: never blocks, never
-   * throws, also after {@link #close()}.
+   * than the configured values while this member, or the leader that it follows, has {@linkplain
+   * ElectionBuilder#stretchUpTo(Duration) lengthened} them in response to delays. This method is a
+   * volatile read that never blocks or throws, even after {@link #close()}.
    *
-   * @return the times; {@link ElectionSettings.Timing#LOCAL} from an engine that does not report
-   *     them
+   * @return the timing in effect
    */
   default ElectionSettings.Timing timing() {
     return ElectionSettings.Timing.LOCAL;
   }
 
   /**
-   * Waits until a leader is known. Returns at once if one is. Blocks.
+   * Blocks until this member knows a leader. Returns immediately if a leader is already known.
    *
-   * @param timeout how long to wait at most
-   * @return the leader, as {@link #leader()} gives it
-   * @throws InterruptedException if interrupted before or while it waits
+   * @param timeout the maximum time to wait
+   * @return the leader, as returned by {@link #leader()}
+   * @throws InterruptedException if interrupted before or while waiting
    * @throws TimeoutException if no leader was known in time; the message describes the state of
    *     this member
    * @throws IllegalStateException if this member is closed or has failed, before or during the call
@@ -296,45 +316,46 @@ public interface Election extends AutoCloseable {
   Leader awaitLeader(Duration timeout) throws InterruptedException, TimeoutException;
 
   /**
-   * Runs a task whenever this member is the active leader, once in each leadership. The task starts
-   * when the leadership begins, or at once if this member is the active leader already. Does not
-   * block.
+   * Runs a task whenever this member is the active leader, once per leadership. The task starts
+   * when the leadership begins, or immediately if this member is already the active leader. This
+   * method does not block.
    *
-   * <p>Each run has its own virtual thread. A registration has at most one run at a time: if a run
-   * continues after the loss, the next one starts only when that run has ended. Tasks of different
-   * registrations run in parallel.
+   * <p>Each run of the task has its own virtual thread. Runs of the same registration never
+   * overlap: if a run continues after the leadership was lost, the next run starts only when the
+   * earlier run has ended. Tasks of different registrations run in parallel.
    *
-   * <p>When leadership is lost, {@link Leadership#isValid()} turns false first. Then the task is
-   * interrupted, and then {@link ElectionEvent.LeadershipLost} is delivered. A hand-over waits
-   * until all tasks have ended, for at most the task grace, and releases the lease only then. Put
-   * work that a hand-over should not interrupt into {@link #runJobIfLeader}.
+   * <p>When the leadership is lost, {@link Leadership#isValid()} first becomes false, then the task
+   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. A hand-over
+   * waits for all tasks to end, for at most the task grace period, before it releases the lease.
+   * Use {@link #runJobIfLeader} for work that a hand-over should not interrupt.
    *
-   * <p>A task that returns or throws by itself does not run again in the same term. The member
-   * continues to lead. To recover from an exception, give the task a {@linkplain
-   * #whileLeader(LeadershipTask, OnFailure) policy}.
+   * <p>If the task returns or throws on its own, the member remains the leader, and the task does
+   * not run again in the same term. To recover from exceptions, register the task with a
+   * {@linkplain #whileLeader(LeadershipTask, OnFailure) failure policy}.
    *
    * <p>Each run has the context class loader and the inheritable thread locals that the calling
    * thread has during this call.
    *
    * @param task the work of the leader
-   * @return the registration. Closing it prevents later runs and interrupts a current one without
-   *     waiting for its end; a run that closes its own registration is not interrupted
+   * @return the registration. Closing it prevents further runs and interrupts the current run,
+   *     without waiting for that run to end. A run that closes its own registration is not
+   *     interrupted
    * @throws IllegalStateException if this member is closed or has failed
    */
   Registration whileLeader(LeadershipTask task);
 
   /**
    * Runs a task whenever this member is the active leader, like {@link
-   * #whileLeader(LeadershipTask)}, with a policy for runs that fail. A run fails if it throws while
-   * its leadership and its registration last. Each failure is logged with its stack trace and
-   * counted in {@link #tasks()}. An exception after the end of either is no failure, because the
-   * interrupt also makes I/O throw.
+   * #whileLeader(LeadershipTask)}, and applies a policy to failed runs. A run fails if it throws an
+   * exception while the leadership lasts and the registration is open. Each failure is logged with
+   * its stack trace and counted in {@link #tasks()}. An exception thrown after the leadership or
+   * the registration has ended does not count as a failure, because the interrupt itself can cause
+   * I/O operations to throw.
    *
    * @param task the work of the leader
    * @param onFailure whether to run the task again or to give up the leadership
-   * @return the registration. Closing it also ends the delay after a failure
+   * @return the registration. Closing it also cancels the delay that follows a failure
    * @throws IllegalStateException if this member is closed or has failed
-   * @throws UnsupportedOperationException from an engine that does not support policies
    */
   default Registration whileLeader(LeadershipTask task, OnFailure onFailure) {
     throw new UnsupportedOperationException(
@@ -342,22 +363,22 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Runs a task on the calling thread if this member is the active leader, and otherwise returns at
-   * once. Calls may be concurrent and nested. Blocks only for the task.
+   * Runs a task on the calling thread if this member is the active leader, and otherwise returns
+   * immediately. Calls may be concurrent and nested. Blocks only while the task runs.
    *
-   * <p>The run counts as a task: a hand-over and {@link #close()} wait for it within the task
-   * grace, and {@link #resign} and {@code close()} behave in it as in a task. When the leadership
-   * ends, the thread is interrupted, but never after this method has returned. The method clears
-   * that interrupt, and returns true if the task ends with its {@link InterruptedException}. An
-   * interrupt from elsewhere is kept, unless it comes after that one.
+   * <p>The run is treated like any other task: a hand-over and {@link #close()} wait for it for at
+   * most the task grace period, and {@link #resign} and {@code close()} behave as they do when
+   * called from a task. When the leadership ends, the library interrupts the calling thread, but
+   * never after this method has returned. This method clears the library's interrupt, and returns
+   * true if the task ends with the resulting {@link InterruptedException}. An interrupt from
+   * another source is preserved, unless it arrives after the library's interrupt.
    *
    * @param task the work of the leader
-   * @return whether the task was run; false also after {@link #close()}
-   * @throws Exception what the task throws, which is also logged, and counted in {@link #tasks()}
-   *     or {@link #runsCutShort()}
-   * @throws UnsupportedOperationException from an engine that does not support this method
-   * @deprecated Use {@link #runJobIfLeader}. Here a hand-over interrupts the task at once, and the
-   *     result does not tell whether it has finished.
+   * @return whether the task was run; always false after {@link #close()}
+   * @throws Exception if the task throws; the exception is also logged, and counted in {@link
+   *     #tasks()} or {@link #runsCutShort()}
+   * @deprecated Use {@link #runJobIfLeader}. With this method, a hand-over interrupts the task
+   *     immediately, and the result does not indicate whether the task has finished.
    */
   @Deprecated
   default boolean runIfLeader(LeadershipTask task) throws Exception {
@@ -367,36 +388,38 @@ public interface Election extends AutoCloseable {
 
   /**
    * Runs a job on a schedule, on whichever member is the active leader. Register the same jobs on
-   * all members.
+   * all members. A time at which the job is due is called a <em>tick</em>.
    *
    * {@snippet :
    * election.schedule("cleanup", Schedule.every(Duration.ofMinutes(10)), run -> cleanUp(run.term()));
    * }
    *
    * <ul>
-   *   <li>Jobs do not wait for each other, and a job never overlaps itself.
-   *   <li>A tick that passes while no leader is active, or while the job still runs, runs late.
-   *       Several missed ticks become one run. Ticks before this call are not caught up.
-   *   <li>A hand-over waits for the runs under way, and the other jobs continue meanwhile. Runs are
-   *       interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace},
-   *       which is 15 s for them unless you set it.
-   *   <li>If the lease is lost, the run is interrupted at once. A run that was interrupted, or
-   *       whose process has crashed, is not repeated.
-   *   <li>An exception is logged and counted in {@link #tasks()}, and the schedule continues.
+   *   <li>Different jobs do not wait for each other, and runs of the same job never overlap.
+   *   <li>If a tick passes while no leader is active, or while the previous run is still in
+   *       progress, the job runs late. Several missed ticks result in a single run. Ticks before
+   *       this call are not caught up.
+   *   <li>A hand-over waits for the runs in progress, and the other jobs continue meanwhile. Runs
+   *       are interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace
+   *       period}, which defaults to 15 s for scheduled jobs.
+   *   <li>If the lease is lost, the run is interrupted immediately. A run is not repeated if it was
+   *       interrupted or its process crashed.
+   *   <li>If a run throws, the exception is logged and counted in {@link #tasks()}, and the
+   *       schedule continues.
    * </ul>
    *
-   * <p>The members store and exchange nothing about their jobs, so a tick can be lost or repeated
-   * around a partition, or if their clocks differ. Use {@link ScheduledRun#scheduledTime()} as an
-   * idempotency key where a repetition would do harm.
+   * <p>Members neither store nor exchange information about their jobs, so a tick can be missed or
+   * run twice around a network partition, or if the members' clocks differ. Use {@link
+   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm.
    *
-   * @param name names the job in the log and in {@link #health()}; 1 to 256 characters, and unique
-   *     among the scheduled jobs of this election, of which there may be 10,000
+   * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
+   *     unique among the scheduled jobs of this election. An election can have up to 10,000
+   *     scheduled jobs
    * @param schedule when the job runs
    * @param job the work of one run
-   * @return closing it ends the schedule, and interrupts a run that is under way
+   * @return the registration. Closing it cancels the schedule and interrupts a run in progress
    * @throws IllegalArgumentException if the name is invalid or in use, or the schedule is invalid
    * @throws IllegalStateException if this member is closed or has failed
-   * @throws UnsupportedOperationException from an engine that does not support this method
    */
   default Registration schedule(String name, Schedule schedule, ScheduledJob job) {
     throw new UnsupportedOperationException(
@@ -405,8 +428,8 @@ public interface Election extends AutoCloseable {
 
   /**
    * Runs a job on the calling thread if this member is the active leader, and otherwise returns
-   * false at once. A job that has started may finish during a hand-over. Call this method from a
-   * scheduler on every member, or in the loop of a {@linkplain #whileLeader task}:
+   * false immediately. A job that has started is allowed to finish during a hand-over. Call this
+   * method from a scheduler on every member, or in the loop of a {@linkplain #whileLeader task}:
    *
    * {@snippet :
    * election.whileLeader(leadership -> {
@@ -416,35 +439,37 @@ public interface Election extends AutoCloseable {
    * }, OnFailure.retry());
    * }
    *
-   * <p><b>In a hand-over</b> no further job starts, and the next leader waits for those that run. A
-   * job is interrupted only when nine tenths of the {@linkplain ElectionBuilder#taskGrace task
-   * grace} are over, so set the grace above the duration of your longest job. {@link
-   * Leadership#isHandingOver()} tells a job that it should finish soon. The interrupt of a task
-   * that encloses the job waits likewise. <b>If the lease is lost,</b> also during a hand-over, the
-   * job is interrupted at once.
+   * <p><b>During a hand-over,</b> no new job starts, and the next leader waits for the running
+   * jobs. A job is interrupted only after nine tenths of the {@linkplain ElectionBuilder#taskGrace
+   * task grace period}, so set the grace period higher than the duration of your longest job. A job
+   * can call {@link Leadership#isHandingOver()} to find out that it should finish soon. If the job
+   * runs inside a task, the interrupt of the task is deferred in the same way. <b>If the lease is
+   * lost,</b> even during a hand-over, the job is interrupted immediately.
    *
-   * <p>A job is <em>cut short</em> if it was interrupted for one of these reasons, if it ends after
-   * the lease, or if it has found {@link Leadership#isValid()} false, since it has then presumably
-   * stopped early. That is no failure: it is logged, counted in {@link #runsCutShort()}, and
-   * reported to the caller. Nobody repeats the job. {@link #isLeader()} is false during a hand-over
-   * too, but a job that stops because of that counts as finished. Closing the registration of an
-   * enclosing task interrupts the job at once, so close the election first.
+   * <p>A job counts as <em>interrupted</em> if its thread was interrupted for one of these reasons,
+   * if it ends after the lease has ended, or if it called {@link Leadership#isValid()} and got
+   * false, because it has then presumably stopped early. An interrupted job is not a failure. It is
+   * logged, counted in {@link #runsCutShort()} and reported to the caller with a {@link
+   * JobCutShortException}, and no member repeats it. {@link #isLeader()} also returns false during
+   * a hand-over, but a job that stops for that reason counts as finished. Closing the registration
+   * of an enclosing task interrupts the job immediately, so close the election before the
+   * registration.
    *
-   * <p>Calls may be concurrent. A call inside a job is a part of that job, so it runs during a
-   * hand-over too. The library never interrupts the thread for this job after the call has
-   * returned, and the call clears that interrupt, except that an enclosing task or job keeps its
-   * own. An interrupt from elsewhere is kept, unless it comes after the library's. Blocks only for
-   * the job.
+   * <p>Calls may be concurrent. A nested call is part of the enclosing job, so it runs even during
+   * a hand-over. The library never interrupts the thread on behalf of this job after the call has
+   * returned. The call clears the library's interrupt, unless the interrupt is also meant for an
+   * enclosing task or job. An interrupt from another source is preserved, unless it arrives after
+   * the library's interrupt. Blocks only while the job runs.
    *
-   * @param name names the job in the log, and is the same in each of its runs. After a failure,
-   *     {@link TaskStatus#failing()} is true until a job of that name succeeds
-   * @param job the work of the leader. Begin and commit a transaction inside it, because the
-   *     hand-over does not wait for what follows the call
-   * @return true if the job has finished; false if it was not started, also after {@link #close()}
-   * @throws JobCutShortException if the job was cut short
-   * @throws Exception what a failed job throws, which is also logged and counted in {@link
+   * @param name identifies the job in the log; use the same name for every run of the job. After a
+   *     failure, {@link TaskStatus#failing()} is true until a job of that name succeeds
+   * @param job the work of the leader. Begin and commit any transaction inside the job, because a
+   *     hand-over does not wait for code that runs after this call
+   * @return true if the job has finished; false if it was not started, which is always the case
+   *     after {@link #close()}
+   * @throws JobCutShortException if the job was interrupted, as defined above
+   * @throws Exception if the job fails; the exception is also logged, and counted in {@link
    *     #tasks()}
-   * @throws UnsupportedOperationException from an engine that does not support this method
    */
   default boolean runJobIfLeader(String name, LeadershipTask job) throws Exception {
     throw new UnsupportedOperationException(
@@ -452,19 +477,19 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns how many calls of {@link #runJobIfLeader} and {@link #runIfLeader} were cut short by
-   * the end of a leadership since the member started. Never blocks, never throws, also after {@link
+   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} were interrupted by
+   * the end of a leadership since the member started. Never blocks or throws, even after {@link
    * #close()}.
    *
-   * @return the count; 0 from an engine that does not count them
+   * @return the number of interrupted runs
    */
   default long runsCutShort() {
     return 0;
   }
 
   /**
-   * Returns all counters of this member as names and numbers, for a metrics system. Never blocks,
-   * never throws, also after {@link #close()}.
+   * Returns all counters of this member as name-value pairs, for export to a metrics system. Never
+   * blocks or throws, even after {@link #close()}.
    *
    * @return the counters at this moment
    */
@@ -473,19 +498,20 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns whether tasks of this member have failed or hang. Never blocks, never throws, also
-   * after {@link #close()}.
+   * Returns whether any tasks of this member have failed or are hanging. Never blocks or throws,
+   * even after {@link #close()}.
    *
-   * @return the status; {@link TaskStatus#NONE} from an engine that does not count failures
+   * @return the status of the tasks
    */
   default TaskStatus tasks() {
     return TaskStatus.NONE;
   }
 
   /**
-   * Runs a task in one term only: the current term if this member is the active leader, else the
-   * next one in which it becomes active. Otherwise like {@link #whileLeader}. A task that has
-   * started counts as run.
+   * Runs a task in one term only: in the current term if this member is the active leader, and
+   * otherwise in the next term in which it becomes active. The task is not run again once it has
+   * started, even if it does not finish. In all other respects this method behaves like {@link
+   * #whileLeader}.
    *
    * @param task the work of the leader
    * @return the registration, as from {@link #whileLeader}
@@ -494,42 +520,45 @@ public interface Election extends AutoCloseable {
   Registration whileLeaderOnce(LeadershipTask task);
 
   /**
-   * Adds a listener for all later events. It receives them one at a time, in the order in which
-   * they happened, on its own virtual thread. Does not block. A listener that must not miss the
-   * first event belongs in the {@linkplain ElectionBuilder#listener builder}.
+   * Adds a listener for all subsequent events. The listener receives the events on its own virtual
+   * thread, one at a time and in the order in which they happened. This method does not block. If a
+   * listener must not miss the first event, add it to the {@linkplain ElectionBuilder#listener
+   * builder} instead.
    *
    * @param listener receives later events
-   * @return the registration. Closing it removes the listener: no event is delivered after that. It
-   *     does not wait for an event that is being delivered
+   * @return the registration. Closing it removes the listener, so that no further event is
+   *     delivered, but does not wait for a delivery in progress
    * @throws IllegalStateException if this member is closed or has failed
    */
   Registration addListener(ElectionListener listener);
 
   /**
-   * Stops leading, hands over to the best successor and waits for the next leader. Blocks.
+   * Gives up the leadership, hands over to the best successor, and blocks until the next leader is
+   * known.
    *
-   * <p>First this member stops being active, interrupts its tasks and waits for them, for at most
-   * the task grace. Then it releases its lease and asks the best successor to take over, which
-   * needs two messages. The best successor has the highest priority, then a round trip that the
-   * configured lease tolerates, then the latest contact, then the shortest round trip. If it does
-   * not answer, this member asks another.
+   * <p>This member first stops being active, interrupts its tasks, and waits for them for at most
+   * the task grace period. It then releases its lease and asks the best successor to take over,
+   * which takes two messages. Successors are ranked by the following criteria, in this order: the
+   * highest priority, a round-trip time that the configured lease tolerates, the most recent
+   * contact, and the shortest round-trip time. If the successor does not respond, this member asks
+   * another member.
    *
-   * <p>If no member can take over, or a task does not end in time, the lease is not released. The
-   * other members then elect a leader as soon as the lease has expired. This member does not take
-   * part in the next election, unless no other member may lead: then it leads again, in a higher
-   * term.
+   * <p>If no member can take over, or a task does not end in time, the lease is not released, and
+   * the other members elect a leader as soon as the lease has expired. This member stays out of the
+   * next election. If no other member may lead, however, this member becomes the leader again, in a
+   * higher term.
    *
-   * <p>A task may call this method and must then end, because the hand-over waits for the task. In
-   * a task the method does not wait for the next leader. It returns as soon as this member has
-   * stopped being active, and the task is interrupted. The result is then this member, as the
-   * leader of the ending term.
+   * <p>A task may call this method, but must then end, because the hand-over waits for the task.
+   * When called from a task, this method does not wait for the next leader. It returns as soon as
+   * this member has stopped being active, and the task is interrupted. The return value is then
+   * this member, as the leader of the term that is ending.
    *
-   * @param timeout how long to wait at most
+   * @param timeout the maximum time to wait
    * @return the leader of the next term
-   * @throws NotLeaderException if this member does not lead; the exception names the leader, if one
-   *     is known
-   * @throws InterruptedException if interrupted before or while it waits; if interrupted while it
-   *     waited, this member has stopped leading
+   * @throws NotLeaderException if this member does not lead; the exception identifies the leader,
+   *     if one is known
+   * @throws InterruptedException if interrupted before or while waiting; in the latter case this
+   *     member has already stopped leading
    * @throws TimeoutException if no next leader was known in time; this member has stopped leading
    *     nevertheless
    * @throws IllegalStateException if this member is closed or has failed, before or during the call
@@ -537,21 +566,22 @@ public interface Election extends AutoCloseable {
   Leader resign(Duration timeout) throws InterruptedException, TimeoutException;
 
   /**
-   * Stops leading and hands over to the given member, as {@link #resign} does. Blocks. If it is
-   * clear beforehand that the successor cannot take over, this member continues to lead. If the
-   * successor is this leader itself, the method does nothing and returns this leader.
+   * Gives up the leadership and hands over to the given member, as {@link #resign} does. Blocks. If
+   * it is known in advance that the successor cannot take over, this member remains the leader. If
+   * the given successor is this leader itself, the method does nothing and returns this leader.
    *
-   * <p>In a task the method returns early, as {@link #resign} does.
+   * <p>When called from a task, this method returns early, as {@link #resign} does.
    *
    * @param successor the id of the next leader: a voter with a priority above 0
-   * @param timeout how long to wait at most
-   * @return the successor, as the leader of the next term; of this term, if it leads already
-   * @throws NotLeaderException if this member does not lead; the exception names the leader, if one
-   *     is known
-   * @throws ElectionException if the successor may not lead or is not in contact, or if this member
-   *     is not active yet: in these cases this member continues to lead. Also if another member
-   *     leads the next term
-   * @throws InterruptedException if interrupted before or while it waits; this member may have
+   * @param timeout the maximum time to wait
+   * @return the successor, as the leader of the next term, or of the current term if it is already
+   *     the leader
+   * @throws NotLeaderException if this member does not lead; the exception identifies the leader,
+   *     if one is known
+   * @throws ElectionException if the successor may not lead or is not in contact with this member,
+   *     or if this member is not active yet; in these cases this member remains the leader. Also
+   *     thrown if a member other than the successor becomes the leader of the next term
+   * @throws InterruptedException if interrupted before or while waiting; this member may have
    *     stopped leading
    * @throws TimeoutException if no next leader was known in time; this member has stopped leading
    * @throws IllegalStateException if this member is closed or has failed, before or during the call
@@ -561,16 +591,16 @@ public interface Election extends AutoCloseable {
 
   /**
    * Sets whether this member may become the leader. For example, pass true once the application has
-   * started, and false when its shutdown begins. A member that is not eligible votes and follows,
-   * but does not campaign, and hand-overs skip it. If it leads, it hands over as {@link #resign}
-   * does, and its tasks get the task grace to finish. While no member is eligible there is no
-   * leader.
+   * started, and false when its shutdown begins. An ineligible member still votes and follows the
+   * leader, but does not campaign and is not chosen as the successor in a hand-over. If the leader
+   * becomes ineligible, it hands over as {@link #resign} does, and its tasks have the task grace
+   * period to finish. While no member is eligible, there is no leader.
    *
-   * <p>Waits neither for the hand-over nor for an election. Does nothing after {@link #close()}.
+   * <p>This method waits neither for the hand-over nor for an election. It does nothing after
+   * {@link #close()}.
    *
    * @param eligible whether this member may lead; initially the value of {@link
    *     ElectionBuilder#eligible}
-   * @throws UnsupportedOperationException from an engine that does not support this method
    */
   default void eligible(boolean eligible) {
     throw new UnsupportedOperationException(
@@ -578,44 +608,49 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns whether this member may lead at present. It may not if the application has {@linkplain
-   * #eligible said so}, or while a task hangs or makes it ineligible after a failure. A volatile
-   * read: never blocks, never throws.
+   * Returns whether this member may currently lead. A member is ineligible if the application has
+   * passed false to {@link #eligible}, while one of its tasks hangs, and while the failure of a
+   * task keeps it ineligible. This method is a volatile read that never blocks or throws.
    *
-   * @return false also after {@link #close()}; independent of the member's priority
+   * @return whether this member is eligible, regardless of its priority; false after {@link
+   *     #close()}
    */
   default boolean isEligible() {
     return true;
   }
 
   /**
-   * Makes this member forget the leader and wait for an election, as after a start. It keeps its
-   * term, vote, promises and members. A leader stops leading without a hand-over, so the other
-   * members wait until its lease has expired; {@link #resign} is the better way. Does not wait for
-   * the election; blocks at most for a write to disk.
+   * Makes this member forget the leader and wait for an election, as it does after a start. The
+   * member keeps its term, its vote, its lease commitments and its list of members. If this member
+   * is the leader, it stops leading without a hand-over, so the other members have to wait until
+   * its lease has expired; prefer {@link #resign}. This method does not wait for the election, and
+   * blocks at most for one write to disk.
    *
    * @throws IllegalStateException if this member is closed or has failed
    */
   void reset();
 
   /**
-   * Changes the members, one voter at a time. A quorum confirms each step before the next, so any
-   * two quorums always share a voter. Blocks until the wanted members are in effect and confirmed.
-   * A leader that is not among them finishes the change, hands over and becomes an observer.
+   * Changes the membership of the cluster, one voter at a time. A quorum confirms each step before
+   * the next step begins, so any two quorums always have a voter in common. Blocks until the
+   * requested membership is in effect and confirmed. If the leader is not among the new members, it
+   * finishes the change, hands over and becomes an observer.
    *
    * <p>{@link ElectionEvent.MembersConfirmed} reports each confirmed step. A timeout, an interrupt
-   * or a lost leadership ends the call early and undoes no step. The exception's message and {@link
-   * #status()} say which configuration is in effect. A leader continues with the change until it is
-   * given another one. You can repeat the same call on the member that leads then.
+   * or the loss of leadership ends the call early, but does not undo any step. The exception's
+   * message and {@link #status()} report which configuration is in effect. A leader continues with
+   * the change until another change is requested. You can repeat the same call on whichever member
+   * is then the leader.
    *
-   * @param members all wanted members, in any order, including this member if it stays
-   * @param timeout how long to wait at most
+   * @param members the complete new list of members, in any order, including this member if it is
+   *     to stay
+   * @param timeout the maximum time to wait
    * @return the members in effect, ordered by id
-   * @throws NotLeaderException if this member does not lead or stops leading half-way; the
-   *     exception names the leader, if one is known
-   * @throws ElectionException if the members break a rule, which the message names; nothing was
-   *     changed
-   * @throws InterruptedException if interrupted before or while it waits; if the change had begun,
+   * @throws NotLeaderException if this member is not the leader, or loses the leadership during the
+   *     change; the exception identifies the leader, if one is known
+   * @throws ElectionException if the list violates a membership rule, which the message states;
+   *     nothing was changed
+   * @throws InterruptedException if interrupted before or while waiting; if the change had begun,
    *     the message says which members are in effect
    * @throws TimeoutException if the change was not finished in time; the message says which members
    *     are in effect
@@ -625,18 +660,18 @@ public interface Election extends AutoCloseable {
       throws InterruptedException, TimeoutException;
 
   /**
-   * Keeps the members in sync with the list that a supplier returns, for example from service
-   * discovery. Call this method on each member. Only the leader calls the supplier. When two
-   * consecutive results are equal, it changes the members as {@link #updateMembers} does. An
-   * exception, or a result that breaks a rule, changes nothing: the leader logs a warning and calls
-   * the supplier again. Does not block.
+   * Keeps the membership in sync with the list that a supplier returns, for example from service
+   * discovery. Call this method on every member; only the leader calls the supplier. When two
+   * consecutive results are equal, the leader changes the membership as {@link #updateMembers}
+   * does. If the supplier throws or returns an invalid list, the leader logs a warning, changes
+   * nothing and calls the supplier again. This method does not block.
    *
-   * <p>If several groups of a process do this at one address, at most eight change at a time. If
-   * the supplier then gives no priority above the default, each group takes those of {@link
-   * Member#rankedFor} when its members change. A witness stays one, and a priority above the number
-   * of members is kept.
+   * <p>If several groups of a process synchronize their members at the same address, at most eight
+   * groups change at a time. If the supplier of such a group returns no priority above the default,
+   * the group takes its priorities from {@link Member#rankedFor} when its members change. A witness
+   * remains a witness, and a priority higher than the number of members is kept.
    *
-   * @param members called on a virtual thread; may block
+   * @param members supplies the members; called on a virtual thread, and may block
    * @param every the time between two calls of the supplier; positive
    * @return the registration; closing it ends the synchronization
    * @throws IllegalArgumentException if {@code every} is not positive
@@ -657,7 +692,7 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Keeps the members in sync with those that a supplier returns.
+   * Keeps the membership in sync with the members that a supplier returns.
    *
    * @param members called on a virtual thread
    * @param every the time between two calls of the supplier
@@ -672,10 +707,10 @@ public interface Election extends AutoCloseable {
   /**
    * Changes the members, one voter at a time.
    *
-   * @param members all wanted members
-   * @param timeout how long to wait at most
+   * @param members the complete new list of members
+   * @param timeout the maximum time to wait
    * @return the members in effect
-   * @throws InterruptedException if interrupted before or while it waits
+   * @throws InterruptedException if interrupted before or while waiting
    * @throws TimeoutException if the change was not finished in time
    * @deprecated Use {@link #updateMembers(List, Duration)}.
    */
@@ -686,14 +721,14 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Waits until this member has stopped, and throws if it has failed. Call it at the end of {@code
-   * main}: the library's threads do not keep the JVM running, and a failed member never leads or
-   * votes again, so its process should exit and be restarted. Blocks without a timeout.
+   * Blocks until this member has stopped, without a timeout, and throws an exception if the member
+   * has failed. Call this method at the end of {@code main}, because the library's threads do not
+   * keep the JVM running. A failed member never leads or votes again, so its process should exit
+   * and be restarted.
    *
    * @throws ElectionException if this member has failed, before or during the call; the message
    *     gives the reason
-   * @throws InterruptedException if interrupted before or while it waits
-   * @throws UnsupportedOperationException from an engine that does not support this method
+   * @throws InterruptedException if interrupted before or while waiting
    */
   default void awaitStop() throws InterruptedException {
     throw new UnsupportedOperationException(
@@ -701,28 +736,33 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Stops this member, after a hand-over if it is the leader. It interrupts the tasks, delivers the
-   * last events up to {@link ElectionEvent.Stopped} to the listeners, and closes the transport and
-   * the vote store. Blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout},
-   * or one failover longer if the others still need this replica's vote. Tasks and listeners that
-   * still run then are interrupted, logged and abandoned. When it returns, this member is not the
-   * leader, and its address and state directory are free.
+   * Stops this member, after a hand-over if it is the leader. This method interrupts the tasks,
+   * delivers the remaining events up to {@link ElectionEvent.Stopped} to the listeners, and closes
+   * the transport and the vote store. When it returns, this member is not the leader, and its
+   * address and state directory are free.
    *
-   * <p>It also waits until the lines of the close are logged. A blocked logger adds at most 100 ms
-   * to the bound, or 500 ms while the JVM shuts down, and does not delay the hand-over.
+   * <p>This method blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout}.
+   * A replica whose vote the other members still need may block longer, by up to the duration of
+   * one failover. Tasks and listeners that are still running at the end of this time are
+   * interrupted, logged and abandoned.
    *
-   * <p>Idempotent: a second call waits for the first within the same bound. May be called at any
-   * time, also while the member starts or campaigns. Called from a listener, it does not wait for
-   * that listener to return. Called from a task, it does not block at all: the member ends when the
-   * task has returned. Never throws. If the calling thread is interrupted, the method continues
-   * within its bound and restores the interrupt.
+   * <p>The method also waits until the messages about the shutdown have been logged. A blocked
+   * logger adds at most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and
+   * does not delay the hand-over.
+   *
+   * <p>This method is idempotent and never throws. A second call waits for the first call, within
+   * the same time limit. It may be called at any time, even while the member is starting or
+   * campaigning. When called from a listener, it does not wait for that listener to return. When
+   * called from a task, it does not block at all, and the member stops once the task has returned.
+   * If the calling thread is interrupted, the method continues within its time limit and restores
+   * the interrupt status.
    */
   @Override
   void close();
 
   /**
-   * Starts to close this member, and returns without waiting. Call {@code close()} to wait for the
-   * end. An implementation may leave all work to {@code close()}.
+   * Begins to close this member, and returns without waiting. Call {@code close()} to wait until
+   * the member has stopped. An implementation may leave all the work to {@code close()}.
    */
   default void beginClose() {}
 }

@@ -23,18 +23,23 @@ import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /**
- * Configures and starts a member of a cluster. {@link Election} has an example.
+ * Configures and starts a member of a cluster. See {@link Election} for an example.
  *
- * <p>A replica needs only {@link #replicas(String)}. Any other member needs two settings. The first
- * is the members: {@link #member(String, String)}, {@link #expectMembers} or {@link #joining}. The
- * second is where the vote is stored: exactly one of {@link #stateDirectory}, {@link #voteStore}
- * and {@link #volatileVotes()}. All other settings have a default, which {@link #settings()}
- * returns. Give all members of a cluster the same settings. The initial members of a cluster must
- * have the same list of members.
+ * <p>A replica needs only {@link #replicas(String)}. Any other member needs two settings:
  *
- * <p>{@link #start()} checks all settings and reports all errors together. Only null is rejected
- * immediately, with a {@link NullPointerException} that names the argument. A builder is not
- * thread-safe. It can be used again after {@code start()}.
+ * <ul>
+ *   <li>the members of the cluster, set with {@link #member(String, String)}, {@link
+ *       #expectMembers} or {@link #joining};
+ *   <li>the place where its vote is stored, set with exactly one of {@link #stateDirectory}, {@link
+ *       #voteStore} and {@link #volatileVotes()}.
+ * </ul>
+ *
+ * <p>All other settings have defaults, which {@link #settings()} returns. Give all members of a
+ * cluster the same settings. The initial members of a cluster must have the same list of members.
+ *
+ * <p>{@link #start()} validates all settings and reports all errors together. Only a null argument
+ * is rejected immediately, with a {@link NullPointerException} that has the name of the parameter.
+ * A builder is not thread-safe. It can be reused after {@code start()}.
  *
  * @since 0.1
  */
@@ -90,12 +95,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Adds a voter with the default priority. Call it once for each member, including this one.
+   * Adds a voter with the default priority. Call this method once for each member, including the
+   * member that is being built.
    *
-   * @param memberId its id: 1 to 128 of the characters {@code A-Z a-z 0-9 . _ : -}, a letter or a
-   *     digit first
-   * @param address the address of its transport, in the form that the transport expects, for
-   *     example {@code 10.0.0.1:7400}
+   * @param memberId the member's id: 1 to 128 of the characters {@code A-Z a-z 0-9 . _ : -},
+   *     beginning with a letter or a digit
+   * @param address the member's address, in the form that the transport expects, for example {@code
+   *     10.0.0.1:7400}
    * @return this builder
    */
   public ElectionBuilder member(String memberId, String address) {
@@ -106,7 +112,7 @@ public final class ElectionBuilder {
   /**
    * Adds a member: a voter, a witness or an observer.
    *
-   * @param member its id, address, priority and kind
+   * @param member the member's id, address, priority and kind
    * @return this builder
    */
   public ElectionBuilder member(Member member) {
@@ -126,9 +132,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Lets this member join a running cluster instead of bootstrapping a new one. It has no list of
-   * members and does not campaign. When an operator has added it with {@link
-   * Election#updateMembers} on the leader, the leader sends it the list.
+   * Makes this member join a running cluster instead of bootstrapping a new cluster. The member
+   * starts without a list of members and does not campaign. It receives the list from the leader
+   * once an operator has added it by calling {@link Election#updateMembers} on the leader.
    *
    * @param address the address of this member
    * @return this builder
@@ -140,24 +146,26 @@ public final class ElectionBuilder {
 
   /**
    * Bootstraps the cluster from members that discover each other, instead of from a fixed list.
-   * Each member calls a supplier until the result has at least {@code count} members; the first
-   * {@code count} of them, ordered by id, are the initial members. Name only this member itself,
-   * with {@link #member(String, String)}. A member that has a record of a cluster does not call the
-   * supplier. A member that is not one of the initial members joins, as with {@link #joining}. All
-   * members must have the same count, and in the end their suppliers must return the same members.
-   * No member leads before all initial members have the same list, and every other member in the
-   * result has answered that it has no cluster. If one has a cluster, this member waits to be added
-   * to it.
+   * Each member calls the supplier until the result contains at least {@code count} members. The
+   * first {@code count} of those members, ordered by id, become the initial members, and any other
+   * member joins as with {@link #joining}. Pass only this member itself to {@link #member(String,
+   * String)}. A member that already has a stored record of a cluster does not call the supplier.
    *
-   * <p>An initial member has the priority that the supplier gives it, unless it sets another {@link
-   * #priority} than the default. If the supplier gives none, and several groups search at one
-   * address, each group takes the priorities of {@link Member#rankedFor}.
+   * <p>All members must use the same count, and their suppliers must eventually return the same
+   * members. No member becomes the leader until all initial members have the same list, and every
+   * other member in the supplier's result has confirmed that it belongs to no cluster. If any of
+   * them already belongs to a cluster, this member waits to be added to that cluster.
    *
-   * @param count 2 or more
-   * @param supplier for example {@link MemberSuppliers#hosts}; called on its own virtual thread,
-   *     about once a second; may block. An exception, null, or a list that breaks {@link
-   *     MembershipRules} is logged, and the supplier is called again. Never called after {@link
-   *     Election#close()}
+   * <p>An initial member has the priority that the supplier assigns to it, unless the member sets a
+   * {@link #priority} other than the default. If the supplier assigns no priorities and several
+   * groups discover their members at the same address, each group takes its priorities from {@link
+   * Member#rankedFor}.
+   *
+   * @param count the number of initial members; at least 2
+   * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. It is called
+   *     about once a second on its own virtual thread, and may block. If it throws, or returns null
+   *     or a list that violates the {@link MembershipRules}, the error is logged and the supplier
+   *     is called again. It is never called after {@link Election#close()}
    * @return this builder
    */
   public ElectionBuilder expectMembers(int count, Supplier<List<Member>> supplier) {
@@ -167,30 +175,37 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Makes this member a replica: one of any number of equal processes without stable names and
-   * without disks, such as the pods of a Deployment. Use it with {@link Election#builder()}, in
-   * place of the members and the state directory. The member's id is its address. The leader admits
-   * and drops the members, so {@link Election#updateMembers} and {@link Election#syncMembers} are
-   * refused.
+   * Makes this member a replica: one of any number of interchangeable processes that have neither
+   * stable names nor disks, such as the pods of a Deployment. Use this method with {@link
+   * Election#builder()}, instead of setting the members and a state directory. The member's id is
+   * its address. The leader adds and removes members automatically, so calls to {@link
+   * Election#updateMembers} and {@link Election#syncMembers} are rejected.
    *
-   * <p>At most one leader is active <b>if the list names every process that runs,</b> apart from
-   * the {@linkplain #replicaStaleness staleness}. A cluster is bootstrapped only when every listed
-   * process has answered, and has run for that long. The same holds after most voters have crashed
-   * together.
+   * <p>At most one leader is active, <b>provided that the replica list contains every running
+   * process.</b> The list may lag behind the processes by the {@linkplain #replicaStaleness
+   * staleness}. A cluster is bootstrapped only when every listed process has responded and has been
+   * running for at least the staleness. The same condition applies after most voters have crashed
+   * at the same time.
    *
-   * <p>{@link #start()} refuses a list that cannot be right: a DNS name that is this machine's host
-   * name; one that resolves to a single loopback address, unless it is {@code localhost} or {@link
-   * #replicaAddress} is on loopback; and a fixed list that has one address in two spellings, or a
-   * name with several addresses.
+   * <p>On Kubernetes, prefer a list of pods. Its staleness is zero, so the first leader is elected
+   * within seconds. A list of pods requires the artifact {@code election-kubernetes}, and a Role
+   * that permits listing the pods of the namespace.
    *
-   * <p>On Kubernetes, prefer a list of pods. It has no staleness, so a first leader takes seconds.
-   * It needs the artifact {@code election-kubernetes}, and a Role that may list the pods of the
-   * namespace.
+   * <p>{@link #start()} rejects the following replica lists, which cannot be correct:
    *
-   * @param addresses one {@code NAME:PORT}, which stands for all addresses of that DNS name; a
-   *     fixed list such as {@code 10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}, with commas or
-   *     blanks, and with the same spelling of each address on all replicas; or the pods that match
-   *     a label selector, and their port, as in {@code kubernetes:app=report:7400}
+   * <ul>
+   *   <li>a DNS name that is this machine's host name;
+   *   <li>a DNS name that resolves to a single loopback address, unless the name is {@code
+   *       localhost} or {@link #replicaAddress} is a loopback address;
+   *   <li>a fixed list that contains the same address in two spellings, or a host name that has
+   *       several addresses.
+   * </ul>
+   *
+   * @param addresses the replica list, in one of three forms: a single {@code NAME:PORT}, which
+   *     stands for all addresses of that DNS name; a fixed list such as {@code
+   *     10.0.0.1:7400,10.0.0.2:7400,10.0.0.3:7400}, separated by commas or spaces, in which each
+   *     address is spelled the same on all replicas; or a label selector and a port for a list of
+   *     pods, as in {@code kubernetes:app=report:7400}
    * @return this builder
    */
   public ElectionBuilder replicas(String addresses) {
@@ -202,12 +217,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Makes this member a replica, as {@link #replicas(String)} does, with addresses from any source.
+   * Makes this member a replica, as {@link #replicas(String)} does, but takes the replica list from
+   * a supplier.
    *
-   * @param addresses returns the addresses of all running replicas, spelled alike for all of them.
-   *     It is called about once a second on a virtual thread while this member leads or has no
-   *     leader, and once by {@link #start()} unless {@link #replicaAddress} is set. It may block.
-   *     An exception or an empty result changes nothing
+   * @param addresses returns the addresses of all running replicas, spelled the same on every
+   *     replica. The supplier is called about once a second on a virtual thread while this member
+   *     is the leader or knows no leader, and once by {@link #start()} unless {@link
+   *     #replicaAddress} is set. It may block. An exception or an empty result changes nothing
    * @return this builder
    */
   public ElectionBuilder replicas(Supplier<? extends Collection<String>> addresses) {
@@ -232,17 +248,19 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the address of this replica. By default it takes the first listed address of this machine
-   * that is free. If a DNS name does not list this machine yet, it takes the address of its host
-   * name. While it has no cluster, it moves if the list omits its address and names another one of
-   * this machine. Its {@linkplain ElectionStatus#memberId id} then changes; tasks and listeners
-   * stay.
+   * Sets the address of this replica. By default, the replica uses the first address in the replica
+   * list that belongs to this machine and is free. If a DNS name does not list this machine yet,
+   * the replica uses the address of the machine's host name. As long as the replica belongs to no
+   * cluster, it switches to another address if the replica list omits its current address and
+   * contains another address of this machine. Its {@linkplain ElectionStatus#memberId id} then
+   * changes, but its tasks and listeners remain registered.
    *
-   * <p>A replica never leaves the address that is set here. If that is an IPv6 address, it uses the
-   * IPv6 addresses of a DNS name that has both families. Then set one on every replica.
+   * <p>A replica never switches away from an address that is set with this method. If the address
+   * is an IPv6 address, the replica uses the IPv6 addresses of a DNS name that has both IPv4 and
+   * IPv6 addresses. In that case, set an IPv6 address on every replica.
    *
-   * @param address {@code HOST:PORT}. The port is optional, unless a fixed list has that host
-   *     several times. With a supplier, give the address exactly as that spells it
+   * @param address {@code HOST:PORT}. The port is optional, unless a fixed list contains the host
+   *     more than once. With a supplier, use exactly the string that the supplier returns
    * @return this builder
    */
   public ElectionBuilder replicaAddress(String address) {
@@ -251,13 +269,15 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how far the list of replicas may lag behind the running processes, through all caches. The
-   * bootstrap of a cluster waits this long. A value that is too short can make two leaders active.
+   * Sets the <em>staleness</em> of the replica list: the longest time by which the list may lag
+   * behind the running processes, including all caches. The bootstrap of a cluster is delayed by
+   * this time. A value that is too low can result in two active leaders.
    *
-   * @param longest by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for
-   *     a supplier. For a DNS name it is 40 s more than the JVM's address cache ({@code
-   *     networkaddress.cache.ttl}, counted as 30 s at least), so usually 70 s too. A value below
-   *     the cache time that the JVM's properties state is raised to it, with a warning
+   * @param longest the maximum lag. The default is 0 for a fixed list, for pods and for {@code
+   *     localhost}, and 70 s for a supplier. For a DNS name, the default is 40 s plus the JVM's
+   *     address cache time ({@code networkaddress.cache.ttl}, counted as at least 30 s), which is
+   *     usually also 70 s. A value below the cache time in the JVM's properties is raised to the
+   *     cache time, with a warning
    * @return this builder
    */
   public ElectionBuilder replicaStaleness(Duration longest) {
@@ -266,10 +286,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the fewest replicas that may bootstrap a cluster. With 2, a process that finds only itself
-   * in a wrong list does not lead. A running cluster may shrink below this number.
+   * Sets the minimum number of replicas that are needed to bootstrap a cluster. For example, with a
+   * minimum of 2, a process does not become the leader if an incorrect replica list contains only
+   * that process. A running cluster may shrink below the minimum. Applies only to replicas.
    *
-   * @param count 1 to 100, and at most the length of a fixed list; default 1. Only for replicas
+   * @param count 1 to 100, and at most the length of a fixed list; default 1
    * @return this builder
    */
   public ElectionBuilder minimumFounders(int count) {
@@ -278,11 +299,12 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Names the failure domain of this replica, such as its zone or its node. The leader spreads the
-   * voters over the zones, so that the loss of one leaves a majority where that is possible.
-   * Without zones it spreads them over address ranges.
+   * Sets the failure domain of this replica, such as its zone or its node. The leader spreads the
+   * voters across the zones so that, where possible, a majority survives the loss of one zone. If
+   * no zones are set, the leader spreads the voters across address ranges. Applies only to
+   * replicas.
    *
-   * @param zone not blank, and at most 253 characters; none by default. Only for replicas
+   * @param zone the name of the zone; not blank, and at most 253 characters; none by default
    * @return this builder
    */
   public ElectionBuilder replicaZone(String zone) {
@@ -291,10 +313,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether a new cluster begins at a term from the wall clock, in hundredths of a second
-   * since 1970, instead of at 1. A cluster that is created again then has higher fencing tokens
-   * than the one before. Such terms need 64 bits. Set it on all initial members or on none. It has
-   * no effect on a cluster that exists, and replicas always begin so.
+   * Sets whether a new cluster takes its first term from the wall clock, in hundredths of a second
+   * since 1970, instead of starting at 1. A cluster that is re-created then issues higher fencing
+   * tokens than its predecessor. Such terms need 64 bits. Enable this setting on all initial
+   * members or on none. It has no effect on an existing cluster. Replicas always take the first
+   * term from the clock.
    *
    * @param enabled default false
    * @return this builder
@@ -305,11 +328,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the priority of this member. It replaces the priority in the list of members. Initial
-   * members need not know each other's priorities: each declares its own, and the leader records it
-   * when the member first confirms the configuration. After that only {@link
-   * Election#updateMembers} changes the priority; this setting has no effect, even after a restart.
-   * A member that joins has the priority that it was added with.
+   * Sets the priority of this member, overriding its priority in the list of members. Initial
+   * members need not know each other's priorities: each member declares its own priority, and the
+   * leader records it when the member first confirms the configuration. From then on, only {@link
+   * Election#updateMembers} changes the priority, and this setting has no effect, even after a
+   * restart. A member that joins a running cluster has the priority with which it was added.
    *
    * @param priority rank among candidates, higher first; 0 for a witness, which votes and never
    *     leads; at most 1,000,000
@@ -321,8 +344,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether this member may lead from its start. Give false to vote at once, and call {@link
-   * Election#eligible} when the application is ready.
+   * Sets whether this member may become the leader as soon as it has started. Pass false for a
+   * member that should vote immediately but lead only later, and call {@link Election#eligible}
+   * when the application is ready.
    *
    * @param atStart default true
    * @return this builder
@@ -333,11 +357,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the name of the cluster. Members refuse messages of other groups, so two clusters do not
-   * mix if an address is wrong. Elections with different groups can share a process, an address and
-   * a state directory.
+   * Sets the name of the cluster. Members reject messages from other groups, so a wrong address
+   * cannot mix up two clusters. Elections of different groups can share a process, an address and a
+   * state directory.
    *
-   * @param group follows the rule for ids; default {@code default}
+   * @param group the name, with the same syntax as a member id; default {@code default}
    * @return this builder
    */
   public ElectionBuilder group(String group) {
@@ -346,14 +370,14 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the heartbeat interval and all timeouts at once, from a preset or a custom {@code Timing}.
-   * The promise of the lease becomes as long as the shortest election timeout. Times set with
-   * {@link #heartbeatInterval}, {@link #electionTimeout}, {@link #rpcTimeout} and {@link #lease}
-   * have precedence, whether those methods are called before or after this one. The times are then
-   * fixed: see {@link #stretchUpTo(Duration)}.
+   * Sets the heartbeat interval and all timeouts together, from a preset or a custom {@code
+   * Timing}. The lease duration is set to the minimum election timeout. Values set with {@link
+   * #heartbeatInterval}, {@link #electionTimeout}, {@link #rpcTimeout} and {@link #lease} take
+   * precedence, regardless of the order of the calls. After this call the timeouts are fixed,
+   * unless you also call {@link #stretchUpTo(Duration)}.
    *
-   * @param times for example {@link ElectionSettings.Timing#SHARED}; by default the lease is 1 s,
-   *     and stretches
+   * @param times the timing, for example {@link ElectionSettings.Timing#SHARED}; by default, the
+   *     lease duration is 1 s and is lengthened after delays
    * @return this builder
    */
   public ElectionBuilder timing(ElectionSettings.Timing times) {
@@ -362,22 +386,24 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how far the timeouts may grow, or <em>stretch</em>, when this process observes delays.
-   * When a process sees delays that come close to ending a lease, such as pauses of the garbage
-   * collector, its members lengthen the lease, the election timeouts and the RPC timeout in
-   * proportion. They return to the configured times 30 s after a single such delay, two minutes
-   * after one that has cost a leadership, and five after one that has recurred. Longer times make a
-   * failover slower, and never affect safety. {@link Election#timing()} returns the times in
+   * Sets how far the timeouts may grow, or <em>stretch</em>, when this process observes delays. If
+   * delays such as garbage collection pauses come close to making a lease expire, the members of
+   * the process lengthen the lease, the election timeouts and the RPC timeout in proportion. The
+   * timeouts return to their configured values 30 s after an isolated delay, two minutes after a
+   * delay that caused a failover, and five minutes after a recurring delay. Longer timeouts make a
+   * failover slower, but never affect safety. {@link Election#timing()} returns the timeouts in
    * effect.
    *
-   * <p>By default the lease and the shortest election timeout begin at 1 s, and stretch up to 2 s.
-   * Under a ceiling below 1 s they begin at {@link ElectionSettings.Timing#LOCAL}. If you set a
-   * preset or any time, all times are fixed, unless you also call this method. {@code
+   * <p>By default, the lease duration and the minimum election timeout start at 1 s and can grow to
+   * 2 s. If the maximum timeout is set below 1 s, they start at the values of {@link
+   * ElectionSettings.Timing#LOCAL}. If you set a preset or any individual timing value, all
+   * timeouts are fixed unless you also call this method. For example, {@code
    * timing(Timing.LOCAL).stretchUpTo(Duration.ofSeconds(2))} gives a failover in about 0.2 s, but a
    * pause of 0.1 s can then interrupt the leader.
    *
-   * @param ceiling the most that the shortest election timeout may become; at least its configured
-   *     value, which fixes the times
+   * @param ceiling the maximum timeout, that is, the highest value to which the minimum election
+   *     timeout may grow. It must be at least the configured minimum election timeout; if the two
+   *     are equal, the timeouts are fixed
    * @return this builder
    */
   public ElectionBuilder stretchUpTo(Duration ceiling) {
@@ -386,20 +412,20 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Returns the current limit for stretched timeouts: see {@link #stretchUpTo(Duration)}.
+   * Returns the maximum timeout that is currently configured: see {@link #stretchUpTo(Duration)}.
    *
-   * @return the most that the shortest election timeout may become; its configured value if the
-   *     times are fixed
+   * @return the highest value to which the minimum election timeout may grow; the configured
+   *     minimum election timeout if the timeouts are fixed
    */
   public Duration stretchUpTo() {
     return times.ceiling();
   }
 
   /**
-   * Sets the time between two heartbeats of a leader. Times that you do not set are then those of
-   * {@link ElectionSettings.Timing#LOCAL}, raised in proportion.
+   * Sets the interval between the leader's heartbeats. Timing values that you do not set are then
+   * taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
    *
-   * @param interval at most half of the shortest election timeout; default 125 ms
+   * @param interval at most half of the minimum election timeout; default 125 ms
    * @return this builder
    */
   public ElectionBuilder heartbeatInterval(Duration interval) {
@@ -408,13 +434,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how long a follower waits without a heartbeat before it starts an election. Each wait is
-   * chosen at random between the two bounds. Heartbeat interval, lease and RPC timeout scale in
-   * proportion unless they are set.
+   * Sets how long a follower waits without a heartbeat before it starts an election. Each timeout
+   * is chosen at random between the two bounds. The heartbeat interval, the lease duration and the
+   * RPC timeout scale in proportion unless they are set explicitly.
    *
-   * @param min the shortest wait; until then a leader counts as alive; by default 1 s, until it
-   *     stretches
-   * @param max the longest wait, more than {@code min}; default 1.25 s
+   * @param min the minimum election timeout, during which the leader is considered alive; by
+   *     default 1 s, and lengthened after delays
+   * @param max the maximum election timeout, greater than {@code min}; default 1.25 s
    * @return this builder
    */
   public ElectionBuilder electionTimeout(Duration min, Duration max) {
@@ -425,10 +451,11 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how long one request to a member may take. Times that you do not set are then those of
-   * {@link ElectionSettings.Timing#LOCAL}, raised in proportion.
+   * Sets the timeout of a request to another member. Timing values that you do not set are then
+   * taken from {@link ElectionSettings.Timing#LOCAL} and scaled up in proportion.
    *
-   * @param timeout at most the shortest election timeout; by default 1 s, until it stretches
+   * @param timeout at most the minimum election timeout; by default 1 s, and lengthened after
+   *     delays
    * @return this builder
    */
   public ElectionBuilder rpcTimeout(Duration timeout) {
@@ -437,14 +464,16 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the lease duration: the length of the promise that each voter makes to the leader. A voter
-   * that answers a heartbeat helps no other member become active for this long. The lease itself is
-   * a little shorter: {@code promise * (1 - d) / (1 + d)} with the drift {@code d}. Times that you
-   * do not set are then those of {@link ElectionSettings.Timing#LOCAL}, raised in proportion. Below
-   * 150 ms, the heartbeat interval shrinks with the lease.
+   * Sets the lease duration. A voter that acknowledges a heartbeat does not help any other member
+   * become active for this long. To allow for the clock drift {@code d}, the lease that the leader
+   * holds is slightly shorter: {@code promise * (1 - d) / (1 + d)}.
    *
-   * @param promise at most the shortest election timeout, and long enough that the lease covers two
-   *     heartbeats; by default 1 s, until it stretches
+   * <p>Timing values that you do not set are then taken from {@link ElectionSettings.Timing#LOCAL}
+   * and scaled up in proportion. With a lease duration below 150 ms, the heartbeat interval is
+   * scaled down with the lease.
+   *
+   * @param promise the lease duration; at most the minimum election timeout, and long enough for
+   *     the lease to cover two heartbeats; by default 1 s, and lengthened after delays
    * @return this builder
    */
   public ElectionBuilder lease(Duration promise) {
@@ -453,7 +482,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the largest error of the rate of any member's clock. Leadership is exclusive only while
+   * Sets the maximum error in the rate of any member's clock. Leadership is exclusive only while
    * all clocks stay within this bound.
    *
    * @param drift a fraction, at least 0 and less than 0.5; default 0.1, which is 10%; a clock that
@@ -477,13 +506,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether a refused connection proves that the member's process has ended. The next leader
-   * then does not wait for the old lease to expire. {@link ElectionSettings.Lease} lists the
-   * conditions, and the consequences if they are not met.
+   * Sets whether a refused connection proves that the member's process has ended. If so, the next
+   * leader does not wait for the old lease to expire. {@link ElectionSettings.Lease} lists the
+   * conditions for enabling this setting, and the consequences if they are not met.
    *
-   * <p>Do not set it if a member runs on Windows. It has no effect between Windows machines whose
-   * firewall drops connection attempts, and without such a firewall a live process can refuse
-   * connections.
+   * <p>Do not enable this setting if any member runs on Windows. It has no effect between Windows
+   * machines whose firewall drops connection attempts, and without such a firewall a live process
+   * can refuse connections.
    *
    * @param stated default false
    * @return this builder
@@ -494,8 +523,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the smallest number of voters that may elect or keep a leader. It protects a cluster whose
-   * members change: one that has shrunk below this number elects no leader.
+   * Sets the minimum number of voters that are needed to elect or keep a leader. This setting
+   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum elects
+   * no leader.
    *
    * @param voters 1 to the number of voters; default 1; a majority of the voters is needed in any
    *     case
@@ -507,13 +537,14 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how long a hand-over waits for tasks. If a task takes longer, the lease is not released,
-   * and the next leader waits until it has expired. A {@linkplain Election#runJobIfLeader job} is
-   * interrupted after nine tenths of this time, and any other task at once.
+   * Sets the task grace period, which is how long a hand-over waits for tasks to end. If a task
+   * takes longer, the lease is not released, and the next leader waits until the lease has expired.
+   * A {@linkplain Election#runJobIfLeader job} is interrupted after nine tenths of the grace
+   * period; any other task is interrupted immediately.
    *
-   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. A close timeout that
-   *     is not set grows if necessary. Default 1 s, and 15 s for {@linkplain Election#schedule
-   *     scheduled jobs}
+   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout
+   *     is not set, it is raised as necessary. The default is 1 s, or 15 s for {@linkplain
+   *     Election#schedule scheduled jobs}
    * @return this builder
    */
   public ElectionBuilder taskGrace(Duration grace) {
@@ -522,12 +553,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets how long {@link Election#close()} may take in total. A replica whose vote the others still
-   * need stays for up to one failover longer, which is 7 s with the default times.
+   * Sets how long {@link Election#close()} may take in total. A replica whose vote the other
+   * members still need stays longer, by up to the duration of one failover, which is 7 s with the
+   * default timeouts.
    *
-   * @param timeout at least one and a half times the task grace, and at most 90 minutes. A task
-   *     grace that is not set shrinks if necessary. Default 2 s, and 22.5 s while {@linkplain
-   *     Election#schedule jobs are scheduled}
+   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
+   *     the grace period is not set, it is lowered as necessary. The default is 2 s, or 22.5 s
+   *     while {@linkplain Election#schedule jobs are scheduled}
    * @return this builder
    */
   public ElectionBuilder closeTimeout(Duration timeout) {
@@ -536,9 +568,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether a shutdown hook closes the member, which includes the hand-over, when the JVM
-   * shuts down, for example on SIGTERM. On Windows, Ctrl-C runs shutdown hooks, but {@code taskkill
-   * /f} and {@link Process#destroy} do not.
+   * Sets whether a shutdown hook closes the member when the JVM shuts down, for example on SIGTERM.
+   * Closing the member includes the hand-over. On Windows, Ctrl-C runs shutdown hooks, but {@code
+   * taskkill /f} and {@link Process#destroy} do not.
    *
    * @param enabled default false: the program closes the member itself
    * @return this builder
@@ -549,14 +581,14 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Lets the leader hand over to a voter of higher priority, so that leadership returns to the
-   * preferred member after a failure. That member must first answer without a gap for some time, so
-   * leadership does not follow a member that often fails. A leader that an operator has chosen
-   * yields, too. With {@link Member#rankedFor} the leaders of many groups spread over all members
-   * again.
+   * Makes the leader hand over to a voter of higher priority, so that the leadership returns to the
+   * preferred member after a failure. The preferred member must first respond without interruption
+   * for the given time, so that the leadership does not keep returning to a member that fails
+   * often. Even a leader that an operator has chosen hands over. Together with {@link
+   * Member#rankedFor}, this setting spreads the leaders of many groups across all members again.
    *
-   * @param steady for example 30 s; at least the longest election timeout; default 0, which means
-   *     never
+   * @param steady how long the preferred member must respond, for example 30 s; at least the
+   *     maximum election timeout. The default is 0, which disables these hand-overs
    * @return this builder
    */
   public ElectionBuilder yieldAfter(Duration steady) {
@@ -576,8 +608,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Replaces all settings, including the ones set before. Later calls change single settings again.
-   * The times are fixed, unless {@link #stretchUpTo(Duration)} is called afterwards.
+   * Replaces all settings, including any that were set earlier. Later calls can change individual
+   * settings again. The timeouts are fixed, unless {@link #stretchUpTo(Duration)} is called
+   * afterwards.
    *
    * @param newSettings timing and rules
    * @return this builder
@@ -588,9 +621,9 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Returns the current settings. They are checked when the member starts.
+   * Returns the current settings. They are not validated until the member starts.
    *
-   * @return the settings, with computed values for the times that were not set
+   * @return the settings, with computed values for the timeouts that were not set
    */
   public ElectionSettings settings() {
     return new ElectionSettings(
@@ -603,8 +636,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Chooses an installed transport by its name. Not needed if only one is installed, apart from
-   * {@code inmemory}.
+   * Selects an installed transport by name. This call is not needed if only one transport is
+   * installed, not counting {@code inmemory}.
    *
    * @param name for example {@code socket}
    * @return this builder
@@ -615,7 +648,8 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the transport. The builder then looks up no transport and ignores a name set before.
+   * Sets the transport. The builder then does not search for a transport, and ignores a transport
+   * name that was set earlier.
    *
    * @param provider opens the transport
    * @return this builder
@@ -628,12 +662,12 @@ public final class ElectionBuilder {
   /**
    * Stores the term, the vote and the configuration in a directory. They are fsynced before each
    * reply that depends on them. The directory belongs to this member permanently; never copy it or
-   * restore it from a backup. A member that has lost its directory has no vote until it is removed
-   * from the members and added again, for example with {@code election members replace}. It can
-   * keep its id.
+   * restore it from a backup. A member that has lost its directory cannot vote until it is removed
+   * from the cluster and added again, for example with {@code election members replace}. The member
+   * can keep its id.
    *
-   * <p>A process that takes part in several groups uses one directory for all of them, and the same
-   * member id. Their records then share fsyncs.
+   * <p>A process that takes part in several groups uses the same directory and the same member id
+   * for all groups. The records of the groups then share fsyncs.
    *
    * @param directory on a local disk; created if it does not exist
    * @return this builder
@@ -644,11 +678,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Keeps term and vote in memory only. For tests, and for work that may happen twice; without
-   * disks, use {@link #replicas(String)}. A restarted member has forgotten its vote and its
-   * promises and can vote a second time in the same term. So after a restart one term can have two
-   * leaders, and two leaders can be active at once. If all members were down at the same time,
-   * terms start from the beginning, and so do fencing tokens.
+   * Keeps the term and the vote in memory only. Use this option for tests, and for work that may
+   * safely happen twice. For other processes without disks, use {@link #replicas(String)}.
+   *
+   * <p>A restarted member has forgotten its vote and its lease commitments, and can vote a second
+   * time in the same term. After a restart, a term can therefore have two leaders, and two leaders
+   * can be active at once. If all members were down at the same time, terms and fencing tokens
+   * start again from the beginning.
    *
    * @return this builder
    */
@@ -658,7 +694,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Keeps term, vote and configuration in a store of the application.
+   * Keeps the term, the vote and the configuration in a store that the application provides.
    *
    * @param provider opens the store
    * @return this builder
@@ -669,7 +705,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Adds a listener that receives every event from the first one.
+   * Adds a listener that receives all events, starting with the first event.
    *
    * @param listener called in order, on its own virtual thread
    * @return this builder
@@ -683,7 +719,8 @@ public final class ElectionBuilder {
    * Runs tasks and listeners on platform threads instead of virtual threads. Use it for CPU-bound
    * code and for code that pins its carrier thread (files, native code): a few such tasks can
    * starve all virtual threads of the process. Each running task and each listener then takes about
-   * a megabyte of address space. The lease does not depend on these threads in either case.
+   * a megabyte of address space. With either kind of thread, the lease does not depend on the
+   * threads of tasks and listeners.
    *
    * @return this builder
    */
@@ -693,14 +730,15 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether the process warms up the failover code, so that the first real failover does not
-   * wait for class loading. When the first member with this setting has known a leader for a
-   * second, one member in memory repeatedly loses its leader and wins an election among simulated
-   * peers. The process also asks a real peer for its status.
+   * Sets whether the process warms up the failover code, so that the first real failover is not
+   * slowed by class loading. The warm-up begins when the first member with this setting has known a
+   * leader for one second. An in-memory member then repeatedly loses its leader and wins an
+   * election among simulated peers. The process also requests the status of a real peer.
    *
-   * <p>This happens once in a process and takes 0.6 to 0.9 s of CPU time, on threads of the lowest
-   * priority. The member in memory uses no file, port, log, listener or task of the application.
-   * The rehearsal stops if the member that started it sees an election, hands over or is closed.
+   * <p>The warm-up runs once per process and takes 0.6 to 0.9 s of CPU time, on threads of the
+   * lowest priority. The in-memory member uses none of the application's files, ports, logs,
+   * listeners or tasks. The warm-up stops if the member that started it observes an election, hands
+   * over or is closed.
    *
    * @param wanted default true
    * @return this builder
@@ -711,10 +749,10 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the engine explicitly. The builder then does not search for one. Use it in programs whose
-   * class loaders hide the engine from this module, such as plug-ins. Give it {@code new
-   * io.github.election4j.core.runtime.CoreElectionEngine()} on the class path, or the result of the
-   * program's own {@link java.util.ServiceLoader}.
+   * Sets the engine explicitly, so that the builder does not search for an engine. Use this method
+   * in programs whose class loaders hide the engine from this module, such as plug-ins. Pass {@code
+   * new io.github.election4j.core.runtime.CoreElectionEngine()} on the class path, or an engine
+   * found by the program's own {@link java.util.ServiceLoader}.
    *
    * @param instance runs the member
    * @return this builder
@@ -725,12 +763,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Starts the member. Blocks until its record is read and its address is bound, which takes as
-   * long as the disk does. It does not wait for a leader: see {@link Election#awaitLeader}.
+   * Starts the member. Blocks until the member's stored state has been read and its address is
+   * bound, so the duration depends on the disk. This method does not wait for a leader: see {@link
+   * Election#awaitLeader}.
    *
-   * @return the running member; the caller closes it
-   * @throws ConfigurationException if the settings are invalid: it lists all errors, and nothing
-   *     was started
+   * @return the running member, which the caller must close
+   * @throws ConfigurationException if the settings are invalid; the exception lists all errors, and
+   *     nothing was started
    * @throws ElectionException if the member cannot start: the address is in use, the state
    *     directory belongs to another member, cannot be written or is in use, or the process has
    *     65,535 open elections; nothing is left open

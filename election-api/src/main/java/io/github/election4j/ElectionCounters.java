@@ -15,19 +15,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The counters of a member since its start: a part of {@link ElectionStatus}. A counter never
- * decreases, and starts at 0 when the member starts again. Counters by kind are maps; a kind that
- * has not occurred is missing. Each number is exact, but counters that change together may be read
- * at slightly different moments. Immutable; no component is null.
+ * The counters of a member since it started, as a part of {@link ElectionStatus}. A counter never
+ * decreases, and is reset to 0 when the member restarts. Counters that are broken down by kind are
+ * maps, which have no entry for a kind that has not occurred. Each number is exact, but related
+ * counters may be read at slightly different moments. Immutable; no component is null.
  *
- * <p>These records gain no components. Further counters are in {@link NamedCounters}.
+ * <p>No components will be added to these records. Further counters are in {@link NamedCounters}.
  *
  * @param elections elections in which this member was a candidate or was asked for its vote
  * @param leaderships leaderships of this member, and the time without a known leader
  * @param heartbeats heartbeats that this member sent as the leader
  * @param messages refused messages, and the counters of the transport
  * @param writes writes to the vote store, each with an fsync
- * @param events events that wait for listeners
+ * @param events events that are queued for listeners
  * @since 0.1
  */
 public record ElectionCounters(
@@ -64,8 +64,8 @@ public record ElectionCounters(
    * that this member began is won, lost or still running. A pre-vote alone is not an election.
    *
    * @param begun how many times this member asked for votes in a new term
-   * @param won how many of these it won
-   * @param lost how many of these it lost, by reason
+   * @param won how many of these elections this member won
+   * @param lost how many of these elections this member lost, by reason
    * @param votes the answers of this member to vote requests
    * @param preVotes the answers of this member to pre-vote requests
    * @since 0.1
@@ -119,7 +119,8 @@ public record ElectionCounters(
 
   /**
    * Counts this member's leaderships, each from {@link ElectionEvent.LeadershipGained} to {@link
-   * ElectionEvent.LeadershipLost}. Each gained leadership is lost or still lasts.
+   * ElectionEvent.LeadershipLost}. Each leadership that was gained has either been lost or is still
+   * held.
    *
    * @param gained how often this member became the active leader, by cause
    * @param lost how many of these leaderships have ended, by cause
@@ -143,7 +144,8 @@ public record ElectionCounters(
    */
   public enum Gain {
     /**
-     * There was no leader: the earlier one had stopped sending heartbeats, or this is the first.
+     * There was no leader: the previous leader had stopped sending heartbeats, or this member is
+     * the first leader.
      */
     NO_LEADER,
     /** The earlier leader handed over to this member. */
@@ -158,10 +160,10 @@ public record ElectionCounters(
   public enum Loss {
     /**
      * The leader handed over: after {@link Election#resign}, {@link Election#transferTo} or {@link
-     * Election#close}, or because it was removed from the members.
+     * Election#close}, or because it was removed from the cluster.
      */
     HANDED_OVER,
-    /** The lease expired: no quorum has answered for that long. */
+    /** The lease expired, because no quorum responded in time to renew it. */
     LEASE_ENDED,
     /** Another member started a later term. */
     OVERTAKEN,
@@ -176,13 +178,13 @@ public record ElectionCounters(
   }
 
   /**
-   * The time in which {@link Election#leader()} was empty, from the start of the member until its
-   * end. A failover takes longer than this, by up to an election timeout: a dead leader stays known
-   * until the timeout has passed.
+   * The time during which {@link Election#leader()} was empty, over the lifetime of the member. A
+   * failover takes up to one election timeout longer than this time, because a dead leader is still
+   * reported as the leader until the timeout has passed.
    *
-   * @param now the current time without a known leader; zero if one is known
-   * @param longest the longest time without a known leader, including the current one
-   * @param total the sum of all times without a known leader
+   * @param now the length of the current period without a known leader; zero if a leader is known
+   * @param longest the longest period without a known leader, including the current period
+   * @param total the sum of all periods without a known leader
    * @since 0.1
    */
   public record Absence(Duration now, Duration longest, Duration total) {
@@ -196,14 +198,14 @@ public record ElectionCounters(
   }
 
   /**
-   * Counts the heartbeats that a leader sends: one to each other member in each heartbeat interval.
-   * Each heartbeat is answered, has failed, or is still on its way.
+   * Counts the heartbeats that this member sent as the leader, one to each other member per
+   * heartbeat interval. Each heartbeat has been answered, has failed, or is still in flight.
    *
-   * @param sent how many this member sent
-   * @param answered how many were answered, granted or refused
-   * @param late how many of these answers came too late to renew the lease in time: after more than
-   *     the length of the lease in effect minus one heartbeat interval
-   * @param failed how many were not answered in time, or could not be sent
+   * @param sent the number of heartbeats sent
+   * @param answered the number of heartbeats that were answered, whether accepted or refused
+   * @param late the number of answers that came too late to renew the lease in time, that is, after
+   *     more than the current length of the lease minus one heartbeat interval
+   * @param failed the number of heartbeats that were not answered in time, or could not be sent
    * @since 0.1
    */
   public record Heartbeats(long sent, long answered, long late, long failed) {}
@@ -248,13 +250,13 @@ public record ElectionCounters(
     OTHER_SPEAKER,
     /** The configuration does not contain the sender. */
     NO_MEMBER,
-    /** The sender's state directory is not the one that its vote belongs to. */
+    /** The sender has a different state directory from the one that holds its vote. */
     OTHER_DISK,
     /** A later process with the sender's id is already known. */
     EARLIER_START,
     /** An earlier process with the sender's id is still alive. */
     SECOND_PROCESS,
-    /** The sender has another list of initial members. */
+    /** The sender has a different list of initial members. */
     OTHER_FOUNDERS,
     /** The content is impossible for a correct member. */
     IMPLAUSIBLE,
@@ -263,8 +265,8 @@ public record ElectionCounters(
   }
 
   /**
-   * The number and duration of durable writes to the vote store. An election needs one at each
-   * voter.
+   * The number and duration of durable writes to the vote store. An election needs one write on
+   * each voter.
    *
    * @param count the number of finished writes
    * @param mean their average duration; zero if there was none
@@ -283,7 +285,7 @@ public record ElectionCounters(
   /**
    * Counts the events that are queued for listeners, and those that were dropped.
    *
-   * @param waiting how many events wait for the slowest listener
+   * @param waiting how many events are queued for the slowest listener
    * @param leftOut how many events were dropped because a listener was too slow: see {@link
    *     ElectionEvent.EventsLeftOut}
    * @since 0.1

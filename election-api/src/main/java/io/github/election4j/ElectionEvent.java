@@ -15,8 +15,8 @@ import java.util.Optional;
  * term at that moment.
  *
  * <p>{@link Started} is the first event and {@link Stopped} the last. Between two {@link
- * LeadershipGained} there is always one {@link LeadershipLost}. Events are immutable; no component
- * is null.
+ * LeadershipGained} events there is always one {@link LeadershipLost} event. Events are immutable;
+ * no component is null.
  *
  * @since 0.1
  */
@@ -47,13 +47,13 @@ public sealed interface ElectionEvent {
   /**
    * The member's role changed.
    *
-   * @param term the term in which the old role ended; a higher term that caused the change begins
-   *     right after
+   * @param term the term in which the old role ended; if a higher term caused the change, the
+   *     higher term begins immediately afterwards
    * @param from the old role
    * @param to the new role
    * @param reason a human-readable reason
-   * @param votes the ids of the voters that elected this leader, itself included; empty if the new
-   *     role is not leader
+   * @param votes the ids of the voters that elected this leader, including the leader itself; empty
+   *     if the new role is not leader
    * @since 0.1
    */
   record RoleChanged(long term, Role from, Role to, String reason, List<String> votes)
@@ -105,10 +105,11 @@ public sealed interface ElectionEvent {
   record LeadershipGained(long term) implements ElectionEvent {}
 
   /**
-   * This member has stopped being the active leader. Every {@link LeadershipGained} is followed by
-   * this event before the next one; it is never dropped. {@link Leadership#isValid()} was false,
-   * and the tasks were interrupted, before this event was delivered. In a hand-over, {@linkplain
-   * Election#runJobIfLeader jobs} may still be finishing, so do not close their resources here.
+   * This member has stopped being the active leader. Every {@link LeadershipGained} event is
+   * followed by this event before the next {@code LeadershipGained}, and this event is never
+   * dropped. By the time it is delivered, {@link Leadership#isValid()} is false and the tasks have
+   * been interrupted. During a hand-over, {@linkplain Election#runJobIfLeader jobs} may still be
+   * finishing, so do not close their resources in response to this event.
    *
    * @param term the term of the lost leadership
    * @param reason a human-readable reason
@@ -123,8 +124,8 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * A task still runs after the loss of leadership, longer than the task grace. A hand-over
-   * therefore did not release the lease.
+   * A task is still running after the loss of leadership, and has exceeded the task grace period.
+   * If the leadership ended in a hand-over, the lease was therefore not released.
    *
    * @param term the term of the task
    * @param overrun the time since the interrupt
@@ -143,7 +144,7 @@ public sealed interface ElectionEvent {
    *
    * @param term the member's term
    * @param configurationId the id of the configuration, as {@code term.version}
-   * @param members its members
+   * @param members the members of the configuration
    * @since 0.1
    */
   record MembersChanged(long term, String configurationId, List<Member> members)
@@ -188,9 +189,9 @@ public sealed interface ElectionEvent {
   }
 
   /**
-   * This listener was too slow, and events were dropped: at most 1,024 events wait for a listener.
-   * {@link LeadershipGained}, {@link LeadershipLost} and {@link Stopped} are never dropped. {@link
-   * Election#status()} has the current state.
+   * Events were dropped because this listener was too slow. At most 1,024 events are queued for a
+   * listener. {@link LeadershipGained}, {@link LeadershipLost} and {@link Stopped} are never
+   * dropped. Call {@link Election#status()} for the current state.
    *
    * @param term the member's term at the last dropped event
    * @param count the number of dropped events, at least 1
@@ -199,10 +200,10 @@ public sealed interface ElectionEvent {
   record EventsLeftOut(long term, long count) implements ElectionEvent {}
 
   /**
-   * The member has stopped taking part. This is the last event.
+   * The member has stopped taking part in elections. This is the last event.
    *
    * @param term the last term
-   * @param failure the reason of a failure; empty if the member was closed
+   * @param failure the reason for a failure; empty if the member was closed
    * @since 0.1
    */
   record Stopped(long term, Optional<String> failure) implements ElectionEvent {

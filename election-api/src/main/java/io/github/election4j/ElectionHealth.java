@@ -10,10 +10,12 @@ import static java.util.Objects.requireNonNull;
  * The liveness and readiness of a member, for the probes of a supervisor such as Kubernetes: see
  * {@link Election#health()}.
  *
- * <p><b>Live</b>: the member is taking part in elections, or is able to. A member that is not live
- * never recovers by itself: restart it. Never restart a member because there is no leader: that
- * does not help, and may delay the election. <b>Ready</b>: the member is the active leader, or
- * knows one. A voter is ready only if its vote counts.
+ * <p>A member is <b>live</b> if it is taking part in elections, or is able to. A member that is not
+ * live never recovers by itself and must be restarted. Never restart a member merely because there
+ * is no leader: a restart does not help, and may delay the election.
+ *
+ * <p>A member is <b>ready</b> if it is the active leader or knows a leader. A voter is ready only
+ * if its vote counts.
  *
  * <table>
  * <caption>The conditions of a member</caption>
@@ -23,22 +25,24 @@ import static java.util.Objects.requireNonNull;
  * <tr><th scope="row">before {@link ElectionBuilder#start()} has returned:
  * there is no {@link Election} yet, and a program reports {@link #NOT_STARTED}</th>
  *   <td>{@link Condition#NOT_STARTED}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">it joins, and no leader has added it yet; or it is still discovering
- *   the initial members</th>
+ * <tr><th scope="row">the member is joining and no leader has added it yet, or it is still
+ *     discovering the initial members, or has not yet received the configuration from its
+ *     leader</th>
  *   <td>{@link Condition#JOINING}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">it follows a leader, but has lost its vote with its state directory,
- * and must be removed and added again</th>
+ * <tr><th scope="row">the member follows a leader, but has lost its state directory and thus its
+ *     vote, and must be removed and added again</th>
  *   <td>{@link Condition#JOINING}</td><td>yes</td><td>no</td></tr>
  * <tr><th scope="row">no leader is known: after the start, and in each election</th>
  *   <td>{@link Condition#NO_LEADER}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">other members name a leader, but it receives nothing from that leader</th>
+ * <tr><th scope="row">other members report a leader, but this member receives nothing from that
+ *     leader</th>
  *   <td>{@link Condition#LEADER_UNHEARD}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">it was elected and is not active yet, or is handing over; or the initial
- * members have found each other and do not agree yet</th>
+ * <tr><th scope="row">the member was elected and is not active yet, or is handing over; or the
+ *     initial members have found each other and do not agree yet</th>
  *   <td>{@link Condition#LEADER_NOT_ACTIVE}</td><td>yes</td><td>no</td></tr>
- * <tr><th scope="row">it follows a leader, as a voter or as an observer</th>
+ * <tr><th scope="row">the member follows a leader, as a voter or as an observer</th>
  *   <td>{@link Condition#WELL}</td><td>yes</td><td>yes</td></tr>
- * <tr><th scope="row">it is the active leader</th>
+ * <tr><th scope="row">the member is the active leader</th>
  *   <td>{@link Condition#WELL}</td><td>yes</td><td>yes</td></tr>
  * <tr><th scope="row">after a failure</th>
  *   <td>{@link Condition#FAILED}</td><td>no</td><td>no</td></tr>
@@ -68,17 +72,17 @@ public record ElectionHealth(Condition condition, String detail) {
   /**
    * Returns whether the member is live: it has neither failed nor been closed.
    *
-   * @return false only if it must be restarted
+   * @return false only if the member must be restarted
    */
   public boolean live() {
     return condition != Condition.FAILED && condition != Condition.CLOSED;
   }
 
   /**
-   * Returns whether the member is the active leader, or knows one. A voter whose vote does not
+   * Returns whether the member is the active leader, or knows a leader. A voter whose vote does not
    * count is not ready.
    *
-   * @return true if its condition is {@link Condition#WELL}
+   * @return true if the condition is {@link Condition#WELL}
    */
   public boolean ready() {
     return condition == Condition.WELL;

@@ -9,11 +9,12 @@ import java.time.Instant;
 /**
  * Receives the events of a member one at a time, in the order in which they happened. Each listener
  * has its own virtual thread, and the library holds no lock during the call. A listener may block,
- * which delays only its own later events. It may call any method of {@link Election}, including
- * {@code close()}. An exception is logged, and the next event follows.
+ * which delays only the delivery of later events to the same listener. A listener may call any
+ * method of {@link Election}, including {@code close()}. If a listener throws, the exception is
+ * logged and delivery continues with the next event.
  *
- * <p>Leadership may have changed again before an event is delivered. Do the work of the leader in a
- * task: {@link Election#whileLeader}.
+ * <p>Leadership may have changed again before an event is delivered. Do the leader's work in a task
+ * rather than in a listener: see {@link Election#whileLeader}.
  *
  * @since 0.1
  */
@@ -26,7 +27,7 @@ public interface ElectionListener {
    * @param at the time of the event by this machine's wall clock, for display only, not for
    *     comparisons; never null
    * @param event the event; never null
-   * @throws Exception is logged and otherwise ignored
+   * @throws Exception if the listener fails; the exception is logged and otherwise ignored
    */
   void onEvent(Instant at, ElectionEvent event) throws Exception;
 }

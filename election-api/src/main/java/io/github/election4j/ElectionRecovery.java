@@ -17,39 +17,43 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Replaces the members of a cluster that has lost its majority permanently. <strong>This can split
- * the cluster</strong>: if a majority of the old members is alive after all, both parts elect a
+ * Replaces the members of a cluster that has permanently lost its majority. <strong>Recovery can
+ * split the cluster</strong>: if a majority of the old members is still alive, both parts elect a
  * leader. Only an operator can know that the lost members will never return.
  *
- * <p>It works on the state directory of a member that is not running. Recover one survivor with the
- * new list of members, start it, and let new members join it ({@link ElectionBuilder#joining}). If
- * you recover several survivors, give all of them the same members.
+ * <p>Recovery operates on the state directory of a member that is not running. Recover one
+ * surviving member with the new list of members, start that member, and let the new members join it
+ * ({@link ElectionBuilder#joining}). If you recover several surviving members, give all of them the
+ * same list.
  *
  * <p>Recovery raises the term, so every fencing token of the recovered cluster is higher than all
- * tokens of the lost one. After the start no member becomes active before the longest old lease has
- * expired. That lease is taken to be at least 2 s, the default ceiling of {@linkplain
- * ElectionBuilder#stretchUpTo(Duration) stretched times}, whatever {@code longestLease} says.
+ * tokens of the lost cluster. After the start, no member becomes active until the longest old lease
+ * has expired. Regardless of {@code longestLease}, that lease is assumed to last at least 2 s,
+ * which is the default {@linkplain ElectionBuilder#stretchUpTo(Duration) maximum timeout}.
  *
  * @since 0.1
  */
 public final class ElectionRecovery {
 
-  /** The last era of terms that a recovery can start. */
+  /**
+   * The highest era that a recovery can start. An era is a range of terms: see {@link
+   * #replaceMembersInEra}.
+   */
   public static final int LAST_ERA = (1 << 22) - 1;
 
   private ElectionRecovery() {}
 
   /**
-   * Replaces the members in a state directory. Blocks for as long as the disk takes.
+   * Replaces the members in a state directory. Blocks for disk I/O.
    *
-   * @param stateDirectory of a member that is not running; not null
+   * @param stateDirectory the state directory of a member that is not running; not null
    * @param members the new members; the owner of the directory must be one of them; not null
    * @param longestLease the longest {@code lease} or {@code stretchUpTo} setting of any member of
    *     the lost cluster; zero or positive; not null. The longest lease that this member has seen
-   *     counts in any case
+   *     is always taken into account as well
    * @return the recovered state
-   * @throws ConfigurationException if the members break a rule: all errors together, nothing was
-   *     changed
+   * @throws ConfigurationException if the members violate a rule; the exception lists all errors,
+   *     and nothing was changed
    * @throws ElectionException if the directory is in use, holds no record, or cannot be read or
    *     written; the message says what to do
    */
@@ -59,21 +63,21 @@ public final class ElectionRecovery {
   }
 
   /**
-   * Replaces the members in a state directory whose record is wrong: its term, promise or members
-   * never existed in the cluster. Only the identity of its owner is read from the record, so you
-   * must supply everything else. Blocks for as long as the disk takes.
+   * Replaces the members in a state directory whose record is incorrect, because its term, lease
+   * duration or members never existed in the cluster. Only the identity of the directory's owner is
+   * read from the record, so you must supply everything else. Blocks for disk I/O.
    *
-   * @param stateDirectory of a member that is not running; not null
+   * @param stateDirectory the state directory of a member that is not running; not null
    * @param members the new members; the owner of the directory must be one of them; not null
    * @param longestLease the longest {@code lease} or {@code stretchUpTo} setting of any member of
    *     the lost cluster; zero or positive; not null
    * @param era the new era of terms, 1 to {@link #LAST_ERA}. An era has 2^40 terms; a cluster
-   *     starts in era 0, and each recovery starts the next. Choose an era in which the lost cluster
-   *     never had a leader, or an old fencing token may be higher than the new ones. Use the same
-   *     era on all survivors
+   *     starts in era 0, and each recovery starts the next era. Choose an era in which the lost
+   *     cluster never had a leader; otherwise an old fencing token may be higher than the new
+   *     tokens. Use the same era on all survivors
    * @return the recovered state
-   * @throws ConfigurationException if the members or the era break a rule: all errors together,
-   *     nothing was changed
+   * @throws ConfigurationException if the members or the era violate a rule; the exception lists
+   *     all errors, and nothing was changed
    * @throws ElectionException if the directory is in use, holds no record, or cannot be read or
    *     written; the message says what to do
    */
@@ -83,21 +87,21 @@ public final class ElectionRecovery {
   }
 
   /**
-   * Replaces the members of several groups, whose elections share a state directory. All of them
-   * get the same members. If there are several groups and no member has a priority above 1, the
-   * members are {@linkplain Member#rankedFor ranked} for each group, so that the leaders stay
-   * spread. Witnesses then stay witnesses, unless an era is given or no other member could lead.
-   * Blocks for as long as the disk takes.
+   * Replaces the members of several groups whose elections share a state directory. All groups get
+   * the same members. If there are several groups and no member has a priority above 1, the members
+   * are {@linkplain Member#rankedFor ranked} for each group, so that the leaders remain spread
+   * across the members. Existing witnesses then remain witnesses, unless an era is given or no
+   * other member could lead. Blocks for disk I/O.
    *
-   * @param stateDirectory of members that are not running; not null
+   * @param stateDirectory the state directory of members that are not running; not null
    * @param groups the groups that have lost their majority; empty for all in the directory; not
    *     null
    * @param members as in {@link #replaceMembers(Path, List, Duration)}
    * @param longestLease as in {@link #replaceMembers(Path, List, Duration)}
-   * @param era as in {@link #replaceMembersInEra}; empty for the next one of each group
+   * @param era as in {@link #replaceMembersInEra}; empty to start the next era of each group
    * @return the recovered state of each group, ordered by group
-   * @throws ConfigurationException if the members or the era break a rule: all errors together,
-   *     nothing was changed
+   * @throws ConfigurationException if the members or the era violate a rule; the exception lists
+   *     all errors, and nothing was changed
    * @throws ElectionException if the directory has no record of a group, is in use, or cannot be
    *     read or written; the message says what to do
    */

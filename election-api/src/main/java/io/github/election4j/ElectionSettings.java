@@ -11,18 +11,21 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The settings of a member: its group, timeouts, lease and hand-over. Immutable; start from {@link
- * #DEFAULTS} and change it with the {@code with…} methods. Null is rejected immediately. {@link
- * #faults()} checks everything else and reports all errors together. Give all members of a cluster
- * the same settings. Different settings cost time, never safety, as long as {@code maxClockDrift}
- * is true on each member: a voter promises what the leader's message asks for.
+ * The settings of a member: its group, timeouts, lease and hand-over. Instances are immutable;
+ * start from {@link #DEFAULTS} and derive new settings with the {@code with…} methods. Null
+ * arguments are rejected immediately. {@link #faults()} validates everything else and reports all
+ * errors together.
+ *
+ * <p>Give all members of a cluster the same settings. Differing settings can cause delays, but
+ * never affect safety as long as each member's {@code maxClockDrift} is correct, because a voter
+ * commits to the lease duration that the leader's message requests.
  *
  * @param group the name of the cluster; members refuse messages of other groups; 1 to 128 of the
- *     characters {@code A-Z a-z 0-9 . _ : -}, a letter or a digit first
+ *     characters {@code A-Z a-z 0-9 . _ : -}, beginning with a letter or a digit
  * @param timing heartbeats and timeouts
  * @param lease the lease that makes leadership exclusive
- * @param minimumQuorum the smallest number of votes that can win or keep leadership, however few
- *     members there are; a configuration needs at least as many voters; at least 1
+ * @param minimumQuorum the smallest number of votes that can win or keep leadership, regardless of
+ *     the size of the cluster; a configuration must have at least this many voters; at least 1
  * @param handOver how a member stops leading
  * @since 0.1
  */
@@ -30,9 +33,9 @@ public record ElectionSettings(
     String group, Timing timing, Lease lease, int minimumQuorum, HandOver handOver) {
 
   /**
-   * The settings that a builder begins with, but with the fixed times of {@link Timing#LOCAL}. A
-   * builder that is given no times uses a lease of 1 s, which {@linkplain
-   * ElectionBuilder#stretchUpTo(Duration) stretches}.
+   * The initial settings of a builder, except that they have the fixed timeouts of {@link
+   * Timing#LOCAL}. A builder on which no timing is set uses a lease duration of 1 s, which is
+   * {@linkplain ElectionBuilder#stretchUpTo(Duration) lengthened} after delays.
    */
   public static final ElectionSettings DEFAULTS =
       new ElectionSettings(
@@ -72,7 +75,7 @@ public record ElectionSettings(
      * The preset for members in one data centre, on machines that are not overloaded. Heartbeats
      * every 50 ms, elections after 150 to 300 ms, as in the Raft paper (5.6, 9.3). A leader
      * tolerates a delay of about 70 ms. With {@link ElectionBuilder#stretchUpTo(Duration)} the
-     * times grow when delays are longer.
+     * timeouts grow when longer delays occur.
      */
     public static final Timing LOCAL =
         new Timing(
@@ -82,9 +85,9 @@ public record ElectionSettings(
             Duration.ofMillis(150));
 
     /**
-     * The preset for members on shared machines, or with long pauses of the disk or the garbage
-     * collector. Heartbeats every 150 ms, elections after 500 to 1,000 ms. A leader tolerates a
-     * delay of about 250 ms.
+     * The preset for members on shared machines, or with long disk or garbage collection pauses.
+     * Heartbeats every 150 ms, elections after 500 to 1,000 ms. A leader tolerates a delay of about
+     * 250 ms.
      */
     public static final Timing SHARED =
         new Timing(
@@ -115,12 +118,13 @@ public record ElectionSettings(
 
   /**
    * The settings of the lease that makes leadership exclusive. A leader holds the lease while a
-   * quorum has promised to help no other member become active.
+   * quorum is committed not to help any other member become active.
    *
    * <p>With {@code refusedMeansDead} you state that a refused connection proves that the member's
-   * process has ended. The next leader then does not wait for the old lease to expire: after {@code
-   * kill -9} it is active a few milliseconds later, and still exclusive. Only you can know whether
-   * that is true. For each member:
+   * process has ended. The next leader then does not wait for the old lease to expire: the next
+   * leader is active a few milliseconds after a {@code kill -9}, and leadership is still exclusive.
+   * The library cannot verify your statement. Enable the setting only if all of the following
+   * conditions hold for every member:
    *
    * <ul>
    *   <li>The address belongs to the member's own host. No proxy, load balancer, port mapping, NAT
@@ -130,22 +134,26 @@ public record ElectionSettings(
    *       do no harm.
    *   <li>All work of the leader runs inside the member's process. Child processes may outlive it.
    *   <li>The transport listens for as long as the member may be active, as {@link
-   *       io.github.election4j.spi.Transport#close} demands. The socket transport does.
+   *       io.github.election4j.spi.Transport#close} requires. The socket transport meets this
+   *       condition.
    *   <li>The member does not run on Windows, where a live process with a full backlog also refuses
    *       connections. Between Windows machines whose firewall drops connection attempts, the
    *       setting has no effect.
    * </ul>
    *
-   * <p>If one of these conditions does not hold, members may take a live leader for dead. Two
-   * leaders can then be active for up to one lease, and only the fencing token protects your data.
-   * A member counts only its own refused connections, at the address where it had connected to the
-   * leader's process. A timeout, a reset or an unreachable host proves nothing.
+   * <p>If one of these conditions does not hold, members may mistake a live leader for a dead one.
+   * Two leaders can then be active for up to one lease, and only the fencing token protects your
+   * data. A member relies only on refusals of its own connection attempts, at the address where it
+   * had previously connected to the leader's process. A timeout, a reset or an unreachable host
+   * proves nothing.
    *
-   * @param promise how long a voter that answers helps no other member become active; 1 ms to 1
-   *     hour, at most {@code minElectionTimeout}. The lease must be longer than two heartbeat
-   *     intervals, so that one lost heartbeat does not end it
+   * @param promise the lease duration, for which a voter that acknowledges a heartbeat does not
+   *     help any other member become active; 1 ms to 1 hour, at most {@code minElectionTimeout}.
+   *     The lease must be longer than two heartbeat intervals, so that one lost heartbeat does not
+   *     make the lease expire
    * @param maxClockDrift the largest error of any clock's rate, as a fraction: 0.1 is 10%; at least
-   *     0, less than 0.5; it makes the lease {@code promise * (1 - d) / (1 + d)} long
+   *     0, less than 0.5; with the drift {@code d}, the length of the lease is {@code promise * (1
+   *     - d) / (1 + d)}
    * @param activation when an elected member becomes active
    * @param refusedMeansDead whether a refused connection proves that the member's process has ended
    * @since 0.1
@@ -156,7 +164,7 @@ public record ElectionSettings(
     /**
      * Creates lease settings with {@code refusedMeansDead} set to false.
      *
-     * @param promise the length of each voter's promise
+     * @param promise the lease duration
      * @param maxClockDrift the largest error of any clock's rate, as a fraction
      * @param activation when an elected member becomes active
      */
@@ -185,12 +193,12 @@ public record ElectionSettings(
   /**
    * The settings for hand-overs, closing and admin commands.
    *
-   * @param taskGrace how long a hand-over waits for tasks and jobs; if one takes longer, the lease
-   *     is not released; 0 to 1 hour, at most two thirds of {@code closeTimeout}, so that closing
-   *     leaves tasks the whole grace
+   * @param taskGrace how long a hand-over waits for tasks and jobs; if a task or job takes longer,
+   *     the lease is not released; 0 to 1 hour, at most two thirds of {@code closeTimeout}, so that
+   *     tasks get the whole grace period when the member is closed
    * @param closeTimeout how long {@link Election#close()} may take in total; 1 ms to 90 minutes. A
-   *     replica whose vote the others still need stays for up to one failover longer, 7 s by
-   *     default
+   *     replica whose vote the other members still need stays longer, by up to the duration of one
+   *     failover, which is 7 s by default
    * @param onShutdown whether a shutdown hook closes the member when the JVM shuts down
    * @param allowAdmin which callers may send admin commands
    * @since 0.1
@@ -216,7 +224,7 @@ public record ElectionSettings(
     LOOPBACK,
     /** No caller. */
     NONE,
-    /** Callers with an operator's certificate; a member's certificate is not one. */
+    /** Callers with an operator's certificate; a member's certificate is not sufficient. */
     TLS
   }
 

@@ -12,29 +12,30 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A member's view of itself and the cluster at one moment. Immutable; it does not change with the
- * member. No component is null.
+ * A snapshot of a member's view of itself and the cluster. It is immutable, and does not reflect
+ * later changes of the member. No component is null.
  *
  * @param memberId the id of the member whose status this is
  * @param group the name of the cluster
  * @param role the role of the member
- * @param term its term; 0 before its first election
- * @param leader the leader that it knows; empty if it knows none
- * @param active whether it was the active leader at that moment
- * @param leaseRemaining its remaining lease time; zero if it has none
- * @param leaseMargin the shortest remaining lease time at any renewal, in the latest leadership of
- *     this member. A further delay of this length would have ended the leadership. Starts again
- *     with each leadership; empty if the member never renewed a lease
+ * @param term the member's term; 0 before its first election
+ * @param leader the leader that the member knows; empty if no leader is known
+ * @param active whether the member was the active leader at the time of the snapshot
+ * @param leaseRemaining the remaining time of the member's lease; zero if it holds no lease
+ * @param leaseMargin the shortest remaining lease time at any renewal during this member's latest
+ *     leadership. A further delay of this length would have ended the leadership. The margin is
+ *     reset with each leadership, and is empty if the member has never renewed a lease
  * @param configurationId the id of the configuration in effect at this member
  * @param members the members of the cluster, ordered by id; empty for a member that has not joined
  *     yet
- * @param peers its view of each other member, ordered by id
- * @param missingVoters how many more voters must answer before a leader can be elected; 0 while it
- *     knows one
- * @param diagnosis why it has no leader, why the leader does not reach it, or which job its
- *     hand-over is waiting for, and what to do. Right after a start there is never a leader, so
- *     wait a few election timeouts before you show it. Empty if all is well
- * @param counters the counters since its start
+ * @param peers the member's view of each other member, ordered by id
+ * @param missingVoters how many more voters must respond before a leader can be elected; 0 while a
+ *     leader is known
+ * @param diagnosis explains why the member has no leader, why the leader does not reach the member,
+ *     or which job a hand-over is waiting for, and what to do; empty if there is no problem. There
+ *     is never a leader immediately after a start, so wait a few election timeouts before you
+ *     display the diagnosis
+ * @param counters the counters since the member started
  * @param failure why the member has {@linkplain Role#FAILED failed}, and what to do; empty if it
  *     has not
  * @since 0.1
@@ -76,10 +77,10 @@ public record ElectionStatus(
    * Creates a status without counters and peers.
    *
    * @param role the role of the member
-   * @param term its term
-   * @param leader the leader that it knows
-   * @param tenure its lease
-   * @param cluster its members
+   * @param term the member's term
+   * @param leader the leader that the member knows
+   * @param tenure the member's lease
+   * @param cluster the members of the cluster
    * @deprecated Use the canonical constructor, which also takes the {@link #counters()}.
    */
   @Deprecated

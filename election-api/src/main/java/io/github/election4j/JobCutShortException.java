@@ -5,9 +5,9 @@
 package io.github.election4j;
 
 /**
- * Thrown by {@link Election#runJobIfLeader} if the end of the leadership has stopped the job, so
- * that its work may be incomplete. It is unchecked, so an enclosing transaction rolls back. The
- * cause is what the job has thrown, if anything.
+ * Thrown by {@link Election#runJobIfLeader} if the job was interrupted by the end of the
+ * leadership, so that its work may be incomplete. The exception is unchecked, so an enclosing
+ * transaction rolls back. Its cause is the exception that the job threw, if any.
  *
  * @since 0.1
  */
@@ -16,9 +16,9 @@ public final class JobCutShortException extends ElectionException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an exception without a cause; {@link #initCause} can add one.
+   * Creates an exception without a cause; {@link #initCause} can set the cause later.
    *
-   * @param message names the job and the term, and says why the job was stopped
+   * @param message the name of the job, the term, and the reason why the job was stopped
    */
   public JobCutShortException(String message) {
     super(message);

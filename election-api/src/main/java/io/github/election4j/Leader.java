@@ -7,8 +7,7 @@ package io.github.election4j;
 import static java.util.Objects.requireNonNull;
 
 /**
- * The elected leader, as one member knows it. Only the leader itself knows whether it is active
- * yet.
+ * The elected leader, as known to a member. Only the leader itself knows whether it is active yet.
  *
  * @param id the leader's member id; not null
  * @param address the leader's address; empty if it is not known yet; not null

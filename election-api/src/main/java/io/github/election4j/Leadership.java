@@ -7,54 +7,60 @@ package io.github.election4j;
 import java.time.Duration;
 
 /**
- * One period in which this member is the active leader, as passed to its {@linkplain
- * Election#whileLeader tasks}. Thread-safe. After the loss of leadership and after {@link
- * Election#close()} it can still be used, and stays invalid.
+ * A period during which this member is the active leader. An instance is passed to the member's
+ * {@linkplain Election#whileLeader tasks}, and is thread-safe. Its methods can still be called
+ * after the leadership was lost and after {@link Election#close()}, but it never becomes valid
+ * again.
  *
  * @since 0.1
  */
 public interface Leadership {
 
   /**
-   * Returns the term of this leadership. It is a fencing token: it is higher than the term of every
-   * earlier leader of this group. Send it to the systems that the leader writes to, and let them
-   * reject a term lower than the highest one seen.
+   * Returns the term of this leadership. The term is a fencing token, because it is higher than the
+   * term of every earlier leader of this group. Send it to the systems that the leader writes to,
+   * and have those systems reject any term lower than the highest term they have seen.
    *
-   * <p>Members that keep their votes on disk continue their terms after a restart. {@linkplain
+   * <p>Persistent members continue from their stored term after a restart. {@linkplain
    * ElectionBuilder#replicas(String) Replicas} that form a new cluster take its first term
-   * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep rising
-   * unless that clock is behind the earlier terms. Other members that forget their votes can repeat
-   * a term.
+   * {@linkplain ElectionBuilder#firstTermFromClock from the wall clock}, so their terms keep
+   * increasing unless the clock is behind the earlier terms. Other members that do not store their
+   * votes can repeat a term.
    *
    * @return the term, at least 1
    */
   long term();
 
   /**
-   * Returns whether this member is the active leader in this term at this moment. Compares the
-   * lease with the monotonic clock during the call. Lock-free; never blocks; never throws. The
-   * answer may be out of date a moment later: act at once, and use the term as a fencing token.
+   * Returns whether this member is the active leader in this term at this moment. Each call checks
+   * the lease against the monotonic clock. This method is lock-free and never blocks or throws. The
+   * result may be out of date a moment later, so act on it immediately, and use the term as a
+   * fencing token.
    *
-   * @return true while the lease is valid; once false, it stays false, and the leadership ends
+   * @return true while the lease is valid. Once this method has returned false, it never returns
+   *     true again, and the leadership ends
    */
   boolean isValid();
 
   /**
-   * Returns whether this leadership ends in a hand-over: this member resigns, transfers or closes,
-   * and waits for its tasks. The leadership is not valid, but no other member can be active until
-   * the tasks have ended. This lasts at most for the task grace; then the lease expires. While the
-   * method returns true, an interrupted task may finish its current work, for example flush or
-   * commit, and a {@linkplain Election#runJobIfLeader job} should finish soon.
+   * Returns whether this leadership is ending in a hand-over, that is, whether this member is
+   * resigning, transferring the leadership or closing, and is waiting for its tasks. During a
+   * hand-over the leadership is no longer valid, but no other member can become active until the
+   * tasks have ended. This state lasts for at most the task grace period, after which the lease
+   * expires. While this method returns true, an interrupted task may finish its current work, for
+   * example by flushing or committing, and a {@linkplain Election#runJobIfLeader job} should finish
+   * soon.
    *
-   * <p>After a loss, for example a network failure or a pause of the process, it returns false.
-   * Another member may then be active already, and only the fencing token protects your data. With
-   * {@link Activation#WHEN_ELECTED} another member may be active in either case.
+   * <p>This method returns false if the leadership was lost, for example through a network failure
+   * or a pause of the process. Another member may then already be active, and only the fencing
+   * token protects your data. With {@link Activation#WHEN_ELECTED}, another member may be active
+   * even during a hand-over.
    *
-   * <p>Compares the lease with the monotonic clock during the call. Lock-free; never blocks; never
-   * throws.
+   * <p>Each call checks the lease against the monotonic clock. This method is lock-free and never
+   * blocks or throws.
    *
-   * @return false while the leadership is valid, after a loss, and once the lease is released or
-   *     has expired
+   * @return true during a hand-over; false while the leadership is valid, after it was lost, and
+   *     once the lease has been released or has expired
    */
   default boolean isHandingOver() {
     return false;
@@ -62,13 +68,14 @@ public interface Leadership {
 
   /**
    * Returns the remaining lease time, measured by the monotonic clock. A healthy leader renews the
-   * lease with every heartbeat. Lock-free; never blocks; never throws.
+   * lease with every heartbeat. This method is lock-free and never blocks or throws.
    *
-   * <p>The lease of a sole voter has no end, so the result is decades. It shrinks to an ordinary
-   * lease when a second voter is added, and the leader then waits for one lease before it adds a
-   * third. If you keep the result as a deadline, read it again in each heartbeat interval.
+   * <p>If the leader is the only voter, its lease does not expire, and the result is several
+   * decades. The lease shrinks to its ordinary length when a second voter is added, and the leader
+   * then waits for the length of one lease before it adds a third voter. If you use the result as a
+   * deadline, read it again in each heartbeat interval.
    *
-   * @return zero if it is not valid
+   * @return the remaining time; zero if the leadership is not valid
    */
   Duration remaining();
 }

@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  *
  * @param id unique in the cluster; a member that has lost its state directory must be removed and
  *     added again, and can keep its id
- * @param address the address of its transport, for example {@code 10.0.0.1:7400}
+ * @param address the address of the member's transport, for example {@code 10.0.0.1:7400}
  * @param priority rank among candidates, higher first; 0 makes a voter a witness, which votes and
  *     never leads
- * @param voter whether it votes; an observer only follows the leader
+ * @param voter whether the member votes; an observer only follows the leader
  * @since 0.1
  */
 public record Member(String id, String address, int priority, boolean voter) {
@@ -59,8 +59,8 @@ public record Member(String id, String address, int priority, boolean voter) {
   /**
    * Returns a voter with the default priority.
    *
-   * @param id its id
-   * @param address its address
+   * @param id the member's id
+   * @param address the member's address
    * @return the member
    */
   public static Member of(String id, String address) {
@@ -89,10 +89,10 @@ public record Member(String id, String address, int priority, boolean voter) {
   /**
    * Assigns priorities to the members of one group, so that the leaders of many groups are spread
    * over the members. The result depends only on the name of the group and on the ids, so every
-   * member computes the same priorities. The order is a hash: with hundreds of groups all members
-   * lead about the same number, and the groups of a failed member spread over all others. With few
-   * groups the shares differ, for example 6, 5 and 1 of twelve; {@link #rankedEvenly} makes them
-   * equal.
+   * member computes the same priorities. The members are ordered by a hash. With hundreds of
+   * groups, each member leads about the same number of groups, and the groups of a failed member
+   * are spread over all other members. With few groups the distribution is uneven, for example 6, 5
+   * and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution.
    *
    * <pre>{@code
    * for (String shard : shards) {
@@ -125,13 +125,15 @@ public record Member(String id, String address, int priority, boolean voter) {
   }
 
   /**
-   * Assigns priorities to the members for a known list of groups, so that the numbers of groups
-   * that prefer each member differ by at most one. So do the second choices, both in total and
-   * among the groups of one member, so a failed member's groups are split evenly.
+   * Assigns priorities to the members for a known list of groups, so that each member is the
+   * preferred leader of the same number of groups, with a difference of at most one. The second
+   * choices are balanced in the same way, both overall and among the groups that prefer any one
+   * member, so the groups of a failed member are split evenly among the other members.
    *
-   * <p>The result does not depend on the order of the arguments. Unlike that of {@link #rankedFor},
-   * it depends on all groups: another list may change the priorities in any group. Apply them to
-   * running groups with {@link Election#updateMembers(List, java.time.Duration)}.
+   * <p>The result does not depend on the order of the groups or the members. Unlike the result of
+   * {@link #rankedFor}, it depends on the whole list of groups, so a change to the list may change
+   * the priorities in any group. Apply new priorities to running groups with {@link
+   * Election#updateMembers(List, java.time.Duration)}.
    *
    * @param groups the names of all groups
    * @param members the members of each group; witnesses and observers keep their priorities

@@ -41,9 +41,10 @@ public final class MemberSuppliers {
   private MemberSuppliers() {}
 
   /**
-   * Makes each address of a host name a member, for example the addresses of a headless service. A
-   * member's id is its address in text form. So start each process with its own address as its id.
-   * A process that returns with another address is a new member and needs a new state directory.
+   * Returns a supplier with one member for each address of a host name, such as the name of a
+   * headless service. A member's id is its address in text form, so start each process with its own
+   * address as its id. A process that restarts with a different address is a new member and needs a
+   * new state directory.
    *
    * <p>Each call of the supplier resolves the name again, within the limits of the JVM's address
    * cache (security property {@code networkaddress.cache.ttl}), and blocks during the lookup. If
@@ -63,21 +64,22 @@ public final class MemberSuppliers {
   }
 
   /**
-   * Makes each host behind a name a member, for example the pods of a StatefulSet behind its
-   * headless service. A member's id is the first label of its reverse DNS name; its address is the
-   * id followed by the given name. With the name {@code web}, the host {@code
-   * web-0.web.default.svc.cluster.local} is the member {@code web-0} at {@code web-0.web}. So a
-   * member keeps its id when its IP address changes.
+   * Returns a supplier with one member for each host behind a DNS name, such as the pods of a
+   * StatefulSet behind its headless service. A member's id is the first label of its reverse DNS
+   * name, and its address is the id followed by the given name. For example, with the name {@code
+   * web}, the host {@code web-0.web.default.svc.cluster.local} becomes the member {@code web-0} at
+   * {@code web-0.web}. A member therefore keeps its id when its IP address changes.
    *
-   * <p>A pod behind a second service has several reverse DNS names, of which the JDK returns one.
-   * If that one belongs to another service, the supplier tries the ids that it has returned before,
-   * and ids that are numbered like the others. It skips the address if none of them resolves to it.
-   * Prefer a fixed list for such pods, because {@link Election#syncMembers} removes a skipped
-   * member.
+   * <p>A pod that is also behind a second service has several reverse DNS names, and the JDK
+   * returns only one of them. If the returned name belongs to the other service, the supplier tries
+   * the ids that it has returned before, and ids that follow the numbering of the other members. If
+   * none of these ids resolves to the pod's address, the supplier skips the address. Prefer a fixed
+   * list for such pods, because {@link Election#syncMembers} removes a skipped member.
    *
-   * <p>Each call resolves the names again, as {@link #dns} does, and blocks during the lookups. It
-   * throws an {@link UncheckedIOException} if an unidentified address has no reverse DNS name, or
-   * one of this service that does not resolve to it, and if all addresses are skipped.
+   * <p>Each call of the supplier resolves the names again, as with {@link #dns}, and blocks during
+   * the lookups. The supplier throws an {@link UncheckedIOException} if an unidentified address has
+   * no reverse DNS name, if such an address has a reverse DNS name in this service that does not
+   * resolve back to the address, or if all addresses are skipped.
    *
    * @param host the name; not null
    * @param port the port of all members, 1 to 65535

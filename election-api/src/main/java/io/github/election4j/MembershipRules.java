@@ -22,9 +22,10 @@ import java.util.function.Function;
 
 /**
  * Validates lists of members. The same rules hold for initial members, for a change at run time,
- * and for a recovery. They depend only on the members, and never block.
+ * and for a recovery. The checks depend only on the members, and never block.
  *
- * <p>No argument may be null; the {@link NullPointerException} names the argument.
+ * <p>No argument may be null; a null argument causes a {@link NullPointerException} with the name
+ * of the parameter.
  *
  * @since 0.1
  */

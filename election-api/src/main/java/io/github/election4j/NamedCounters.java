@@ -16,9 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * All counters of a member at one moment, as names and numbers for a metrics system. It has the
- * counters of {@link ElectionCounters} and {@link TaskStatus}, and further ones that only this
- * class has. A later version may add names, and changes none. Immutable.
+ * A snapshot of all counters of a member, as name-value pairs for a metrics system. It contains the
+ * counters of {@link ElectionCounters} and {@link TaskStatus}, and further counters that are
+ * available only through this class. Later versions may add names, but will not change existing
+ * names. Immutable.
  *
  * {@snippet :
  * election.namedCounters().byName().forEach((name, value) -> System.out.println(name + " " + value));
@@ -43,7 +44,8 @@ public final class NamedCounters {
   }
 
   /**
-   * Names the counters that every engine has. Applications call {@link Election#namedCounters()}.
+   * Creates an instance from the counters that every engine provides. Applications call {@link
+   * Election#namedCounters()}.
    *
    * @param all the counters of a status
    * @param tasks the state of the tasks
@@ -94,9 +96,10 @@ public final class NamedCounters {
   }
 
   /**
-   * Returns a copy with one more counter, for an engine that counts more.
+   * Returns a copy with an additional counter, for engines that have counters of their own.
    *
-   * @param name the key in both {@link #byName()} and {@link #byPath()}, valid as a member's id is
+   * @param name the key in both {@link #byName()} and {@link #byPath()}, with the same syntax as a
+   *     member id
    * @param count at least 0
    * @return the copy
    * @throws IllegalArgumentException if the name is invalid or the count is negative
@@ -113,11 +116,13 @@ public final class NamedCounters {
   }
 
   /**
-   * Returns the counters by the names of {@code election status --json}, such as {@code
-   * heartbeats-sent} and {@code elections-lost-timed-out}. A kind that has not occurred is missing.
-   * So is a counter of the transport that is negative, or whose name is invalid or taken.
+   * Returns the counters under the names used by {@code election status --json}, such as {@code
+   * heartbeats-sent} and {@code elections-lost-timed-out}. The map has no entry for a kind that has
+   * not occurred. It also omits a counter of the transport if the value is negative, or if the name
+   * is invalid or already in use.
    *
-   * @return an unmodifiable map in display order; a name that ends in {@code -micros} is a time
+   * @return an unmodifiable map in display order; a value whose name ends in {@code -micros} is a
+   *     duration
    */
   public Map<String, Long> byName() {
     Map<String, Long> byName = new LinkedHashMap<>();
@@ -134,8 +139,8 @@ public final class NamedCounters {
   }
 
   /**
-   * Returns the counters as JMX shows them: by their paths in {@link ElectionCounters}, such as
-   * {@code heartbeats.sent} and {@code elections.lost.TIMED_OUT}.
+   * Returns the counters as JMX exposes them, under their paths in {@link ElectionCounters}, such
+   * as {@code heartbeats.sent} and {@code elections.lost.TIMED_OUT}.
    *
    * @return an unmodifiable map of counts, and of times in seconds
    */

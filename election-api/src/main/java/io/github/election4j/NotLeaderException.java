@@ -9,8 +9,8 @@ import static java.util.Objects.requireNonNull;
 import java.util.Optional;
 
 /**
- * Thrown if an operation that only the leader can perform is called on another member. Use the
- * member named by {@link #leader()}.
+ * Thrown if an operation that only the leader can perform is called on another member. Call the
+ * operation on the member that {@link #leader()} returns.
  *
  * @since 0.1
  */
@@ -21,9 +21,9 @@ public final class NotLeaderException extends ElectionException {
   private final transient Optional<Leader> leader;
 
   /**
-   * Creates an exception that names the current leader, if one is known.
+   * Creates an exception that identifies the current leader, if one is known.
    *
-   * @param message names the leader, if it is known; not null
+   * @param message the detail message, which mentions the leader if it is known; not null
    * @param leader the leader that this member knows; not null
    */
   public NotLeaderException(String message, Optional<Leader> leader) {

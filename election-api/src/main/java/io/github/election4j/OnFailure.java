@@ -12,9 +12,9 @@ import java.time.Duration;
  * The policy for a task that fails: see {@link Election#whileLeader(LeadershipTask, OnFailure)}.
  * Immutable.
  *
- * <p>Both policies back off. The delay begins at {@link #first()}, and doubles with each failure up
- * to {@link #max()}. After a run that has lasted for {@code max()} it begins at {@code first()}
- * again.
+ * <p>Both policies use exponential backoff. The delay begins at {@link #first()}, and doubles with
+ * each failure up to {@link #max()}. After a run that has lasted for {@code max()}, the delay is
+ * reset to {@code first()}.
  *
  * @since 0.1
  */
@@ -51,8 +51,8 @@ public final class OnFailure {
 
   /**
    * Returns a policy under which the member keeps leading, and runs the task again after the delay.
-   * This suits failures that all members share, such as a database that is down. A new leadership
-   * starts the task at once.
+   * This policy suits failures that affect all members, such as a database that is down. A new
+   * leadership starts the task at once.
    *
    * @param first the delay after the first failure
    * @param max the longest delay
@@ -75,9 +75,9 @@ public final class OnFailure {
 
   /**
    * Returns a policy under which the member hands over, and is not {@linkplain
-   * Election#isEligible() eligible} during the delay. This suits failures of one machine, such as a
-   * lost mount. If the task fails on all members, there is no leader until the first delay has
-   * passed.
+   * Election#isEligible() eligible} during the delay. This policy suits failures that affect a
+   * single machine, such as a lost mount. If the task fails on all members, there is no leader
+   * until the first delay has passed.
    *
    * @param first the delay after the first failure
    * @param max the longest delay
@@ -91,7 +91,7 @@ public final class OnFailure {
   /**
    * Returns whether the member gives up the leadership.
    *
-   * @return false if it runs the task again within the leadership
+   * @return false if the member runs the task again within the leadership
    */
   public boolean resigns() {
     return resigns;

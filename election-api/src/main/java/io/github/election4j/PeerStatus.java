@@ -10,15 +10,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A member's view of another member: a part of {@link ElectionStatus}. A leader contacts all
- * members with each heartbeat. A follower with a leader contacts none, so its view of the others
- * may be old even if all is well. Immutable; no component is null.
+ * A member's view of another member, its peer, as a part of {@link ElectionStatus}. A leader
+ * contacts all members with each heartbeat. A follower that has a leader does not contact other
+ * members, so its view of them may be old even in a healthy cluster. Immutable; no component is
+ * null.
  *
  * @param member the other member, with the address that requests are sent to
- * @param sinceContact the time since its last request or answer; empty if there was none since this
- *     member started
- * @param roundTrip how long its answers take; empty if it has not answered yet
- * @param trouble why it cannot help to elect a leader; empty if no reason is known
+ * @param sinceContact the time since the last request or reply from the peer; empty if there has
+ *     been none since this member started
+ * @param roundTrip how long the peer takes to reply; empty if it has not replied yet
+ * @param trouble why the peer cannot help to elect a leader; empty if no reason is known
  * @since 0.1
  */
 public record PeerStatus(
@@ -38,18 +39,18 @@ public record PeerStatus(
   /**
    * Returns whether the peer replied to the latest request and can help to elect a leader.
    *
-   * @return false if it has trouble, or was never asked
+   * @return false if the peer has a known problem, or has never been sent a request
    */
   public boolean isOfUse() {
     return roundTrip.isPresent() && trouble.isEmpty();
   }
 
   /**
-   * The time from a request to its answer. It includes the write to disk before the answer to a
-   * vote request, or to a heartbeat with a new configuration.
+   * The time from a request to its answer. For a vote request, and for a heartbeat with a new
+   * configuration, it includes the peer's write to disk.
    *
    * @param latest the time of the latest answer
-   * @param smoothed a moving average: each new answer counts one eighth
+   * @param smoothed a moving average in which each new answer has a weight of one eighth
    * @param worst the longest time in the last minute; zero if no answer came
    * @since 0.1
    */
@@ -85,23 +86,23 @@ public record PeerStatus(
    * @since 0.1
    */
   public enum Kind {
-    /** Its address refuses connections. */
+    /** The peer's address refuses connections. */
     REFUSED,
     /** No answer came in time. */
     TIMED_OUT,
-    /** The host name in its address cannot be resolved. */
+    /** The host name in the peer's address cannot be resolved. */
     UNKNOWN_NAME,
-    /** Its address is unreachable. */
+    /** The peer's address is unreachable. */
     NO_ROUTE,
-    /** A member of another group is at its address. */
+    /** A member of another group is at the peer's address. */
     OTHER_GROUP,
-    /** Another member is at its address. */
+    /** A different member is at the peer's address. */
     OTHER_MEMBER,
-    /** It has another list of initial members. */
+    /** The peer has a different list of initial members. */
     FOUNDERS_DIFFER,
-    /** Two processes have the same member id, and the earlier one still sends messages. */
+    /** Two processes have the same member id, and the earlier process still sends messages. */
     STALE_INCARNATION,
-    /** Its state directory, or this member's, is not the one that the vote belongs to. */
+    /** The peer or this member has a different state directory from the one that holds its vote. */
     OTHER_DISK,
     /** One of the two members does not have the other in its configuration. */
     NOT_A_MEMBER,

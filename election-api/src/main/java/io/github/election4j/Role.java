@@ -16,7 +16,7 @@ public enum Role {
   PRE_CANDIDATE,
   /** Asks for votes in a new term (Raft 5.2). */
   CANDIDATE,
-  /** Was elected. {@link Election#isLeader()} says whether it is also active. */
+  /** Has been elected. {@link Election#isLeader()} returns whether the leader is also active. */
   LEADER,
   /**
    * Follows the leader without a vote: an observer, or a process that is not a member, or was
@@ -26,8 +26,9 @@ public enum Role {
   /** The member is closed and takes no part in elections. A final role. */
   CLOSED,
   /**
-   * Stopped because it could not continue safely: see {@link ElectionStatus#failure()}. A final
-   * role, also after {@link Election#close()}. Repair the named cause and start the member again.
+   * Stopped because it could not continue safely: see {@link ElectionStatus#failure()}. This role
+   * is final, and does not change even after {@link Election#close()}. Fix the reported cause and
+   * restart the member.
    */
   FAILED
 }

@@ -17,9 +17,10 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Says when a {@linkplain Election#schedule scheduled job} runs: at times of the wall clock, which
- * are called <em>ticks</em>, or with a fixed delay between its runs. Immutable. Null is rejected
- * immediately; all other errors are reported when the job is registered, with the job's name.
+ * Specifies when a {@linkplain Election#schedule scheduled job} runs: either at wall-clock times,
+ * which are called <em>ticks</em>, or with a fixed delay between its runs. Immutable. Null is
+ * rejected immediately; all other errors are reported when the job is registered, with the job's
+ * name.
  *
  * @since 0.1
  */
@@ -48,9 +49,9 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule with a tick at each multiple of a period, counted from 1970 in UTC. So all
-   * members have the same ticks, and a restart does not shift them. A period of ten minutes gives
-   * 12:00, 12:10, and so on.
+   * Returns a schedule with a tick at each multiple of a period, counted from 1970 in UTC. All
+   * members therefore have the same ticks, and a restart does not shift them. For example, a period
+   * of ten minutes gives ticks at 12:00, 12:10, and so on.
    *
    * @param period 1 ms to 100 years, in whole milliseconds
    * @return the schedule
@@ -72,8 +73,9 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule with one tick on each day. If summer time skips that time of day, the tick
-   * is later by the length of the gap. If the time of day occurs twice, the tick is the first one.
+   * Returns a schedule with one tick per day. If daylight saving time skips the given time of day,
+   * the tick is delayed by the length of the gap. If the time of day occurs twice, the tick is at
+   * the first occurrence.
    *
    * @param time the local time of the tick
    * @param zone the time zone, which must be the same on all members
@@ -97,11 +99,12 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule whose ticks a function computes. Spring's {@code CronExpression} is such a
-   * function: {@code Schedule.of(CronExpression.parse("0 0 2 * * MON-FRI")::next, zone)}.
+   * Returns a schedule whose ticks are computed by a function. Spring's {@code CronExpression} is
+   * such a function: {@code Schedule.of(CronExpression.parse("0 0 2 * * MON-FRI")::next, zone)}.
    *
-   * <p>At the end of summer time, a tick at a fixed time of day runs once, even if the function
-   * returns both occurrences of that time. Hourly and more frequent ticks continue through both.
+   * <p>At the end of daylight saving time, a tick at a fixed time of day runs once, even if the
+   * function returns both occurrences of that time. Hourly and more frequent ticks continue through
+   * both occurrences of the repeated hour.
    *
    * @param next returns the first tick after its argument, or null if there is none. It must return
    *     quickly, and give the same result for the same argument on all members
@@ -139,8 +142,8 @@ public final class Schedule {
   }
 
   /**
-   * Returns a schedule with a delay from the end of each run to the start of the next, as for a
-   * poller. Each leadership begins with a run, so frequent deployments cannot starve the job.
+   * Returns a schedule with a delay from the end of each run to the start of the next, which suits
+   * polling. Each leadership begins with a run, so frequent deployments cannot starve the job.
    *
    * @param delay 0 to 100 years
    * @return the schedule
@@ -152,8 +155,9 @@ public final class Schedule {
   }
 
   /**
-   * Returns a copy of this schedule under which a member starts no run until a time after it has
-   * registered the job. A tick within that time runs late.
+   * Returns a copy of this schedule with an initial delay. A member starts no run until the delay
+   * has passed since the member registered the job. If a tick falls within the delay, the job runs
+   * late.
    *
    * @param time 0 to 100 years; by default 0
    * @return the changed schedule
@@ -163,10 +167,10 @@ public final class Schedule {
   }
 
   /**
-   * Returns the first tick after a time.
+   * Returns the first tick after the given time.
    *
    * @param after any time
-   * @return empty if there is no further tick, or if this schedule has a fixed delay
+   * @return the tick; empty if there is no further tick, or if this schedule has a fixed delay
    * @throws IllegalArgumentException if this schedule is invalid
    */
   public Optional<Instant> next(Instant after) {
@@ -185,7 +189,7 @@ public final class Schedule {
   /**
    * Returns the delay between two runs.
    *
-   * @return empty if this schedule has ticks
+   * @return the fixed delay; empty if this schedule has ticks
    */
   public Optional<Duration> delay() {
     return delay;
@@ -200,7 +204,7 @@ public final class Schedule {
     return initialDelay;
   }
 
-  /** Returns a description for people, whose form may change. */
+  /** Returns a human-readable description, whose format may change. */
   @Override
   public String toString() {
     return initialDelay.isZero() ? description : description + ", after " + initialDelay;

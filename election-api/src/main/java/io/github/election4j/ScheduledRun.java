@@ -21,9 +21,9 @@ public interface ScheduledRun {
   long term();
 
   /**
-   * Returns the time at which this run was due. For a schedule with ticks it is the same on all
-   * members, even if the run is late, so it can serve as an idempotency key. If several ticks were
-   * missed, it is the latest of them.
+   * Returns the time at which this run was due. For a schedule with ticks, this time is the same on
+   * all members, even if the run is late, so it can serve as an idempotency key. If several ticks
+   * were missed, the result is the latest missed tick.
    *
    * @return the tick, or for a schedule with a fixed delay the start of the run
    */

@@ -13,13 +13,14 @@ import java.util.Optional;
  * Immutable; no component is null.
  *
  * @param failures how many runs have failed since the member started
- * @param failing whether work is not being done because of a failure. That is so while a task waits
- *     for its retry or keeps the member ineligible, for the rest of the leadership after the
- *     failure of a task without a policy, and while the latest run of any {@linkplain
- *     Election#runJobIfLeader job} has failed in this leadership. All calls of {@link
- *     Election#runIfLeader} count as one job
- * @param hanging whether a run goes on after its leadership and the task grace have ended
- * @param lastFailure what the latest failed run has thrown
+ * @param failing whether work is not being done because of a failure. This is true while a task
+ *     waits for its retry or keeps the member ineligible; for the rest of the leadership after a
+ *     task without a policy has failed; and while the latest run of any {@linkplain
+ *     Election#runJobIfLeader job} in this leadership has failed. All calls to {@link
+ *     Election#runIfLeader} count as a single job
+ * @param hanging whether a run is still in progress although its leadership and the task grace
+ *     period have ended
+ * @param lastFailure the exception that the latest failed run threw
  * @since 0.1
  */
 public record TaskStatus(

@@ -3,7 +3,8 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The API for applications: elects one leader among a group of processes, and runs work on it.
+ * The API for applications: elects one leader among a group of processes, and runs work on the
+ * leader.
  *
  * {@snippet :
  *   import io.github.election4j.Election;
@@ -23,8 +24,8 @@
  *   }
  * }
  *
- * <p>Run three copies of this program: one works, and another takes over when it stops. Most
- * applications need only six methods:
+ * <p>Run three copies of this program. One copy becomes the leader and runs the job, and another
+ * copy takes over when the leader stops. Most applications need only six methods:
  *
  * <ul>
  *   <li>{@link Election#schedule schedule(name, schedule, job)} runs a job on a schedule, on
@@ -32,10 +33,10 @@
  *   <li>{@link Election#whileLeader(LeadershipTask, OnFailure) whileLeader(task, onFailure)} runs a
  *       task whenever this member leads.
  *   <li>{@link Election#runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member
- *       leads. A hand-over waits for the job, within the task grace.
+ *       leads. A hand-over waits for the job, for at most the task grace period.
  *   <li>{@link Election#isLeader isLeader()} tells whether this member leads at this moment.
  *   <li>{@link Election#health health()} answers liveness and readiness probes.
- *   <li>{@link Election#close close()} hands over and stops this member.
+ *   <li>{@link Election#close close()} hands over the leadership and stops this member.
  * </ul>
  *
  * <p>{@link ElectionBuilder} has the settings. {@link Leadership} tells a task whether it may
@@ -47,7 +48,7 @@
  *   <dt>Member, replica
  *   <dd>Each process runs one member of the group. A replica, as in the program above, is a member
  *       that needs no configured id and no disk. {@link Election#builder(String)} configures a
- *       member that has both.
+ *       persistent member, which has both.
  *   <dt>Voter, witness, observer
  *   <dd>A voter takes part in elections. A witness is a voter that never leads. An observer is a
  *       member without a vote.
@@ -57,11 +58,12 @@
  *   <dd>A number that increases with each election. It serves as a fencing token: a database or
  *       other resource can reject requests with an older term.
  *   <dt>Lease
- *   <dd>The time for which a quorum has <em>promised</em> not to help another member become active.
- *       Heartbeats renew it. An elected leader is <em>active</em> only while it holds a lease.
+ *   <dd>The period for which a quorum has committed not to help any other member become active.
+ *       Heartbeats renew the lease. An elected leader is <em>active</em> only while it holds a
+ *       lease.
  *   <dt>Hand-over
- *   <dd>An orderly change of leader: the leader stops its tasks, releases its lease and names a
- *       successor.
+ *   <dd>An orderly change of leader: the leader stops its tasks, releases its lease and chooses a
+ *       successor. It waits for the tasks to end for at most the <em>task grace period</em>.
  *   <dt>Configuration
  *   <dd>The list of members that the group has agreed on.
  * </dl>
@@ -69,7 +71,7 @@
  * <h2>Conventions</h2>
  *
  * <p>No argument or result is null. A null argument immediately causes a {@link
- * java.lang.NullPointerException} that names the argument. Records are immutable, and all types
- * except the builder are thread-safe.
+ * java.lang.NullPointerException} with the name of the parameter. Records are immutable, and all
+ * types except the builder are thread-safe.
  */
 package io.github.election4j;
