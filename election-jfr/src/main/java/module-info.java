@@ -6,7 +6,7 @@
 /**
  * Records elections, hand-overs, fsyncs, late heartbeats and refused requests as events of the JDK
  * Flight Recorder. It is enough to put this module on the module path or class path. While no
- * recording runs, it records nothing and costs almost nothing.
+ * recording is running, the module records nothing and costs almost nothing.
  *
  * <p>The names of the events are {@code io.github.election4j.*} and their category is {@code
  * Election4j}.

@@ -4,14 +4,15 @@
  */
 
 /**
- * Lists the pods of replicas by asking the Kubernetes API server, for the list {@code
- * kubernetes:SELECTOR:PORT}. It is enough to put this module on the module path or class path. The
- * pod's service account must be allowed to list the pods of its namespace. Nothing is written.
+ * Lists the pods of replicas by asking the Kubernetes API server, for a replica list of the form
+ * {@code kubernetes:SELECTOR:PORT}. It is enough to put this module on the module path or class
+ * path. The pod's service account must be allowed to list the pods of its namespace. The module
+ * writes nothing to the API server.
  *
- * <p>The server is that of the variables {@code KUBERNETES_SERVICE_HOST} and {@code
- * KUBERNETES_SERVICE_PORT}. The files {@code token} and {@code ca.crt} are read from {@code
- * /var/run/secrets/kubernetes.io/serviceaccount}, or from the directory in the system property
- * {@code io.github.election4j.kubernetes.serviceAccount}.
+ * <p>The address of the API server is taken from the environment variables {@code
+ * KUBERNETES_SERVICE_HOST} and {@code KUBERNETES_SERVICE_PORT}. The files {@code token} and {@code
+ * ca.crt} are read from {@code /var/run/secrets/kubernetes.io/serviceaccount}, or from the
+ * directory in the system property {@code io.github.election4j.kubernetes.serviceAccount}.
  *
  * @provides io.github.election4j.spi.PodSource that asks the API server
  */

@@ -14,19 +14,19 @@ import java.util.Map;
  *
  * <pre>io.github.election4j:type=Election,group=GROUP,member=ID</pre>
  *
- * <p>A value with a colon is in quotes. A second member with the same group and id in one JVM, for
- * example in tests, also has {@code instance=2}.
+ * <p>A value that contains a colon is quoted. A second member with the same group and id in one
+ * JVM, for example in tests, also has {@code instance=2}.
  *
- * <p>Each attribute has the current value at the moment of reading. Times are in seconds. An
- * unknown text is empty.
+ * <p>Each attribute has the current value at the moment of reading. Durations are in seconds. A
+ * string attribute whose value is unknown is empty.
  *
- * <p><b>Notifications.</b> {@value #GAINED} when the member becomes the active leader, and {@value
- * #LOST} once when it loses the leadership. The message is human-readable; the user data is the
- * term, a {@code Long}.
+ * <p><b>Notifications.</b> The bean emits {@value #GAINED} when the member becomes the active
+ * leader, and {@value #LOST} once when it loses the leadership. The message is human-readable; the
+ * user data is the term, a {@code Long}.
  *
  * <p><b>Admin commands.</b> Every client of the MBean server may invoke the operations; {@code
- * allowAdmin} does not apply here. They block until they are carried out, for ten seconds at most.
- * If an operation fails, it throws {@link IllegalStateException} with the reason.
+ * allowAdmin} does not apply here. The operations block until they are carried out, for ten seconds
+ * at most. If an operation fails, it throws {@link IllegalStateException} with the reason.
  *
  * @since 0.1
  */
@@ -69,7 +69,7 @@ public interface ElectionMXBean {
   /**
    * Returns the leader that the member knows.
    *
-   * @return its id, or an empty text
+   * @return the leader's id, or an empty string if no leader is known
    */
   String getLeader();
 
@@ -83,14 +83,14 @@ public interface ElectionMXBean {
   /**
    * Returns whether the member is live: see {@link io.github.election4j.ElectionHealth}.
    *
-   * @return false only if it must be restarted
+   * @return false only if the member must be restarted
    */
   boolean isLive();
 
   /**
-   * Returns whether the member is the active leader, or knows one.
+   * Returns whether the member is the active leader, or knows a leader.
    *
-   * @return false also during each election
+   * @return true if the member is ready; false during each election, for example
    */
   boolean isReady();
 
@@ -98,7 +98,7 @@ public interface ElectionMXBean {
    * Returns whether the member may lead at present: see {@link
    * io.github.election4j.Election#isEligible()}.
    *
-   * @return if false, {@link #getHealth()} says why
+   * @return true if the member may lead; otherwise {@link #getHealth()} gives the reason
    */
   default boolean isEligible() {
     return true;
@@ -116,7 +116,7 @@ public interface ElectionMXBean {
   /**
    * Returns this member's remaining lease time.
    *
-   * @return seconds; 0 if it has none
+   * @return seconds; 0 if the member holds no lease
    */
   double getLeaseRemaining();
 
@@ -131,26 +131,26 @@ public interface ElectionMXBean {
   /**
    * Returns the time between two heartbeats of this member as the leader.
    *
-   * @return seconds; NaN if the bean does not know it
+   * @return seconds; NaN if the value is unknown
    */
   default double getHeartbeatInterval() {
     return Double.NaN;
   }
 
   /**
-   * Returns the shortest election timeout in effect: see {@link
+   * Returns the minimum election timeout in effect: see {@link
    * io.github.election4j.Election#timing()}.
    *
-   * @return seconds; NaN if the bean does not know it
+   * @return seconds; NaN if the value is unknown
    */
   default double getMinElectionTimeout() {
     return Double.NaN;
   }
 
   /**
-   * Returns the longest election timeout in effect.
+   * Returns the maximum election timeout in effect.
    *
-   * @return seconds; NaN if the bean does not know it
+   * @return seconds; NaN if the value is unknown
    */
   default double getMaxElectionTimeout() {
     return Double.NaN;
@@ -159,7 +159,7 @@ public interface ElectionMXBean {
   /**
    * Returns the RPC timeout in effect.
    *
-   * @return seconds; NaN if the bean does not know it
+   * @return seconds; NaN if the value is unknown
    */
   default double getRpcTimeout() {
     return Double.NaN;
@@ -175,35 +175,35 @@ public interface ElectionMXBean {
   /**
    * Returns why the member has no leader, or why the leader does not reach it, and what to do.
    *
-   * @return an empty text if all is well
+   * @return an empty string if there is no problem
    */
   String getDiagnosis();
 
   /**
    * Returns why the member has failed, and what to do.
    *
-   * @return an empty text if it has not
+   * @return an empty string if the member has not failed
    */
   String getFailure();
 
   /**
    * Returns the configuration that is in effect at this member.
    *
-   * @return its id, as {@code term.version}
+   * @return the id of the configuration, as {@code term.version}
    */
   String getConfiguration();
 
   /**
    * Returns the members of the cluster.
    *
-   * @return their ids, in order
+   * @return the ids of the members, in order
    */
   List<String> getMembers();
 
   /**
-   * Returns the counters of the member since its start: those of {@link
+   * Returns the counters of the member since its start, as returned by {@link
    * io.github.election4j.NamedCounters#byPath()}, such as {@code heartbeats.sent} and {@code
-   * elections.lost.TIMED_OUT}. A kind that has not occurred is missing.
+   * elections.lost.TIMED_OUT}. The map has no entry for a kind that has not occurred.
    *
    * @return counts, and times in seconds
    */

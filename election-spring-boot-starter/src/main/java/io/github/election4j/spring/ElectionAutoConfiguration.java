@@ -17,13 +17,14 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Starts a member from the properties {@code election.*}, as the bean {@code election}. The member
- * votes at once, may lead when the application is ready, and hands over when the shutdown begins.
- * With Actuator it has the health indicators {@code election} and {@code electionVote}, and with
- * Micrometer the meters {@code election.*}.
+ * Auto-configures an {@link Election} bean named {@code election} from the {@code election.*}
+ * properties. The member votes as soon as it has started, becomes eligible to lead when the
+ * application is ready, and hands over when the shutdown begins. With Actuator, the health
+ * indicators {@code election} and {@code electionVote} are registered, and with Micrometer, the
+ * meters {@code election.*}.
  *
- * <p>If the application defines an {@link Election} bean, none of this applies, but {@link
- * LeaderScheduled} works with that bean.
+ * <p>This auto-configuration backs off if the application defines its own {@link Election} bean.
+ * {@link LeaderScheduled} then works with the application's bean.
  *
  * @since 0.1
  */

@@ -18,7 +18,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 
 /**
  * Runs a method of a singleton bean on a schedule, on the leader only. It replaces Spring's {@code
- * Scheduled}, and has the same attributes. {@link Election#schedule} has the rules.
+ * Scheduled}, and has the same attributes. See {@link Election#schedule} for how jobs are run.
  *
  * {@snippet :
  * @LeaderScheduled(cron = "0 0 2 * * *", zone = "UTC")
@@ -28,16 +28,19 @@ import org.springframework.aot.hint.annotation.Reflective;
  * }
  *
  * <p>Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. With only an {@link
- * #initialDelay}, the method runs once in each leadership. Texts may contain placeholders and SpEL
- * expressions, and {@code "-"} as the cron expression, rate or delay disables the job.
+ * #initialDelay}, the method runs once in each leadership. String attributes may contain
+ * placeholders and SpEL expressions, and {@code "-"} as the cron expression, rate or delay disables
+ * the job.
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
- * proxy, so a transaction commits inside the run. It must do its work before it returns: the start
- * of the application is refused if the method is {@code Async} or has an asynchronous result.
+ * proxy, so a transaction commits inside the run. The method must finish its work before it
+ * returns, so the application fails to start if the method is {@code Async} or has an asynchronous
+ * result.
  *
- * <p>The job's name is {@code beanName.methodName}. Each further annotation of a method is a job of
- * its own, with the suffix {@code #2}, {@code #3} and so on. An overriding method without the
- * annotation inherits it. It can also be used as a meta-annotation.
+ * <p>The job's name is {@code beanName.methodName}. If the annotation is repeated on a method, each
+ * further annotation defines a separate job, with the suffix {@code #2}, {@code #3} and so on. An
+ * overriding method that is not annotated inherits the annotation. This annotation can also be used
+ * as a meta-annotation.
  *
  * @since 0.1
  */
@@ -49,7 +52,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface LeaderScheduled {
 
   /**
-   * A cron expression of Spring with six fields, or a macro such as {@code "@daily"}.
+   * A Spring cron expression with six fields, or a macro such as {@code "@daily"}.
    *
    * @return the expression
    */
@@ -91,7 +94,8 @@ public @interface LeaderScheduled {
   String fixedDelayString() default "";
 
   /**
-   * The time after the start of the application context in which this process starts no run.
+   * The time after the start of the application context during which this process does not run the
+   * job.
    *
    * @return the time in {@link #timeUnit}
    */
@@ -105,16 +109,16 @@ public @interface LeaderScheduled {
   String initialDelayString() default "";
 
   /**
-   * The unit of the times that are given as plain numbers.
+   * The unit of the durations that are given as plain numbers.
    *
    * @return the unit
    */
   TimeUnit timeUnit() default TimeUnit.MILLISECONDS;
 
   /**
-   * Must be empty, because each run has its own thread and uses no scheduler of Spring.
+   * Must be empty, because each run has its own thread and does not use a Spring scheduler.
    *
-   * @return the empty text
+   * @return the empty string
    */
   String scheduler() default "";
 

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A cluster inside this JVM, for unit tests of programs that use the library. Its members are real:
- * the real algorithm on real threads, connected by an {@link InMemoryNetwork} that can inject
+ * A cluster inside this JVM, for unit tests of programs that use the library. Its members run the
+ * real algorithm on real threads, and are connected by an {@link InMemoryNetwork} that can inject
  * faults.
  *
  * {@snippet :
@@ -79,8 +79,8 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a cluster with the short times of {@link ElectionSettings.Timing#LOCAL}, whose members
-   * are called {@code n1}, {@code n2} and so on.
+   * Starts a cluster with the short timeouts of {@link ElectionSettings.Timing#LOCAL}, whose
+   * members are called {@code n1}, {@code n2} and so on.
    *
    * @param size how many members; at least 1
    * @return a running cluster, to be closed by the caller
@@ -125,7 +125,7 @@ public final class InMemoryCluster implements AutoCloseable {
     /**
      * Adds a voter of default priority.
      *
-     * @param id its id, which is also its address
+     * @param id the member's id, which is also its address
      * @return this builder
      */
     public Builder member(String id) {
@@ -135,7 +135,7 @@ public final class InMemoryCluster implements AutoCloseable {
     /**
      * Adds a member: a voter, a witness or an observer.
      *
-     * @param member its address must be its id
+     * @param member the member, whose address must equal its id
      * @return this builder
      */
     public Builder member(Member member) {
@@ -202,9 +202,10 @@ public final class InMemoryCluster implements AutoCloseable {
   /**
    * Returns the running member with the given id.
    *
-   * @param id its id
+   * @param id the member's id
    * @return the member; a new instance after a restart
-   * @throws IllegalStateException if it is not running; the message names the running members
+   * @throws IllegalStateException if the member is not running; the message lists the running
+   *     members
    */
   public Election member(String id) {
     return Optional.ofNullable(running.get(id))
@@ -226,13 +227,14 @@ public final class InMemoryCluster implements AutoCloseable {
 
   /**
    * Waits until exactly one running member is the active leader, has been answered by a majority
-   * since it was elected, and is named as the leader by a majority of the initial members. Blocks.
+   * since it was elected, and is recognized as the leader by a majority of the initial members.
+   * Blocks.
    *
-   * @param timeout how long to wait at most
+   * @param timeout the maximum time to wait
    * @return the leader; {@code member(leader.id())} is its {@link Election}
    * @throws InterruptedException if interrupted
-   * @throws TimeoutException if there was none in time; the message says how each member sees the
-   *     cluster, and the network's seed
+   * @throws TimeoutException if there was no such leader in time; the message contains each
+   *     member's view of the cluster, and the network's seed
    */
   public Leader awaitLeader(Duration timeout) throws InterruptedException, TimeoutException {
     return awaitLeader(leader -> true, timeout);
@@ -242,10 +244,11 @@ public final class InMemoryCluster implements AutoCloseable {
    * Waits like {@link #awaitLeader} for a leader other than the given member. Blocks.
    *
    * @param formerLeader the id of the member to exclude
-   * @param timeout how long to wait at most
+   * @param timeout the maximum time to wait
    * @return the leader
    * @throws InterruptedException if interrupted
-   * @throws TimeoutException if there was none in time; the message is as for {@link #awaitLeader}
+   * @throws TimeoutException if there was no such leader in time; the message is as for {@link
+   *     #awaitLeader}
    */
   public Leader awaitLeaderOtherThan(String formerLeader, Duration timeout)
       throws InterruptedException, TimeoutException {
@@ -263,9 +266,9 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Stops a member as if its process had been killed, without a hand-over. Tasks that it runs are
-   * interrupted and awaited like those of a member that is closed. Does nothing if the member is
-   * not running.
+   * Stops a member as if its process had been killed, without a hand-over. The member's tasks are
+   * interrupted and awaited in the same way as when a member is closed. Does nothing if the member
+   * is not running.
    *
    * @param id the id of the member
    */
@@ -286,10 +289,10 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Starts a member that is not among the initial members and joins the cluster: it listens until
-   * the leader adds it with {@link Election#updateMembers}.
+   * Starts a member that is not among the initial members and joins the cluster. The new member
+   * listens until the leader adds it with {@link Election#updateMembers}.
    *
-   * @param id its id, which is also its address
+   * @param id the member's id, which is also its address
    * @return the new member
    */
   public Election join(String id) {

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * <p>Calls really block, each message is really encoded and decoded, and each request is handled on
  * a virtual thread of its own, as over TCP. A message that is lost, or sent over a cut link, leaves
  * its call waiting until the timeout. Faults take effect at once, also for messages in transit.
- * Requests may overtake each other even when nothing is held back on purpose.
+ * Requests may overtake each other even when no reordering is configured.
  *
  * <p>Random faults depend on a seed: with the same seed and link qualities, the n-th message from
  * one address to another is always treated the same. Which message is the n-th depends on the
@@ -75,8 +75,8 @@ public final class InMemoryNetwork implements AutoCloseable {
   }
 
   /**
-   * Returns the seed for random faults. Print it when a test fails, and pass it to the constructor
-   * to get the same faults again.
+   * Returns the seed for random faults. Print the seed when a test fails, and pass it to the
+   * constructor to get the same faults again.
    *
    * @return the seed
    */
@@ -96,7 +96,7 @@ public final class InMemoryNetwork implements AutoCloseable {
   /**
    * Cuts two members off from each other, in both directions.
    *
-   * @param a the address of one
+   * @param a the address of one member
    * @param b the address of the other
    */
   public void cut(String a, String b) {
@@ -105,8 +105,8 @@ public final class InMemoryNetwork implements AutoCloseable {
   }
 
   /**
-   * Cuts one direction: messages this way are lost, requests and replies alike. A call in the other
-   * direction is handled, and its reply is lost.
+   * Cuts the link in one direction, so that both requests and replies sent in that direction are
+   * lost. A call in the opposite direction is still handled, but its reply is lost.
    *
    * @param from the address whose messages are lost
    * @param to the address that they do not reach
@@ -139,10 +139,10 @@ public final class InMemoryNetwork implements AutoCloseable {
   }
 
   /**
-   * Undoes the cuts between two members, in both directions. If one of them is isolated, it can
-   * reach this one and no other.
+   * Undoes the cuts between two members, in both directions. If one of the two members is isolated,
+   * it can then reach the other member, but remains cut off from all the rest.
    *
-   * @param a the address of one
+   * @param a the address of one member
    * @param b the address of the other
    */
   public void heal(String a, String b) {
@@ -155,7 +155,7 @@ public final class InMemoryNetwork implements AutoCloseable {
   }
 
   /**
-   * Sets the quality of all links from now on, replacing that of individual links.
+   * Sets the quality of all links from now on, replacing any quality set for individual links.
    *
    * @param quality delay, loss, duplication and reordering
    */
@@ -179,10 +179,10 @@ public final class InMemoryNetwork implements AutoCloseable {
   }
 
   /**
-   * Sets whether members learn immediately, as over TCP, that a peer's process has ended. They then
-   * notice that it closed its transport, that nothing listens at its address, or that a new
-   * incarnation replies. A cut link blocks these reports like any message. Off by default: a
-   * stopped peer then just does not reply.
+   * Sets whether members learn immediately, as over TCP, that a peer's process has ended. Members
+   * then notice that the peer closed its transport, that nothing listens at its address, or that a
+   * new incarnation replies. A cut link blocks these reports like any message. Reports are off by
+   * default, so a stopped peer simply does not reply.
    *
    * @param reports true to report evidence from now on
    */

@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * The transport named {@code inmemory}: all members of this JVM that choose it by name reach each
  * other, over one network without faults. Addresses may be any text without blanks. A test that
- * wants a network to itself, or faults, uses {@link InMemoryNetwork#transport} instead.
+ * needs a private network or fault injection uses {@link InMemoryNetwork#transport} instead.
  *
  * @since 0.1
  */

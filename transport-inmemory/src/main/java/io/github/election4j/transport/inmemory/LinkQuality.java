@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
  * Immutable; start from {@link #PERFECT} and use the {@code with…} methods. Each request and each
  * reply is treated independently, so a call over two bad links is affected twice.
  *
- * @param minDelay how long each message travels at least
- * @param jitter how much longer it travels at most; uniformly distributed between 0 and this
+ * @param minDelay the minimum delay of each message
+ * @param jitter the maximum additional delay; the additional delay is uniformly distributed between
+ *     0 and this value
  * @param loss the probability that a message is lost, 0 to 1
  * @param duplication the probability that a message arrives twice, each copy with a jitter of its
  *     own, 0 to 1
@@ -42,7 +43,7 @@ public record LinkQuality(
    * overtake them.
    *
    * @param probability the probability that a message is held back, 0 to 1
-   * @param delay for how long, on top of its other delay
+   * @param delay how long the message is held back, in addition to its other delay
    * @since 0.1
    */
   public record Reordering(double probability, Duration delay) {
@@ -57,8 +58,8 @@ public record LinkQuality(
   /**
    * Returns a copy with the given delay and jitter.
    *
-   * @param newMinDelay how long each message travels at least; 0 to an hour
-   * @param newJitter how much longer it travels at most; 0 to an hour
+   * @param newMinDelay the minimum delay of each message; 0 to an hour
+   * @param newJitter the maximum additional delay; 0 to an hour
    * @return the changed quality
    */
   public LinkQuality withDelay(Duration newMinDelay, Duration newJitter) {
@@ -89,7 +90,7 @@ public record LinkQuality(
    * Returns a copy with the given reordering.
    *
    * @param probability the probability that a message is held back, 0 to 1
-   * @param delay for how long, on top of its other delay; 0 to an hour
+   * @param delay how long the message is held back, in addition to its other delay; 0 to an hour
    * @return the changed quality
    */
   public LinkQuality withReordering(double probability, Duration delay) {

@@ -44,7 +44,8 @@ import java.util.function.Supplier;
 
 /**
  * An election whose outcome the caller controls, for unit tests and for a single process on a
- * laptop. It has no network, no disk and no lease that could expire, and excludes no other process.
+ * laptop. It has no network, no disk and no lease that could expire, and does not prevent any other
+ * process from leading.
  *
  * {@snippet :
  * try (ManualElection election = new ManualElection("a")) {
@@ -57,16 +58,17 @@ import java.util.function.Supplier;
  * <p>It differs from a real member in these ways:
  *
  * <ul>
- *   <li>Listeners run on the thread that causes the event, before its call returns. There are no
- *       events for changes of the role or the members, and all counters are zero.
- *   <li>A call that ends a leadership waits for the tasks, for at most the task grace, unless a
- *       task makes it. The grace is 10 s by default.
+ *   <li>Listeners run on the thread that causes the event, before the call that causes the event
+ *       returns. There are no events for changes of the role or the members, and all counters are
+ *       zero.
+ *   <li>A call that ends a leadership waits for the tasks, for at most the task grace period,
+ *       unless the call is made from a task. The grace period is 10 s by default.
  *   <li>The delays of {@link OnFailure} do not apply: a failed task runs again at the next {@link
  *       #grant()}. Likewise {@link #syncMembers} calls its supplier once in each leadership.
  *   <li>{@link #resign} hands over to an imaginary member, {@code other}.
- *   <li>{@linkplain #schedule Scheduled jobs} follow the real clocks, and have the task grace. The
- *       ticks while {@code other} leads count as done. A tick after {@link #lose()} runs at the
- *       next {@link #grant()}.
+ *   <li>{@linkplain #schedule Scheduled jobs} follow the real clocks, and use the same grace period
+ *       as tasks. Ticks that pass while {@code other} leads are treated as done. A tick after
+ *       {@link #lose()} runs at the next {@link #grant()}.
  * </ul>
  *
  * <p>Thread-safe.
@@ -153,7 +155,7 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Creates an eligible member in term 0 that knows no leader, with a task grace of its own.
+   * Creates an eligible member in term 0 that knows no leader, with the given task grace period.
    *
    * @param id the member's id; not null
    * @param taskGrace how long the end of a leadership waits for tasks and jobs
@@ -173,12 +175,13 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Makes this member the active leader in a new term, and starts its tasks. If it is not eligible,
-   * that happens when it becomes eligible: the grant holds until {@link #lose()} or {@link
-   * #handOver()}. If it leads already, failed tasks with a policy run again.
+   * Makes this member the active leader in a new term, and starts its tasks. If the member is not
+   * eligible, it becomes the leader as soon as it becomes eligible, because the grant remains in
+   * effect until {@link #lose()} or {@link #handOver()} is called. If the member is already the
+   * leader, failed tasks that have a failure policy run again.
    *
    * @return this election
-   * @throws IllegalStateException if it is closed
+   * @throws IllegalStateException if this election is closed
    */
   public ManualElection grant() {
     change(
@@ -191,9 +194,10 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Ends the leadership as a network failure does: tasks see {@link Leadership#isHandingOver()}
-   * false, and afterwards no leader is known. Waits for the tasks. During a hand-over it interrupts
-   * the jobs that were finishing, and does not wait.
+   * Ends the leadership as a network failure would, and waits for the tasks. {@link
+   * Leadership#isHandingOver()} returns false to the tasks, and afterwards no leader is known. If
+   * called during a hand-over, this method interrupts the jobs that were finishing, and does not
+   * wait.
    *
    * @throws IllegalStateException if this election is closed
    */
@@ -207,8 +211,9 @@ public final class ManualElection implements Election {
   }
 
   /**
-   * Ends the leadership with a hand-over: tasks see {@link Leadership#isHandingOver()} true, and
-   * then the member {@code other} leads. Waits for the tasks.
+   * Ends the leadership with a hand-over, and waits for the tasks. {@link
+   * Leadership#isHandingOver()} returns true to the tasks, and afterwards the member {@code other}
+   * is the leader.
    *
    * @throws NotLeaderException if this member does not lead
    * @throws IllegalStateException if this election is closed

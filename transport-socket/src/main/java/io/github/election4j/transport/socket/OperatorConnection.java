@@ -17,13 +17,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Sends an operator's requests for any number of groups to one process, over one connection. Use it
- * instead of {@link SocketTransport#ask(String, String, Request, Duration)} for many requests,
- * because each TLS handshake costs the member processor time.
+ * Sends an operator's requests for any number of groups to one process, over one connection. Use
+ * this class instead of {@link SocketTransport#ask(String, String, Request, Duration)} for many
+ * requests, because each TLS handshake uses CPU time on the member.
  *
- * <p>The first request connects, and so does the first one after the connection has ended. No
- * request is sent twice. A member of a release that cannot share a connection gets one for each
- * request.
+ * <p>The connection is opened by the first request, and reopened by the next request if it has
+ * ended. No request is sent twice. If the member runs a release that cannot share a connection,
+ * each request uses a separate connection.
  *
  * <p>Thread-safe. Up to 12 requests are in flight at a time, and further callers wait.
  *
@@ -49,12 +49,12 @@ public final class OperatorConnection implements AutoCloseable {
   }
 
   /**
-   * Prepares a connection with TLS. The process must prove to be that member in each group. Does
-   * not block.
+   * Prepares a connection with TLS. The remote process must authenticate as the given member in
+   * each group. Does not block.
    *
    * @param member the member to ask; not null
-   * @param tls has the certificate of an operator, which admin commands need, or of a member; not
-   *     null
+   * @param tls TLS settings with the certificate of an operator, which admin commands require, or
+   *     of a member; not null
    * @return a new instance, which the caller must close; never null
    */
   public static OperatorConnection to(Member member, SocketTls tls) {
@@ -67,7 +67,7 @@ public final class OperatorConnection implements AutoCloseable {
    *
    * @param group the name of the cluster; not null
    * @param request what to ask; not null
-   * @param timeout how long to wait in total, including a connect; positive
+   * @param timeout how long to wait in total, including the time to connect; positive
    * @return the reply; never null
    * @throws IOException if the member is unreachable, does not run the group, refuses the request
    *     or does not reply in time, or if this connection is closed
@@ -79,7 +79,7 @@ public final class OperatorConnection implements AutoCloseable {
     return session.ask(group, request, Deadline.after(Clock.SYSTEM, timeout));
   }
 
-  /** Closes the connection, without blocking. Requests that wait on it fail. */
+  /** Closes the connection, without blocking. Pending requests fail. */
   @Override
   public void close() {
     session.close();

@@ -32,7 +32,7 @@ import javax.net.ssl.SSLContext;
  * <ul>
  *   <li>a member by the URI {@code election://GROUP/ID}. Letters, digits, {@code .}, {@code _} and
  *       {@code -} stand for themselves, a colon is written {@code %3A}. The holder can act only as
- *       this member of this group; a certificate may name several members.
+ *       this member of this group; a certificate may identify several members.
  *   <li>every member of one group by the URI {@code election://GROUP/*}, so that one certificate
  *       serves all {@linkplain io.github.election4j.ElectionBuilder#replicas(String) replicas}. The
  *       holder can act as any member of this group, but not as an operator.
@@ -43,16 +43,16 @@ import javax.net.ssl.SSLContext;
  *       pattern for such names.
  * </ul>
  *
- * <p>The files are checked for changes when a connection is made, at most once a second, and a
- * change is used for this connection and those after it. Existing connections stay open, so neither
- * a new certificate nor a new authority costs a leader its leadership. If the changed files cannot
+ * <p>The files are checked for changes when a connection is made, at most once a second, and
+ * changed files apply to that connection and all later connections. Existing connections stay open,
+ * so neither a new certificate nor a new authority causes a failover. If the changed files cannot
  * be used, a warning is logged and their previous contents stay in use.
  *
  * <p>Only TLS 1.3 is enabled unless {@link Builder#allowTls12} is called. Certificate revocation
  * lists are not checked.
  *
- * <p>Immutable; may be shared by transports. Members of several groups share a port also if each
- * has built its own from the same files.
+ * <p>Immutable; may be shared by transports. Members of several groups can share a port even if
+ * each member has built its own instance from the same files.
  *
  * @since 0.1
  */
@@ -79,9 +79,9 @@ public final class SocketTls {
 
   /**
    * Checks that a member can use the certificate, as {@code election run --check} does. The
-   * certificate must name the member, and must be valid for both client and server authentication.
-   * Neither it nor an intermediate of its chain may have expired. Blocks to read the files. An
-   * {@link SSLContext} is not checked.
+   * certificate must identify the member, and must be valid for both client and server
+   * authentication. Neither the certificate nor an intermediate certificate in its chain may have
+   * expired. Blocks to read the files. An {@link SSLContext} is not checked.
    *
    * @param group the name of the cluster; not null
    * @param memberId the member; not null
@@ -114,8 +114,8 @@ public final class SocketTls {
     /**
      * Sets the certificate and its private key from PEM files.
      *
-     * @param chain a file with the certificate first, then those of its issuers; the trusted
-     *     authority's own certificate is optional; not null
+     * @param chain a file with the certificate first, followed by the certificates of its issuers;
+     *     the trusted authority's own certificate is optional; not null
      * @param key a file with the key in PKCS#8, without a passphrase; may be the same file; not
      *     null
      * @return this builder
@@ -133,8 +133,8 @@ public final class SocketTls {
      * Sets the certificate and its private key from a PKCS12 key store with exactly one key.
      *
      * @param file the key store, for example from {@code keytool}; not null
-     * @param password of the file and of the key; copied, and kept for when the file changes; not
-     *     null
+     * @param password the password of the file and of the key; copied, and kept for reloading the
+     *     file when it changes; not null
      * @return this builder
      */
     public Builder keyStore(Path file, char[] password) {
@@ -172,7 +172,7 @@ public final class SocketTls {
 
     /**
      * Trusts one certificate by its fingerprint, for clusters without a certificate authority. Call
-     * it once for the certificate of each member and operator.
+     * this method once for the certificate of each member and operator.
      *
      * @param sha256 the certificate's fingerprint: 64 hexadecimal digits, with or without colons;
      *     not null
@@ -191,7 +191,7 @@ public final class SocketTls {
      * @param pattern the form of the name, with {@code {id}} and optionally {@code {group}}, for
      *     example {@code {id}.{group}.example.org}; not null
      * @return this builder
-     * @throws IllegalArgumentException if it does not contain {@code {id}} once
+     * @throws IllegalArgumentException if the pattern does not contain {@code {id}} once
      */
     public Builder memberDnsName(String pattern) {
       if (pattern.split("\\{id}", -1).length != 2) {
@@ -228,7 +228,7 @@ public final class SocketTls {
      * Creates the TLS settings, and reads the files to check that they can be used. Blocks.
      *
      * @return the settings; never null
-     * @throws IOException if a file cannot be read, or what it holds cannot be used; the message
+     * @throws IOException if a file cannot be read, or its contents cannot be used; the message
      *     says what to do
      * @throws IllegalArgumentException if something is missing, or was given in two ways
      */

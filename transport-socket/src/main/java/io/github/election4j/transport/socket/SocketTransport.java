@@ -40,23 +40,24 @@ import java.util.concurrent.TimeoutException;
 /**
  * Carries the messages of an election over TCP; its name is {@code socket}. Addresses are {@code
  * HOST:PORT} or {@code [IPV6]:PORT}. A host name is resolved for each new connection, but the JDK
- * caches results for 30 s, so a member that returns at a new address is unreachable for that long.
- * Where members move, set the security properties {@code networkaddress.cache.ttl} and {@code
- * networkaddress.cache.negative.ttl} to 1 before the first look-up, as the command does.
+ * caches results for 30 s, so a member that restarts at a new address is unreachable for that long.
+ * If members can change their addresses, set the security properties {@code
+ * networkaddress.cache.ttl} and {@code networkaddress.cache.negative.ttl} to 1 before the first
+ * look-up, as the {@code election} command does.
  *
  * <p>Each member keeps one connection to each of its peers, so that they all notice at once when a
  * process ends. One thread, {@code election-socket-ID}, serves all connections. Only requests that
  * may block, such as admin commands, and name lookups get threads of their own.
  *
- * <p>Without {@link Builder#tls} nothing is encrypted and no peer is authenticated: use it only in
- * a network where only members and operators can connect. No system property or variable switches
- * TLS on, because a misspelt one would silently leave it off. To enable TLS through {@linkplain
- * #withProperties properties}, give both a certificate and the trusted authorities or pins; one
- * alone is an error.
+ * <p>Without {@link Builder#tls} nothing is encrypted and no peer is authenticated, so use the
+ * transport without TLS only in a network where only members and operators can connect. No system
+ * property or variable switches TLS on, because a misspelt name would silently leave TLS off. To
+ * enable TLS through {@linkplain #withProperties properties}, give both a certificate and the
+ * trusted authorities or pins; giving only one of the two is an error.
  *
- * <p>The connections, requests and bytes that peers can make this process hold are limited, to less
- * than half of the heap in total, and a share is reserved for members. Anything that exceeds a
- * limit is refused at once, logged and counted in {@link #statistics()}.
+ * <p>The connections, requests and bytes that this process holds on behalf of peers are limited to
+ * less than half of the heap in total, and a share of these resources is reserved for members.
+ * Anything that exceeds a limit is refused at once, logged and counted in {@link #statistics()}.
  *
  * <p>An instance may open any number of transports. It is immutable except for its counters; all
  * methods may be called from any thread.
@@ -121,11 +122,11 @@ public final class SocketTransport implements TransportProvider {
   }
 
   /**
-   * Applies {@code bind} and the keys that {@link #tls} reads. The other options stay, and the
-   * result shares the {@linkplain #statistics() counters} of this instance.
+   * Applies {@code bind} and the keys that {@link #tls} reads. The other options are unchanged, and
+   * the result shares the {@linkplain #statistics() counters} of this instance.
    *
    * @param properties all properties of the member; receives the errors; not null
-   * @param groups the groups for which the certificate must name the member; not null
+   * @param groups the groups for which the certificate must identify the member; not null
    * @return this instance if none of the keys is given; never null
    */
   @Override
@@ -160,7 +161,7 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Reads {@code tls-cert}, {@code tls-key}, {@code tls-password}, {@code tls-ca} and {@code
-   * tls-pin}, and the files that they name. Blocks.
+   * tls-pin}, and the files that these keys refer to. Blocks.
    *
    * @param properties receives the errors, which the caller must check; not null
    * @return empty if none of the keys is given, and after an error
@@ -197,7 +198,7 @@ public final class SocketTransport implements TransportProvider {
    * Sends one request to the member at an address, as an operator does. Blocks until the reply
    * arrives. Each call opens and closes its own connection.
    *
-   * @param address of a member; not null
+   * @param address the address of a member; not null
    * @param group the name of the cluster; not null
    * @param request the request to send; not null
    * @param timeout how long to wait in total, connecting included; positive
@@ -217,14 +218,14 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Sends one request to a member as an operator does, over TLS. As {@link #ask(String, String,
-   * Request, Duration)}, but the peer's certificate must name that member of the group.
+   * Request, Duration)}, but the peer's certificate must identify that member of the group.
    *
    * @param member the member to ask; not null
    * @param group the name of the cluster; not null
    * @param request the request to send; not null
    * @param timeout how long to wait in total, the handshake included; positive
-   * @param tls has an operator's certificate, which admin commands need, or that of any member; not
-   *     null
+   * @param tls TLS settings with an operator's certificate, which admin commands require, or with
+   *     the certificate of any member; not null
    * @return the reply; never null
    * @throws IOException if no reply came, another peer is at the address, or the TLS files cannot
    *     be used
@@ -246,18 +247,20 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Finds the active leader of a group, for a program that is not a member. Asks all given members
-   * in parallel, and again every 100 ms, until one says that it is the active leader. Blocks.
+   * in parallel, and again every 100 ms, until a member reports that it is the active leader.
+   * Blocks.
    *
-   * <p>Members do not reveal addresses to remote callers, so only a given member can be found. The
-   * result may be out of date at once, and without TLS it is not authenticated: the receiver of a
-   * request must check that it leads. Each call makes new connections, so keep the result until a
-   * request fails.
+   * <p>Members do not reveal addresses to remote callers, so the leader is found only if it is
+   * among the given members. The result may be out of date immediately, and without TLS it is not
+   * authenticated, so a member that receives a request must itself check that it is the leader.
+   * Each call makes new connections, so keep the result until a request fails.
    *
    * @param group the name of the cluster; not null
    * @param members all members that may lead; not null
    * @param timeout how long to wait in total; positive
    * @return the leader, with the address that {@code members} has for it; never null
-   * @throws TimeoutException if none was found in time; the message has each member's last answer
+   * @throws TimeoutException if no leader was found in time; the message contains each member's
+   *     last answer
    * @throws InterruptedException if the calling thread is interrupted
    * @throws IllegalArgumentException if {@code members} is empty, or has an invalid address
    */
@@ -274,10 +277,11 @@ public final class SocketTransport implements TransportProvider {
    * @param group the name of the cluster; not null
    * @param members all members that may lead; not null
    * @param timeout how long to wait in total, handshakes included; positive
-   * @param tls has a certificate of the group. That of an operator also permits admin commands
-   *     where {@code allowAdmin} is {@code TLS}; not null
+   * @param tls TLS settings with a certificate of the group. An operator's certificate also permits
+   *     admin commands where {@code allowAdmin} is {@code TLS}; not null
    * @return the leader, with the address that {@code members} has for it; never null
-   * @throws TimeoutException if none was found in time; the message has each member's last answer
+   * @throws TimeoutException if no leader was found in time; the message contains each member's
+   *     last answer
    * @throws InterruptedException if the calling thread is interrupted
    * @throws IllegalArgumentException if {@code members} is empty, or has an invalid address
    */
@@ -294,10 +298,12 @@ public final class SocketTransport implements TransportProvider {
    * a DNS name or a list of pods is looked up again each second. The JVM's address cache applies.
    *
    * @param group the name of the cluster; not null
-   * @param replicas the same {@code NAME:PORT} or list as the replicas have; not null
+   * @param replicas the same {@code NAME:PORT} or list that the replicas are configured with; not
+   *     null
    * @param timeout how long to wait in total, lookups included; positive
    * @return the leader, with its listed address; never null
-   * @throws TimeoutException if none was found in time; the message has each replica's last answer
+   * @throws TimeoutException if no leader was found in time; the message contains each replica's
+   *     last answer
    * @throws InterruptedException if the calling thread is interrupted
    * @throws IllegalArgumentException if {@code replicas} is neither a name nor a list of addresses
    * @since 0.1
@@ -310,14 +316,16 @@ public final class SocketTransport implements TransportProvider {
 
   /**
    * Finds the active leader of replicas over TLS. As {@link #findLeader(String, String, Duration)},
-   * but each replica must show a certificate of the group.
+   * but each replica must present a certificate of the group.
    *
    * @param group the name of the cluster; not null
-   * @param replicas the same {@code NAME:PORT} or list as the replicas have; not null
+   * @param replicas the same {@code NAME:PORT} or list that the replicas are configured with; not
+   *     null
    * @param timeout how long to wait in total, lookups and handshakes included; positive
-   * @param tls has a certificate of the group; not null
+   * @param tls TLS settings with a certificate of the group; not null
    * @return the leader, with its listed address; never null
-   * @throws TimeoutException if none was found in time; the message has each replica's last answer
+   * @throws TimeoutException if no leader was found in time; the message contains each replica's
+   *     last answer
    * @throws InterruptedException if the calling thread is interrupted
    * @throws IllegalArgumentException if {@code replicas} is neither a name nor a list of addresses
    * @since 0.1
@@ -396,7 +404,7 @@ public final class SocketTransport implements TransportProvider {
 
     /**
      * Enables TLS with mutual authentication on all connections. All members and operators must use
-     * TLS, or none: a side with TLS cannot communicate with one without it.
+     * TLS, or none: a peer with TLS cannot communicate with a peer without TLS.
      *
      * @param tls the certificate, and the certificates to trust; not null
      * @return this builder
@@ -408,8 +416,8 @@ public final class SocketTransport implements TransportProvider {
 
     /**
      * Sets the maximum number of incoming connections that have completed the handshake; default
-     * 512. Clients that are not members of the configuration may use a quarter of them, and an
-     * eighth from one host. The rest is reserved for members.
+     * 512. Clients that are not members of the configuration may use a quarter of these connections
+     * in total, and an eighth from any one host. The rest is reserved for members.
      *
      * @param connections the limit, at least 1
      * @return this builder
@@ -432,7 +440,8 @@ public final class SocketTransport implements TransportProvider {
 
     /**
      * Sets the maximum number of incoming connections with an unfinished handshake; default 64.
-     * When another one arrives, the oldest from the host that has the most is closed.
+     * When a further connection arrives, the transport closes the oldest such connection of the
+     * host that has the most unfinished handshakes.
      *
      * @param handshakes the limit, at least 1
      * @return this builder
@@ -467,15 +476,15 @@ public final class SocketTransport implements TransportProvider {
 
     /**
      * Sets the shortest and longest pause between attempts to connect to an unreachable peer;
-     * defaults 20 ms and 500 ms. Each pause is twice the previous one, minus a random jitter.
+     * defaults 20 ms and 500 ms. Each pause is twice the previous pause, minus a random jitter.
      *
      * <p>Within the shortest pause after a failure, a call fails immediately; a later call makes
-     * its own attempt. If several elections share a port, one of them retries an address that fails
-     * immediately, on behalf of all. A member that is absent from a running process is retried
-     * after the longest pause, and announces itself when it starts.
+     * its own attempt. If several elections share a port and attempts to connect to an address fail
+     * immediately, one election retries the address on behalf of all. A member that is absent from
+     * a running process is retried after the longest pause, and announces itself when it starts.
      *
      * @param shortest the first pause, at least 1 ms; not null
-     * @param longest the last pause, not shorter than the first; not null
+     * @param longest the longest pause, not shorter than {@code shortest}; not null
      * @return this builder
      * @throws IllegalArgumentException if a pause is out of range
      */

@@ -13,8 +13,8 @@
  *
  * <h2>Implementation</h2>
  *
- * <p>The subpackages are not exported. Each uses only those below it, and reports upward through
- * listener interfaces.
+ * <p>The subpackages are not exported. Each subpackage uses only the subpackages listed below it,
+ * and reports upward through listener interfaces.
  *
  * <dl>
  *   <dt>{@code wiring}
@@ -50,15 +50,16 @@
  *   <dd>A virtual thread for each request whose handler may block: an operator's command, or any
  *       request if the handler is not an engine.
  *   <dt>{@code election-socket-name-HOST}
- *   <dd>One for each name lookup in progress.
+ *   <dd>One thread for each name lookup in progress.
  *   <dt>{@code election-socket-ID-tls}, {@code election-socket-tls-files}
  *   <dd>The slow parts of TLS handshakes, and the reloading of key files. Both end when idle.
  *   <dt>{@code election-socket-log}
  *   <dd>Calls the logger, and ends when idle.
  * </dl>
  *
- * <p>A thread that sends a message writes it to the socket itself. So a heartbeat wakes one thread
- * at the follower, and its reply one at the leader. All that a thread sends to one process in one
- * {@link io.github.election4j.spi.Turn} leaves in one write.
+ * <p>A thread that sends a message writes it to the socket itself. A heartbeat therefore wakes one
+ * thread on the follower, and the reply wakes one thread on the leader. All messages that a thread
+ * sends to the same process in one {@link io.github.election4j.spi.Turn} are sent in a single
+ * write.
  */
 package io.github.election4j.transport.socket;
