@@ -56,7 +56,7 @@
   </modules>
 
   <properties>
-    <!-- The version of everything; a release is given its own: see module-info-docs/reference/releasing.md. -->
+    <!-- The version of everything; a release is given its own: see CONTRIBUTING.md. -->
     <revision>0.1.0-SNAPSHOT</revision>
 
     <maven.compiler.release>21</maven.compiler.release>

@@ -9,7 +9,7 @@ from control_plane import ControlPlane, Refused
 from kubelet import CRASHES, Kubelet
 from names import Names
 from processes import wait_until
-from sandbox import HOST_ADDRESS, MISSING_IMAGE, SPRING_IMAGE, Runtime
+from sandbox import HOST_ADDRESS, JAVA_IMAGE, MISSING_IMAGE, SPRING_IMAGE, Runtime
 from status import PODS
 
 SERVICE = 'report-peers'
@@ -64,25 +64,32 @@ class Cluster:
         self.apply_changed(change)
 
     def apply_spring(self):
-        """With the changes that kubernetes.md names for a Spring Boot service."""
-        def change(container):
-            del container['command']
-            container.update(manual.parse_container(self.api, manual.yaml_blocks('guide/kubernetes.md')[0]), image=SPRING_IMAGE)
-            if not self.dns:
-                # The recipe's properties then take effect.
-                container['env'] = [each for each in container['env'] if not each['name'].startswith('ELECTION_')]
-            if self.staleness:
-                container['env'].append({'name': 'ELECTION_REPLICA_STALENESS', 'value': f'{self.staleness}s'})
-        self.apply_changed(change)
+        """With --dns, the pods of the Spring manifest find each other as those of the DNS manifest do."""
+        objects = manual.objects(self.api, manual.SPRING_MANIFEST)
+        container = container_of(objects['Deployment'])
+        container['image'] = SPRING_IMAGE
+        if self.dns:
+            with_dns = self.objects()
+            objects['Service'] = with_dns['Service']
+            variables = [each for each in container_of(with_dns['Deployment'])['env'] if each['name'] != 'ELECTION_JAVA_OPTIONS']
+            container['env'] = variables + [each for each in container['env'] if each['name'].startswith('MANAGEMENT_')]
+        if self.staleness:
+            container['env'].append({'name': 'ELECTION_REPLICA_STALENESS', 'value': f'{self.staleness}s'})
+        self.apply_objects(objects)
+
+    def apply_java_with_tls(self):
+        """Follows guide/tls.md for the manifest of a plain Java service."""
+        self.api.shell(manual.block('guide/tls.md', 'kubectl create secret'))
+        objects = manual.objects(self.api, manual.JAVA_MANIFEST)
+        fields = manual.parse(self.api, 'apiVersion: v1\nmetadata: {name: any}\n' + manual.block('guide/tls.md', 'secretName'))['spec']
+        [added] = fields['containers']
+        container = container_of(objects['Deployment'])
+        container.update(image=JAVA_IMAGE, env=container['env'] + added['env'], volumeMounts=added['volumeMounts'])
+        objects['Deployment']['spec']['template']['spec']['volumes'] = fields['volumes']
+        self.apply_objects(objects)
 
     def apply_fixed_list(self):
-        """The StatefulSet without volumes of kubernetes-dns.md."""
-        stateful_set, fields = manual.yaml_blocks('guide/kubernetes-dns.md')
-        objects = manual.objects(self.api, manual.DNS_MANIFEST)
-        objects['StatefulSet'] = manual.parse(self.api, stateful_set)
-        objects['StatefulSet']['spec']['template'] = objects.pop('Deployment')['spec']['template']
-        container_of(objects['StatefulSet']).update(manual.parse_container(self.api, fields))
-        self.apply_objects(objects)
+        self.apply_objects(manual.objects(self.api, manual.FIXED_LIST_MANIFEST))
 
     def apply_changed(self, change_container, annotations=()):
         objects = self.objects()

@@ -91,6 +91,11 @@ class ControlPlane:
     def kubectl(self, *arguments, text=None):
         return run('kubectl', f'--kubeconfig={self.folder}/kubeconfig', f'--cache-dir={self.folder}/cache', *arguments, text=text)
 
+    def shell(self, commands):
+        """Runs commands of the manual in the folder of this run, where `kubectl` reaches this control plane."""
+        run('env', '--chdir', self.folder, f'KUBECONFIG={self.folder}/kubeconfig', f'KUBECACHEDIR={self.folder}/cache',
+            'sh', '-euc', f'mkdir -p manual; cd manual\n{commands}')
+
     def requests_of_pods(self):
         """The name of the pod for each authenticated request so far."""
         *lines, _ = (self.folder / 'audit.log').read_text().split('\n')

@@ -1,5 +1,6 @@
 """Stands in for the scheduler and the kubelets of three nodes: places, runs, probes, restarts and stops the pods of the API server."""
 
+import base64
 import datetime
 import http.client
 import itertools
@@ -16,6 +17,7 @@ from sandbox import ENTRY_POINTS, MISSING_IMAGE, Container, Sandbox
 from status import PODS, Status
 
 CONFIG_MAPS = f'{NAMESPACE}/configmaps'
+SECRETS = f'{NAMESPACE}/secrets'
 NODES = 3
 
 # A pod with this annotation is meant to exit.
@@ -165,7 +167,7 @@ class Pod:
         return [moment(found[1], start) for start, run in zip(self.starts, runs) if (found := STARTING.search(run))]
 
     def mounts(self):
-        """The folders of claims, ConfigMaps and credentials, by their paths in the container."""
+        """The folders of claims, ConfigMaps, Secrets and credentials, by their paths in the container."""
         folders = {}
         for volume in self.spec.get('volumes', []):
             if 'persistentVolumeClaim' in volume:
@@ -174,6 +176,10 @@ class Pod:
                 folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.name}')
                 for file, text in self.kubelet.api.insist('GET', f'{CONFIG_MAPS}/{volume["configMap"]["name"]}')['data'].items():
                     (folder / file).write_text(text)
+            elif 'secret' in volume:
+                folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.name}')
+                for file, data in self.kubelet.api.insist('GET', f'{SECRETS}/{volume["secret"]["secretName"]}')['data'].items():
+                    (folder / file).write_bytes(base64.b64decode(data))
             elif 'projected' in volume:
                 folder = folders[volume['name']] = self.kubelet.runtime.volume(f'{volume["name"]}-{self.uid}')
                 self.credentials = Credentials(self.kubelet.api, self.object, volume['projected']['sources'], folder)

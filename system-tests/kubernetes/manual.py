@@ -3,26 +3,24 @@
 import functools
 import json
 import re
-import textwrap
 from pathlib import Path
 
 MANIFEST = Path('module-info-docs/examples/kubernetes/replicas.yaml')
 DNS_MANIFEST = MANIFEST.with_name('replicas-dns.yaml')
+FIXED_LIST_MANIFEST = MANIFEST.with_name('replicas-fixed-list.yaml')
+SPRING_MANIFEST = MANIFEST.with_name('spring.yaml')
+JAVA_MANIFEST = MANIFEST.with_name('java.yaml')
+PERSISTENT_MANIFEST = MANIFEST.with_name('persistent-command.yaml')
 
 
 def page(name):
     return Path('module-info-docs', name).read_text()
 
 
-def yaml_blocks(name):
-    return re.findall(r'(?ms)^```yaml\n(.*?)^```$', page(name))
-
-
-def spring_properties():
-    """The settings for Kubernetes and for the probes. The page's other blocks are for one machine."""
-    blocks = re.findall(r'(?ms)^```properties\n(.*?)^```$', page('guide/spring.md'))
-    settings, probes = (block for block in blocks if 'kubernetes:' in block or block.startswith('management.'))
-    return (settings + probes).splitlines()
+def block(name, text):
+    """The only block of a page that contains this text."""
+    [found] = (each for each in re.findall(r'(?ms)^```\w+\n(.*?)^```$', page(name)) if text in each)
+    return found
 
 
 def parse(api, document):
@@ -37,8 +35,3 @@ def as_json(api, document):
 def objects(api, manifest):
     """Those of a file, by their kinds."""
     return {each['kind']: each for each in (parse(api, document) for document in manifest.read_text().split('\n---\n'))}
-
-
-def parse_container(api, fields):
-    pod = 'apiVersion: v1\nkind: Pod\nmetadata: {name: any}\nspec:\n  containers:\n  - name: report\n' + textwrap.indent(fields, '    ')
-    return parse(api, pod)['spec']['containers'][0]

@@ -16,6 +16,9 @@ from steps import CRASH_GAP_SECONDS, FAILOVER_SLACK_SECONDS, listed
 # Several times what a bootstrap takes, and longer than a kubelet's first back-off.
 NO_LEADER_SECONDS = 20
 
+# Three JVMs start and load the code of TLS, and then the bootstrap delay passes.
+JAVA_START_SECONDS = 10
+
 # Longer than the pause between two requests of a leader.
 LEADER_STAYS_SECONDS = 25
 
@@ -150,6 +153,15 @@ def upgrade(steps):
     steps.orderly('from DNS to the list of pods', cluster.apply)
     cluster.api.kubectl('delete', 'service/report-peers')
     steps.first_leader('delete the Service; kill all 3', lambda: cluster.kill(3))
+
+
+def java(steps):
+    """A plain Java service with its manifest, and with the certificate of the page about TLS."""
+    cluster = steps.cluster
+    steps.bootstrap('Java with TLS: first start of 3', cluster.apply_java_with_tls, JAVA_START_SECONDS)
+    steps.orderly('Java with TLS: rolling update', cluster.update)
+    steps.within(CRASH_GAP_SECONDS, 'Java with TLS: kill the leader', lambda: cluster.kill(1))
+    steps.misses += [f'{pod.name} runs without TLS' for pod in cluster.kubelet.running() if 'with TLS' not in pod.log()]
 
 
 def fixed_list(steps):

@@ -6,7 +6,6 @@ import signal
 import time
 from pathlib import Path
 
-import manual
 from control_plane import SERVICE_HOST
 from names import DOMAIN
 from processes import run, start, wait_until
@@ -17,11 +16,13 @@ PATH = '/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 MISSING_IMAGE = 'registry.example.org/report:missing'
 SPRING_IMAGE = 'registry.example.org/report:spring'
+JAVA_IMAGE = 'registry.example.org/report:java'
 PREVIOUS_IMAGE = 'registry.example.org/report:previous'
 
 # The options of the JVM shorten the start of several services on few cores.
 ENTRY_POINTS = {SPRING_IMAGE: ['/opt/spring/java/bin/java', '-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC',
-                               '-cp', '/opt/spring/classes:/opt/spring/lib/*', 'io.github.election4j.examples.SpringReport']}
+                               '-cp', '/opt/spring/classes:/opt/spring/lib/*', 'io.github.election4j.examples.SpringReport'],
+                JAVA_IMAGE: ['/opt/java/java/bin/java', '-cp', '/opt/java/classes:/opt/java/lib/*', 'io.github.election4j.examples.JavaReport']}
 
 # The program `report` writes a mark every 10 ms.
 MARKS_PER_SECOND = 100
@@ -44,7 +45,9 @@ class Runtime:
         for name, image in images.items():
             shutil.copytree(image, folder / 'opt' / name, symlinks=True)
         if 'spring' in images:
-            properties = [*manual.spring_properties(), f'report.period = {1000 // MARKS_PER_SECOND}']
+            # The manifest must override the list, which a user has from the Spring page.
+            properties = ['election.replicas = 127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403',
+                          'management.endpoint.health.show-components = always', f'report.period = {1000 // MARKS_PER_SECOND}']
             (folder / 'opt/spring/classes/application.properties').write_text('\n'.join(properties))
         self.set_stop_time(USUAL_STOP_SECONDS)
         (folder / 'bin').mkdir()

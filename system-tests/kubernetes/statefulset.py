@@ -1,4 +1,4 @@
-"""The steps for the StatefulSet of kubernetes-disks.md, in its variant for the command."""
+"""The steps for the StatefulSet of persistent-command.yaml."""
 
 import json
 import os
@@ -140,16 +140,9 @@ class StatefulSetSteps:
         return found['status'].get('updatedReplicas', 0) if found['status']['observedGeneration'] == found['metadata']['generation'] else 0
 
     def objects(self):
-        """By their kinds: the page's manifest for Spring, with the map and the container's fields for the command."""
-        manifest, config_map, fields = manual.yaml_blocks('guide/kubernetes-disks.md')
-        parsed = [manual.parse(self.api, document) for document in [config_map, *manifest.split('---\n')]]
-        objects = {each['kind']: each for each in parsed}
-        spec = objects['StatefulSet']['spec']['template']['spec']
-        spec['containers'][0].update(manual.parse_container(self.api, fields))
-        spec['volumes'] = [{'name': 'configuration', 'configMap': {'name': 'report'}}]
-        return objects
+        return manual.objects(self.api, manual.PERSISTENT_MANIFEST)
 
     def joining(self, objects):
-        [words] = re.findall(r'`("--joining".*?)`', manual.page('guide/kubernetes-disks.md'))
+        [words] = re.findall(r'`("--joining".*?)`', manual.page('reference/kubernetes-details.md'))
         objects['StatefulSet']['spec']['template']['spec']['containers'][0]['command'][2:2] = json.loads(f'[{words}]')
         return objects

@@ -123,6 +123,8 @@ class Steps:
         self.orderly('Spring: 3 to 4, one observes', lambda: cluster.scale(4))
         self.misses += [f'/actuator/health of {pod.name} is down'
                         for pod in cluster.kubelet.running() if not pod.serves(8080, '/actuator/health', 10)]
+        self.misses += [f'the readiness of {pod.name} lacks the indicator electionVote'
+                        for pod in cluster.kubelet.running() if not pod.serves(8080, '/actuator/health/readiness/electionVote', 10)]
 
     def scaling(self):
         cluster = self.cluster

@@ -141,7 +141,7 @@ def play(service, all_stories):
 
 def check_migration():
     """The lines that the page removes and adds must be those of the two compiled services."""
-    diff = re.search(r'(?ms)^```diff\n(.*?)^```', (ROOT / 'module-info-docs/guide/alternatives.md').read_text()).group(1)
+    [diff] = re.findall(r'(?ms)^```diff\n(.*?)^```', (ROOT / 'module-info-docs/guide/alternatives.md').read_text())
     sources = ROOT / 'system-tests/shedlock/src/main/java/io/github/election4j/examples'
     for line in diff.splitlines():
         for name, signs in ('ShedLockJobs.java', '- '), ('Election4jJobs.java', '+ '):

@@ -4,7 +4,7 @@ kind: Service
 metadata: {name: report-peers}
 spec:
   clusterIP: None
-  # Safety: the name must list every running pod, also one that starts or terminates.
+  # Safety: the name must list every running pod, even one that starts or terminates. Send HTTP requests through a second service.
   publishNotReadyAddresses: true
   selector: {app: report}
   ports: [{name: election, port: 7400}]
@@ -14,7 +14,7 @@ kind: Deployment
 metadata: {name: report}
 spec:
   replicas: 3
-  # An old pod stops only when a new one is a member, so even a single replica passes its cluster on.
+  # An old pod stops only when a new pod has joined, so the cluster survives the update even with a single replica.
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector: {matchLabels: {app: report}}
@@ -28,7 +28,7 @@ spec:
         config.linkerd.io/skip-inbound-ports: "7400"
         config.linkerd.io/skip-outbound-ports: "7400"
     spec:
-      # Covers the close (13 s) and one failover (7 s). A pod that is killed cannot give up its vote.
+      # Covers the close (13 s) and one failover (7 s). Never set 0, which makes every deletion a forced deletion.
       terminationGracePeriodSeconds: 30
       securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
       topologySpreadConstraints:
@@ -44,6 +44,7 @@ spec:
           env:
             - {name: ELECTION_REPLICAS, value: "report-peers:7400"}
             # Safety: a pod that finds only itself in the name does not lead. To start with one replica, remove this.
+            # You can scale a running cluster down to one pod, but if that pod crashes, there is no leader until you start a second.
             - {name: ELECTION_MINIMUM_FOUNDERS, value: "2"}
             # Safety: pods of other applications and namespaces reuse these addresses. The probes read the group too.
             - name: POD_NAMESPACE
@@ -56,13 +57,16 @@ spec:
           resources:
             requests: {cpu: 500m}
             limits: {memory: 1Gi}
-          # With --ready, a new pod would wait for broken old pods, which the update keeps until the new one is ready.
+          # With --ready, a new pod would wait for broken old pods, which the update keeps until the new pod is ready.
+          # Without a leader, all pods fail this probe until the stall timeout is over. If they also serve requests that
+          # need no leader, make it the startupProbe instead, with a failureThreshold of 60.
           readinessProbe:
             exec: {command: [/opt/election/bin/election, health, --ready-or-stalled, --timeout, 5s]}
             initialDelaySeconds: 2
             periodSeconds: 5
             timeoutSeconds: 10
-          # Patient, and needs no leader: restarting most pods ends the cluster, and each restart delays the next one.
+          # The timeouts are long, because there is no leader if this probe restarts most pods of an overloaded cluster,
+          # and the kubelet delays each further restart by up to five minutes.
           livenessProbe:
             exec: {command: [/opt/election/bin/election, health, --timeout, 10s]}
             initialDelaySeconds: 30

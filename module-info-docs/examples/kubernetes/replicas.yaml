@@ -1,4 +1,4 @@
-# Any number of pods, of which one runs /usr/local/bin/report. The page kubernetes.md explains the choices.
+# Replicas of the command `election`, of which the leader runs /usr/local/bin/report. See guide/kubernetes.md.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: report}
@@ -19,7 +19,7 @@ kind: Deployment
 metadata: {name: report}
 spec:
   replicas: 3
-  # An old pod stops only when a new one is a member, so even a single replica passes its cluster on.
+  # An old pod stops only when a new pod has joined, so the cluster survives the update even with a single replica.
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector: {matchLabels: {app: report}}
@@ -34,7 +34,7 @@ spec:
         config.linkerd.io/skip-outbound-ports: "7400"
     spec:
       serviceAccountName: report
-      # Covers the close (13 s) and one failover (7 s). A pod that is killed cannot give up its vote.
+      # Covers the close (13 s) and one failover (7 s). Never set 0, which makes every deletion a forced deletion.
       terminationGracePeriodSeconds: 30
       securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
       topologySpreadConstraints:
@@ -49,6 +49,7 @@ spec:
           command: [/opt/election/bin/election, run, --grace, 5s, --restart, --, /usr/local/bin/report]
           env:
             # Safety: the selector must match every pod of this Deployment, in all its versions.
+            # It should match no other pod, because a pod without a replica blocks a bootstrap.
             - {name: ELECTION_REPLICAS, value: "kubernetes:app=report:7400"}
             # As in replicas-dns.yaml, so that a rolling update can lead from that manifest to this one. The probes read the group too.
             - name: POD_NAMESPACE
@@ -58,13 +59,16 @@ spec:
           resources:
             requests: {cpu: 500m}
             limits: {memory: 1Gi}
-          # With --ready, a new pod would wait for broken old pods, which the update keeps until the new one is ready.
+          # With --ready, a new pod would wait for broken old pods, which the update keeps until the new pod is ready.
+          # Without a leader, all pods fail this probe until the stall timeout is over. If they also serve requests that
+          # need no leader, make it the startupProbe instead, with a failureThreshold of 60.
           readinessProbe:
             exec: {command: [/opt/election/bin/election, health, --ready-or-stalled, --timeout, 5s]}
             initialDelaySeconds: 2
             periodSeconds: 5
             timeoutSeconds: 10
-          # Patient, and needs no leader: restarting most pods ends the cluster, and each restart delays the next one.
+          # The timeouts are long, because there is no leader if this probe restarts most pods of an overloaded cluster,
+          # and the kubelet delays each further restart by up to five minutes.
           livenessProbe:
             exec: {command: [/opt/election/bin/election, health, --timeout, 10s]}
             initialDelaySeconds: 30

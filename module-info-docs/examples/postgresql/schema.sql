@@ -1,4 +1,4 @@
--- One row: the highest term that has written.
+-- One row: the highest term that has written. Terms of replicas, and terms after a recovery, need 64 bits.
 CREATE TABLE fence (term BIGINT NOT NULL);
 INSERT INTO fence VALUES (0);
 

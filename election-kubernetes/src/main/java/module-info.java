@@ -12,7 +12,20 @@
  * <p>The address of the API server is taken from the environment variables {@code
  * KUBERNETES_SERVICE_HOST} and {@code KUBERNETES_SERVICE_PORT}. The files {@code token} and {@code
  * ca.crt} are read from {@code /var/run/secrets/kubernetes.io/serviceaccount}, or from the
- * directory in the system property {@code io.github.election4j.kubernetes.serviceAccount}.
+ * directory in the system property {@code io.github.election4j.kubernetes.serviceAccount}. They are
+ * read again for each request, and no proxy is used.
+ *
+ * <p><b>Requests.</b> At rest an election lists the pods three times a minute, however many
+ * replicas it has, and a leader without other members lists them every second. A voter also lists
+ * them when a pod has joined. A replica that waits lists them every second, and backs off to every
+ * 10 s; once its own pod is listed, the interval is at least 100 ms for each listed pod. The
+ * elections of one process do not share their requests, and probes make none.
+ *
+ * <p><b>Limits.</b> A list may have 1,000 unfinished pods and 64 MiB. The deadline of a request is
+ * 4 s, and doubles after each timeout, up to 60 s. {@code Retry-After} is obeyed for up to 60 s.
+ *
+ * <p><b>Names.</b> The log and the health show a replica as {@code POD/ADDRESS}, but an observer
+ * knows only the pods that existed when it joined. The id in the API and in events is the address.
  *
  * @provides io.github.election4j.spi.PodSource that asks the API server
  */

@@ -130,12 +130,27 @@ public interface Election extends AutoCloseable {
    *   <li>{@code state}, unless the builder is given another vote store.
    * </ul>
    *
-   * <p>Write a list either as one comma-separated value, or with the indexed keys {@code
-   * member[0]}, {@code member[1]} and so on.
+   * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix,
+   * and the name of a builder method is also accepted as a key. It is an error if two spellings of
+   * the same key have different values. Words such as {@code WIDE} may have any case, and switches
+   * are {@code true} or {@code false}. The environment variables that Kubernetes sets for a
+   * service, such as {@code ELECTION_PORT}, are skipped.
    *
-   * <p>Case, hyphens, dots and underscores are ignored in keys and in the prefix, and the name of a
-   * builder method is also accepted as a key. It is an error if two spellings of the same key have
-   * different values. The environment variables that Kubernetes sets for a service are skipped.
+   * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
+   * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. In one
+   * value, commas, spaces or line breaks separate the entries, and a comma may follow the last of
+   * several. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
+   * Semicolons, empty entries and unpaired quotes are refused.
+   *
+   * <p>A list that looks truncated is refused too, because a member whose list had lost the others
+   * would form a cluster of its own. That applies to a comma after the only entry, a gap in the
+   * indexes, and a list that is given both as one value and, differently, by indexes. {@link
+   * java.util.Properties} keeps only the last of repeated keys, and the library cannot see the
+   * others. So do not write one line for each member, and end a line that continues with a
+   * backslash.
+   *
+   * <p><b>Comments and paths.</b> A comment behind a value is refused. So is a semicolon or a
+   * placeholder such as {@code %i} in a path, unless that path already exists.
    *
    * <p>You can use the methods of the builder to change or add settings afterwards. {@link
    * ElectionBuilder#start()} reads the keys of the transport, such as {@code bind} and {@code
@@ -159,6 +174,9 @@ public interface Election extends AutoCloseable {
    * looks up the usual spellings of each key and uses the first spelling that has a value. It
    * otherwise behaves like {@link #builderFrom(Map, String)}. Prefer the map variant where
    * possible, because <b>this method cannot detect a misspelt key</b>.
+   *
+   * <p>This method also does not find the first key of a properties file with a byte-order mark,
+   * because {@link java.util.Properties} keeps the mark in that key.
    *
    * {@snippet :
    * Election election = Election.builderFrom(key -> System.getProperty("election." + key)).start();

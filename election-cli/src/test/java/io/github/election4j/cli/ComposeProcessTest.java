@@ -34,10 +34,10 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the command lines and variables of the Compose files for replicas in {@code platforms.md}.
- * Each container is a process with a loopback address, and a hosts file stands for Docker's DNS.
+ * Runs the command lines and variables of the manual's Compose files for replicas. Each container
+ * is a process with a loopback address, and a hosts file stands for Docker's DNS.
  */
-@DisplayName("Three replicas elect a leader after a bootstrap wait of 2.2 s with the Compose file")
+@DisplayName("Three replicas elect a leader after a bootstrap delay of 2.2 s with the Compose file")
 @Tag("thorough")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, and several loopback addresses")
 class ComposeProcessTest {
@@ -82,7 +82,7 @@ class ComposeProcessTest {
     Files.writeString(source, block("guide/getting-started.md", "public class Report {"));
     run(new ProcessBuilder(TOOLS.resolve("javac").toString(), "-cp", classPath, "" + source));
 
-    List<String> words = readService("eclipse-temurin:21-jre");
+    List<String> words = readService(block("guide/platforms.md", "eclipse-temurin:21-jre"));
     // Not the image's java, whose cache is short without the file's option.
     words.set(0, TOOLS.resolve("java").toString());
     words.set(words.indexOf("-cp") + 1, classPath);
@@ -103,7 +103,8 @@ class ComposeProcessTest {
     String script = "#!/bin/sh\necho begins a report\nexec tail -f /dev/null\n";
     Path report = Files.writeString(folder.resolve("report"), script);
     assertTrue(report.toFile().setExecutable(true));
-    List<String> words = readService("--replicas, \"report:7400\"");
+    List<String> words =
+        readService(Files.readString(BOOK.resolve("examples/docker/replicas.yaml")));
     words.set(0, ElectionImage.image().resolve("bin/election").toString());
     words.set(words.lastIndexOf("report"), report.toString());
 
@@ -147,11 +148,10 @@ class ComposeProcessTest {
     }
   }
 
-  /** Reads the Compose file that has this text, and returns the words of its command. */
+  /** Reads a Compose file, and returns the words of its command. */
   private List<String> readService(String text) throws Exception {
     service =
-        block("guide/platforms.md", "services:", text)
-            .replace(":7400", ":" + LoopbackPorts.find(1).getFirst())
+        text.replace(":7400", ":" + LoopbackPorts.find(1).getFirst())
             .replace("${COMPOSE_PROJECT_NAME}", "shop");
     Matcher command = COMMAND.matcher(service);
     assertTrue(command.find(), service);
@@ -185,12 +185,12 @@ class ComposeProcessTest {
     }
   }
 
-  private static String block(String page, String... texts) throws IOException {
+  private static String block(String page, String text) throws IOException {
     return BLOCK
         .matcher(Files.readString(BOOK.resolve(page)))
         .results()
         .map(block -> block.group(1))
-        .filter(block -> Stream.of(texts).allMatch(block::contains))
+        .filter(block -> block.contains(text))
         .findFirst()
         .orElseThrow();
   }

@@ -53,7 +53,7 @@ class PagesUsageTest {
     List<String> refused = new ArrayList<>();
     int read = 0;
     for (Path page : pages()) {
-      String text = Files.readString(page);
+      String text = asPage(page);
       List<List<String>> all = new ArrayList<>(commands(text));
       mentioned(text).forEach(words -> all.add(withValue(words)));
       for (List<String> words : all) {
@@ -164,14 +164,23 @@ class PagesUsageTest {
     }
   }
 
-  /** The pages at the root, and those of the manual at any depth. */
+  /** The pages at the root, and the manual's pages, manifests and units at any depth. */
   private static List<Path> pages() throws IOException {
     try (Stream<Path> root = Files.list(ROOT);
         Stream<Path> manual = Files.walk(MANUAL)) {
       return Stream.concat(root, manual)
-          .filter(file -> file.toString().endsWith(".md"))
+          .filter(file -> file.toString().matches(".*\\.(md|yaml|service)"))
           .sorted()
           .toList();
     }
+  }
+
+  /** Returns a manifest or a unit as a page that shows it. */
+  private static String asPage(Path file) throws IOException {
+    String name = file.toString();
+    String text = Files.readString(file);
+    return name.endsWith(".md")
+        ? text
+        : "```%s\n%s```\n".formatted(name.endsWith(".yaml") ? "yaml" : "ini", text);
   }
 }

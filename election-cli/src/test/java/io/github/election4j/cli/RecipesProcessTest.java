@@ -75,7 +75,8 @@ class RecipesProcessTest {
 
     follow(block(deployment, "--priority 0"));
     follow(block(deployment, "until election status"));
-    List<String> hooks = all(HOOK, Files.readString(BOOK.resolve("guide/kubernetes-disks.md")));
+    List<String> hooks =
+        all(HOOK, Files.readString(BOOK.resolve("examples/kubernetes/persistent-command.yaml")));
     assertFalse(hooks.isEmpty(), "no manifest has a command");
     String leader = leader();
     for (String hook : hooks) {
@@ -85,7 +86,9 @@ class RecipesProcessTest {
     follow(block(changes, "--joining"));
 
     endMembers();
-    follow(all(RECOVERY, changes).getFirst());
+    List<String> recoveries = all(RECOVERY, changes);
+    assertEquals(1, recoveries.size());
+    follow(recoveries.getFirst());
   }
 
   @Test

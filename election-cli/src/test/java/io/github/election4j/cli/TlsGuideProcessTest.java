@@ -13,10 +13,13 @@ import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.cli.testkit.Shell;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisplayName("The guide to TLS")
 @Tag("thorough")
@@ -32,19 +37,19 @@ class TlsGuideProcessTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
-  private static final Pattern BLOCK = Pattern.compile("(?sm)^```(sh|text)\\n(.*?)^```$");
+  private static final Pattern BLOCK = Pattern.compile("(?sm)^```\\w+\\n(.*?)^```$");
+  private static final Pattern VARIABLE =
+      Pattern.compile("\\{name: (ELECTION_(?:GROUP|TLS_\\w+)), value: \"?(.+?)\"?}");
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "guide/tls.md");
-  private static final Pattern FOR_REPLICAS =
-      Pattern.compile("(?sm)^## One certificate for all replicas$.*?(?=^## )");
+  private static final Path MANUAL = Path.of("..", "module-info-docs");
 
-  /** Puts the files of a Secret into a folder of its name, as a pod would see them. */
+  /** Puts the files of a Secret into the folder NAMESPACE/NAME, as a pod would see them. */
   private static final String KUBECTL =
       """
       kubectl() {
         test "$1 $2 $3" = 'create secret generic'
-        secret=$4
-        shift 4
+        secret=${5#--namespace=}/$4
+        shift 5
         mkdir -p "$secret/..data"
         for option; do
           file=${option#--from-file=}
@@ -57,40 +62,36 @@ class TlsGuideProcessTest {
   @TempDir private Path folder;
 
   @Test
-  @DisplayName("gives what it says when its commands run, one block after the other")
-  void works() throws Exception {
-    String page = FOR_REPLICAS.matcher(Files.readString(PAGE)).replaceFirst("");
-    String port = Integer.toString(LoopbackPorts.find(1).getFirst());
+  @DisplayName("makes certificates with which an operator commands a member")
+  void operatorCommandsMember() throws Exception {
     Shell shell = new Shell(folder);
-    String output = "";
-    int commands = 0;
-    Matcher blocks = BLOCK.matcher(page);
-    while (blocks.find()) {
-      String text = blocks.group(2).replace("7400", port);
-      if (blocks.group(1).equals("sh")) {
-        output = shell.run(inOneGo(text));
-        commands++;
-      } else {
-        assertEquals(text.replaceAll("\\d+", "N"), output.replaceAll("\\d+", "N"));
-      }
-    }
-    assertEquals(5, commands);
-    assertTrue(output.matches(".*=([0-9A-F]{2}:){31}[0-9A-F]{2}\\n"), output);
+    String printed = shell.run(Files.readString(MANUAL.resolve("examples/tls/certificates.sh")));
+    assertTrue(printed.matches("(?s).*=([0-9A-F]{2}:){31}[0-9A-F]{2}\\n"), printed);
+
+    String port = Integer.toString(LoopbackPorts.find(1).getFirst());
+    String output = shell.run(inOneGo(block("election resign").replace("7400", port)));
+    assertTrue(output.matches("'a' leads term \\d+\\n"), output);
   }
 
-  @Test
-  @DisplayName("makes a Secret with which replicas elect, and replace their leader")
-  void secretServesAllReplicas() throws Exception {
-    String section = find(FOR_REPLICAS, Files.readString(PAGE), 0);
-    new Shell(folder).run(KUBECTL + find(BLOCK, section, 2));
+  @ParameterizedTest
+  @CsvSource({"spring.yaml, default", "java.yaml, shop", "replicas.yaml, default"})
+  @DisplayName("makes a Secret with which the replicas of a manifest elect and replace a leader")
+  void secretServesAllReplicas(String manifest, String namespace) throws Exception {
+    String commands = block("kubectl create secret");
+    new Shell(folder).run(KUBECTL + commands.replace("=default\n", "=" + namespace + "\n"));
+    Map<String, String> variables = variables(manifest, namespace);
+    String group = variables.get("ELECTION_GROUP");
     SocketTls tls =
         SocketTls.builder()
-            .certificate(mounted(section, "CERT"), mounted(section, "KEY"))
-            .authority(mounted(section, "CA"))
+            .certificate(
+                Path.of(variables.get("ELECTION_TLS_CERT")),
+                Path.of(variables.get("ELECTION_TLS_KEY")))
+            .authority(Path.of(variables.get("ELECTION_TLS_CA")))
             .build();
     try (Replicas replicas =
         new Replicas(
-            (address, builder) -> builder.transport(SocketTransport.builder().tls(tls).build()))) {
+            (address, builder) ->
+                builder.group(group).transport(SocketTransport.builder().tls(tls).build()))) {
       replicas.start(3);
       replicas.stop(replicas.awaitSettled());
       replicas.start(1);
@@ -98,17 +99,33 @@ class TlsGuideProcessTest {
     }
   }
 
-  /** The file of the Secret that a variable of the manifest names. */
-  private Path mounted(String section, String variable) {
-    Path mount = Path.of(find(Pattern.compile("mountPath: ([^,}]+)"), section, 1));
-    Path file =
-        Path.of(find(Pattern.compile("ELECTION_TLS_" + variable + ", value: (.+)}"), section, 1));
-    String secret = find(Pattern.compile("secretName: ([^,}]+)"), section, 1);
-    return folder.resolve(secret).resolve(mount.relativize(file));
+  /** The manifest's group and the page's TLS files, as a pod of that namespace gets them. */
+  private Map<String, String> variables(String manifest, String namespace) throws IOException {
+    String fields = block("secretName");
+    String mount = find("mountPath: ([^,}]+)", fields);
+    Path secret = folder.resolve(namespace).resolve(find("secretName: ([^,}]+)", fields));
+    String pod = Files.readString(MANUAL.resolve("examples/kubernetes/" + manifest)) + fields;
+    return VARIABLE
+        .matcher(pod.replace("$(POD_NAMESPACE)", namespace).replace(mount, secret.toString()))
+        .results()
+        .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2)));
   }
 
-  private static String find(Pattern pattern, String text, int group) {
-    return pattern.matcher(text).results().findFirst().orElseThrow().group(group);
+  /** The only block of the page that contains this text. */
+  private static String block(String text) throws IOException {
+    List<String> blocks =
+        BLOCK
+            .matcher(Files.readString(MANUAL.resolve("guide/tls.md")))
+            .results()
+            .map(block -> block.group(1))
+            .filter(block -> block.contains(text))
+            .toList();
+    assertEquals(1, blocks.size(), text);
+    return blocks.getFirst();
+  }
+
+  private static String find(String pattern, String text) {
+    return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
   }
 
   /** People wait until the member runs before they go on, and end it when they like. */

@@ -218,8 +218,8 @@ class FlightObserverTest {
   }
 
   @Test
-  @DisplayName("has the events that the page tells operators of, with their thresholds")
-  void page() throws IOException {
+  @DisplayName("has the events of events.txt, with their descriptions, fields and thresholds")
+  void events() throws IOException {
     observeAll();
     // A recording does not say what the thresholds are by default; the recorder does.
     Set<String> rows =
@@ -227,11 +227,7 @@ class FlightObserverTest {
             .filter(type -> type.getName().startsWith(PREFIX))
             .map(FlightObserverTest::row)
             .collect(Collectors.toSet());
-    assertEquals(
-        rows,
-        Files.readAllLines(PAGE).stream()
-            .filter(line -> line.startsWith("| `" + PREFIX))
-            .collect(Collectors.toSet()));
+    assertEquals(Set.copyOf(Files.readAllLines(Path.of("src/test/resources/events.txt"))), rows);
   }
 
   private static String row(EventType type) {
@@ -242,13 +238,11 @@ class FlightObserverTest {
             .filter(value -> !value.startsWith("0 "))
             .findFirst()
             .orElse("none");
-    return "| `%s` | %s | %s | %s |"
+    return "%s | %s | %s | %s"
         .formatted(
             type.getName(),
             type.getDescription(),
-            own(type).stream()
-                .map(field -> "`" + field.getName() + "`")
-                .collect(Collectors.joining(", ")),
+            own(type).stream().map(ValueDescriptor::getName).collect(Collectors.joining(", ")),
             threshold);
   }
 
@@ -277,6 +271,8 @@ class FlightObserverTest {
         names.containsAll(
             Set.of("Campaign", "ForcedWrite", "HandOver", "Leadership", "RoleChange", "Stop")),
         names::toString);
+    String described = run(shown("(?m)^jfr metadata .*$"));
+    assertTrue(described.contains("@Name(\"io.github.election4j.HandOver\")"), described);
     String printed = run(shown("(?m)^jfr print .*$"));
     assertTrue(printed.contains("io.github.election4j.HandOver {"), printed);
     assertTrue(printed.contains("member = \"%s\"".formatted(former.get().id())), printed);

@@ -15,7 +15,8 @@ import java.util.Map;
  * <pre>io.github.election4j:type=Election,group=GROUP,member=ID</pre>
  *
  * <p>A value that contains a colon is quoted. A second member with the same group and id in one
- * JVM, for example in tests, also has {@code instance=2}.
+ * JVM, for example in tests, also has {@code instance=2}. A replica that moves to another address
+ * keeps the name with its first id.
  *
  * <p>Each attribute has the current value at the moment of reading. Durations are in seconds. A
  * string attribute whose value is unknown is empty.

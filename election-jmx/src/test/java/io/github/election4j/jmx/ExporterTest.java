@@ -4,7 +4,6 @@
  */
 package io.github.election4j.jmx;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.testkit.Await;
@@ -19,8 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -28,12 +25,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("The JMX exporter for Prometheus, set up as the page says")
+@DisplayName("The JMX exporter for Prometheus, with the manual's configuration")
 @Tag("thorough")
 class ExporterTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "reference/metrics.md");
-  private static final Pattern RECIPE = Pattern.compile("(?s)```yaml exporter\n(.*?)```");
+  private static final Path RECIPE =
+      Path.of("..", "module-info-docs", "examples", "prometheus", "jmx-exporter.yaml");
 
   /** A program of one member, which ends with its input. */
   static final class Program {
@@ -56,9 +53,7 @@ class ExporterTest {
   @Test
   @DisplayName("gives a scrape what the bean of a member shows")
   void scrape(@TempDir Path folder) throws Exception {
-    Matcher recipe = RECIPE.matcher(Files.readString(PAGE));
-    assertTrue(recipe.find());
-    Files.writeString(folder.resolve("exporter.yaml"), recipe.group(1));
+    Files.copy(RECIPE, folder.resolve("exporter.yaml"));
     int port;
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = socket.getLocalPort();

@@ -33,9 +33,25 @@ import org.springframework.aot.hint.annotation.Reflective;
  * the job.
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
- * proxy, so a transaction commits inside the run. The method must finish its work before it
- * returns, so the application fails to start if the method is {@code Async} or has an asynchronous
- * result.
+ * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any
+ * replica. Each run has a virtual thread, whatever {@code spring.threads.virtual.enabled} says,
+ * unless {@code election.platform-threads} is set. The starter warns if the method's transaction
+ * would commit after a checked exception; it does not check the methods that the job calls.
+ *
+ * <p>The application fails to start in these cases:
+ *
+ * <ul>
+ *   <li>The method or its class is {@code Async}, the result is a future or reactive, or the method
+ *       is a Kotlin {@code suspend} function. A hand-over would not wait for the work.
+ *   <li>The method is also {@code Scheduled}, so it would run on every replica.
+ *   <li>{@link #scheduler} is set, or {@link #zone} without {@link #cron}, which has no effect.
+ *   <li>The method has other parameters or an invalid schedule, the proxy cannot intercept it, or
+ *       its bean is a prototype.
+ * </ul>
+ *
+ * <p>Lazy beans with jobs are created at the start. If a lazy {@code Bean} method declares a return
+ * type that lacks the annotation, the jobs begin only when the bean is first used, so declare the
+ * class itself.
  *
  * <p>The job's name is {@code beanName.methodName}. If the annotation is repeated on a method, each
  * further annotation defines a separate job, with the suffix {@code #2}, {@code #3} and so on. An

@@ -21,7 +21,7 @@ final class JavadocTest {
 
   private static final Path API =
       Project.ROOT.resolve("election-api/src/main/java/io/github/election4j");
-  private static final Pattern README_PROGRAM = Pattern.compile("(?s)```java\n(.*?)```");
+
   private static final Pattern SNIPPET = Pattern.compile("(?s)\\{@snippet :\n(.*?) \\* }\n \\*\n");
   private static final Pattern DEPRECATED = Pattern.compile("(?m)^ *@Deprecated\\b");
 
@@ -32,7 +32,7 @@ final class JavadocTest {
   @Test
   @DisplayName("of the package and of Election begins with the README's program")
   void firstExample() throws IOException {
-    String program = first(README_PROGRAM, Project.ROOT.resolve("README.md"));
+    String program = MarkdownBlock.find(Project.ROOT.resolve("README.md"), "class App").text();
     for (String file : List.of("package-info.java", "Election.java")) {
       assertEquals(
           program, first(SNIPPET, API.resolve(file)).replaceAll("(?m)^ \\* {0,3}", ""), file);

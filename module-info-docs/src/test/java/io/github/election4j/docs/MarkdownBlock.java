@@ -4,6 +4,8 @@
  */
 package io.github.election4j.docs;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A fenced block of a page. */
-record MarkdownBlock(String language, String note, String subject, String text) {
+record MarkdownBlock(String language, String note, String text) {
 
   private static final Pattern FENCE = Pattern.compile("(\\s*)```(\\w*)\\s*(.*?)\\s*");
-  private static final Pattern SUBJECT = Pattern.compile("`([^`]+)`.*");
 
   /** Those of all pages that are in a language. */
   static List<MarkdownBlock> all(String language) throws IOException {
@@ -27,24 +28,29 @@ record MarkdownBlock(String language, String note, String subject, String text) 
     return blocks;
   }
 
+  /** The only block of a page that contains the given text. */
+  static MarkdownBlock find(Path page, String part) throws IOException {
+    List<MarkdownBlock> found =
+        read(page).stream().filter(block -> block.text().contains(part)).toList();
+    assertEquals(1, found.size(), () -> "blocks of %s with %s".formatted(page, part));
+    return found.getFirst();
+  }
+
   /** Reads all blocks of a page, in order. */
   static List<MarkdownBlock> read(Path page) throws IOException {
     List<MarkdownBlock> blocks = new ArrayList<>();
-    String subject = "";
+
     List<String> lines = Files.readAllLines(page);
     for (int index = 0; index < lines.size(); index++) {
       Matcher fence = FENCE.matcher(lines.get(index));
-      Matcher named = SUBJECT.matcher(lines.get(index));
-      if (named.matches()) {
-        subject = named.group(1);
-      } else if (fence.matches()) {
+      if (fence.matches()) {
         int indentation = fence.group(1).length();
         StringBuilder text = new StringBuilder();
         for (index++; !FENCE.matcher(lines.get(index)).matches(); index++) {
           String line = lines.get(index);
           text.append(line, Math.min(indentation, line.length()), line.length()).append('\n');
         }
-        blocks.add(new MarkdownBlock(fence.group(2), fence.group(3), subject, text.toString()));
+        blocks.add(new MarkdownBlock(fence.group(2), fence.group(3), text.toString()));
       }
     }
     return blocks;

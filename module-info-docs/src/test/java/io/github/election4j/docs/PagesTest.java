@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +36,8 @@ class PagesTest {
   private static final Path CONSUMER = Path.of("..", "system-tests", "consumer", "pom.xml");
 
   private static final Path README = Project.ROOT.resolve("README.md");
+  private static final Path INDEX = Project.MANUAL.resolve("README.md");
+  private static final Path GUIDE = Project.MANUAL.resolve("guide");
   private static final Path SPRING_TEMPLATE = Path.of("examples", "spring-boot", "pom.xml");
 
   private static final Pattern REVISION = Pattern.compile("<revision>(.*)</revision>");
@@ -46,9 +49,9 @@ class PagesTest {
       Pattern.compile("\\b[Dd]esign,? ((?:(?:sections?|rules?|and|\\d+),? ?)*\\d+)");
 
   @Test
-  @DisplayName("link to files and sections that exist, and the README links to all of them")
+  @DisplayName("link to files and sections that exist, and the index links to the whole manual")
   void links() throws IOException {
-    Set<Path> linked = new TreeSet<>();
+    Set<Path> linked = new TreeSet<>(Set.of(INDEX));
     for (Path page : Project.pages()) {
       for (MatchResult link : results(LINK, Files.readString(page))) {
         Path target =
@@ -57,7 +60,7 @@ class PagesTest {
         assertTrue(
             link.group(2).isEmpty() || sections(target).contains(link.group(2)),
             () -> page + " links to " + link.group());
-        if (page.equals(README)) {
+        if (page.equals(INDEX)) {
           linked.add(target);
         }
       }
@@ -68,17 +71,21 @@ class PagesTest {
   }
 
   @Test
-  @DisplayName("have their number of words printed, with the README and the changelog")
+  @DisplayName("stay short: the manual, its guide, and what a Spring user reads to deploy")
   void length() throws IOException {
+    assertWordsAtMost(30_000, page -> page.startsWith(Project.MANUAL));
+    assertWordsAtMost(11_000, page -> page.startsWith(GUIDE));
+    assertWordsAtMost(
+        2_500,
+        Set.of(README, GUIDE.resolve("spring.md"), GUIDE.resolve("kubernetes.md"))::contains);
+  }
+
+  private static void assertWordsAtMost(int limit, Predicate<Path> counts) throws IOException {
     int words = 0;
-    for (Path page : Project.pages()) {
-      boolean atRoot = !page.startsWith(Project.MANUAL);
-      if (!atRoot || page.equals(README) || page.endsWith("CHANGELOG.md")) {
-        words += results(WORD, Files.readString(page)).size();
-      }
+    for (Path page : Project.pages().stream().filter(counts).toList()) {
+      words += results(WORD, Files.readString(page)).size();
     }
-    System.out.println("The manual has %d words.".formatted(words));
-    assertTrue(words > 0, "no page was found");
+    assertTrue(words > 0 && words <= limit, "%d words, limit %d".formatted(words, limit));
   }
 
   /** What the sections of a page are called in a link to them. */

@@ -6,6 +6,7 @@ package io.github.election4j.docs;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -51,8 +52,7 @@ class RecipesTest {
 
   private static final long PATIENCE_SECONDS = 120;
 
-  /** Marks a block for those releases of Java that can do it. */
-  private static final String SINCE_25 = "since 25";
+  private static final Path EXAMPLES = Project.MANUAL.resolve("examples");
 
   /** As the page has them: what stands for them here may be used by nobody else. */
   private static final Pattern PORT = Pattern.compile("\\b740[0-2]\\b");
@@ -124,24 +124,43 @@ class RecipesTest {
             "election-transport-socket", "transport-socket")
         .forEach((name, module) -> ModulesTest.jar(folder.resolve("lib/" + name + ".jar"), module));
     Map<String, String> ports = freePorts();
-    String output = "";
-    int commands = 0;
-    for (MarkdownBlock block : MarkdownBlock.read(Path.of("reference/packaging.md"))) {
-      if (block.note().equals(SINCE_25) && Runtime.version().feature() < 25) {
-        continue;
-      }
-      if (block.language().equals("java") || block.note().equals("file")) {
-        Path file = folder.resolve(block.subject());
-        Files.createDirectories(file.getParent());
-        Files.writeString(file, PORT.matcher(block.text()).replaceAll(it -> ports.get(it.group())));
-      } else if (block.language().equals("sh")) {
-        output = run(block.text());
-        commands++;
-      } else {
-        assertEquals(block.text(), output, block.subject());
-      }
+    Path example = EXAMPLES.resolve("jlink");
+    for (Path file : examples("jlink", "")) {
+      Path copy = folder.resolve(example.relativize(file));
+      Files.createDirectories(copy.getParent());
+      Files.writeString(
+          copy, PORT.matcher(Files.readString(file)).replaceAll(it -> ports.get(it.group())));
     }
-    assertTrue(commands > 0, "the page has no command");
+    Path page = Path.of("reference/packaging.md");
+    String printed = MarkdownBlock.find(page, "a leads").text();
+    for (String recipe : List.of("--output image", "strip --strip-all", "--output runtime")) {
+      assertEquals(printed, run(MarkdownBlock.find(page, recipe).text()), recipe);
+    }
+    // Earlier releases of Java have no such cache. The recipe's last line checks its contents.
+    if (Runtime.version().feature() >= 25) {
+      run(MarkdownBlock.find(page, "-XX:AOTCacheOutput").text());
+    }
+  }
+
+  /** The files below a folder of the examples whose names end so. */
+  private static List<Path> examples(String name, String ending) {
+    return Project.files(ending).stream()
+        .filter(file -> file.startsWith(EXAMPLES.resolve(name)))
+        .toList();
+  }
+
+  /** The pages' blocks of one kind, and the files of that kind in a folder of the examples. */
+  private static List<String> texts(String language, String note, List<Path> files)
+      throws IOException {
+    List<String> texts = new ArrayList<>();
+    MarkdownBlock.all(language).stream()
+        .filter(block -> block.note().equals(note))
+        .forEach(block -> texts.add(block.text()));
+    assertFalse(texts.isEmpty() || files.isEmpty(), "no block or no file of " + language);
+    for (Path file : files) {
+      texts.add(Files.readString(file));
+    }
+    return texts;
   }
 
   /** A free port for each of the page. */
@@ -173,8 +192,8 @@ class RecipesTest {
     String path = Stream.concat(own, loggers).collect(Collectors.joining(File.pathSeparator));
     Matcher format =
         Pattern.compile("'-Djava.util.logging[^']+'")
-            .matcher(Files.readString(Project.ROOT.resolve("README.md")));
-    assertTrue(format.find(), "the README's command has no format for the log");
+            .matcher(Files.readString(Path.of("guide/getting-started.md")));
+    assertTrue(format.find(), "the page's command has no format for the log");
     String output =
         run(
             "java %s -cp '%s' Program.java > output 2>&1\ncat output\n"
@@ -230,12 +249,7 @@ class RecipesTest {
    * @param times the UTC times of 2026 at which the script starts and wakes up
    */
   private List<String> lead(int term, String duringReport, String... times) throws Exception {
-    String script =
-        MarkdownBlock.read(Path.of("reference/command.md")).stream()
-            .map(MarkdownBlock::text)
-            .filter(text -> text.contains("# /usr/local/bin/nightly"))
-            .findFirst()
-            .orElseThrow();
+    String script = Files.readString(EXAMPLES.resolve("systemd/nightly"));
     Files.writeString(
         folder.resolve("nightly"),
         script.replace("/usr/local/bin/", "").replace("/mnt/shared/nightly", "."));
@@ -259,33 +273,32 @@ class RecipesTest {
   @Test
   @DisplayName("systemd has nothing to say of its units, which go on when a member cannot start")
   void units() throws Exception {
-    List<MarkdownBlock> units = MarkdownBlock.all("ini");
-    assertTrue(units.size() > 0, "the pages show no unit");
-    for (MarkdownBlock unit : units) {
-      assertTrue(unit.text().contains("\nStartLimitIntervalSec=0\n"), unit.text());
-      assertTrue(unit.text().contains("\nRestartSec="), unit.text());
+    List<String> units = texts("ini", "", examples("systemd", ".service"));
+    for (String unit : units) {
+      assertTrue(unit.contains("\nStartLimitIntervalSec=0\n"), unit);
+      assertTrue(unit.contains("\nRestartSec="), unit);
     }
     assumeTrue(Files.isExecutable(SYSTEMD), "systemd is not installed");
-    for (MarkdownBlock unit : units) {
+    for (String unit : units) {
       // It looks for the programs of a unit; this one is there.
-      String text = unit.text().replaceAll("(?m)^(Exec\\w+=)\\S+", "$1" + SYSTEMD);
+      String text = unit.replaceAll("(?m)^(Exec\\w+=)\\S+", "$1" + SYSTEMD);
       Files.writeString(folder.resolve("example.service"), text);
       assertEquals("", run(SYSTEMD + " verify --man=no ./example.service 2>&1 || :"));
     }
   }
 
   @ParameterizedTest
-  @CsvSource({"guide/systemd.md, ini, Environment=", "guide/platforms.md, yaml, '- '"})
+  @CsvSource({"ini, Environment=", "yaml, '- '"})
   @DisplayName(
       "the variables of the unit and of the Compose file for a Java program start a member")
-  void variables(String page, String language, String prefix) throws IOException {
+  void variables(String language, String prefix) throws IOException {
     String address = "127.0.0.1:" + freePorts().get("7400");
     String unused = "127.0.0.1:" + freePorts().get("7400");
     Pattern assignment = Pattern.compile(prefix + "(ELECTION_\\w+)=(.*)");
     Map<String, String> variables = new HashMap<>();
-    for (MarkdownBlock block : MarkdownBlock.read(Path.of(page))) {
+    for (MarkdownBlock block : MarkdownBlock.read(Path.of("guide/platforms.md"))) {
       if (block.language().equals(language)) {
-        // Without the other machines. The Compose file needs two founders, so it gets a second
+        // Without the other machines. The Compose file needs two replicas, so it gets a second
         // port.
         String text =
             block
@@ -307,12 +320,7 @@ class RecipesTest {
   @DisplayName("the steps that switch TLS on keep a leader, except while the leader restarts")
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh and openssl")
   void switchToTls() throws Exception {
-    run(
-        MarkdownBlock.read(Path.of("guide/tls.md")).stream()
-            .map(MarkdownBlock::text)
-            .filter(text -> text.contains("/CN=members-ca"))
-            .findFirst()
-            .orElseThrow());
+    run(Files.readString(EXAMPLES.resolve("tls/certificates.sh")));
     Map<String, String> ports = freePorts();
     String list =
         PORT.matcher("a=127.0.0.1:7400,b=127.0.0.1:7401,c=127.0.0.1:7402")
@@ -373,42 +381,39 @@ class RecipesTest {
   void proxies() throws Exception {
     List<String> workloads =
         allManifests().stream().filter(text -> text.contains("\n  template:\n")).toList();
-    assertTrue(workloads.size() > 1, "the Deployment or the StatefulSet was not found");
+    assertEquals(examples("kubernetes", ".yaml").size(), workloads.size());
     for (String workload : workloads) {
       for (String annotation : MESH_EXCLUSIONS) {
         assertTrue(workload.contains(annotation + ": \"7400\"\n"), annotation + "\n" + workload);
       }
     }
-    for (MarkdownBlock block : MarkdownBlock.all("yaml")) {
-      if (block.note().equals("compose") && block.text().contains("ports:")) {
-        assertTrue(block.text().matches("(?s).*--allow-admin, (none|tls).*"), block.text());
+    for (String compose : texts("yaml", "compose", examples("docker", ".yaml"))) {
+      if (compose.contains("ports:")) {
+        assertTrue(compose.matches("(?s).*--allow-admin, (none|tls).*"), compose);
       }
     }
   }
 
   @Test
-  @DisplayName("both manifests of replicas have one group, so one can roll out over the other")
+  @DisplayName("all manifests of replicas have one group, so that each can replace another")
   void sameGroup() throws IOException {
-    for (String manifest : List.of("replicas.yaml", "replicas-dns.yaml")) {
+    List<String> replicas =
+        allManifests().stream()
+            .filter(text -> text.contains("\n  template:\n") && text.contains("ELECTION_REPLICAS"))
+            .toList();
+    assertEquals(5, replicas.size());
+    for (String manifest : replicas) {
       assertTrue(
-          example(manifest).contains("{name: ELECTION_GROUP, value: \"report.$(POD_NAMESPACE)\"}"),
+          manifest.contains("{name: ELECTION_GROUP, value: \"report.$(POD_NAMESPACE)\"}"),
           manifest);
     }
   }
 
   /** The objects of Kubernetes in the pages and the examples. */
   private static List<String> allManifests() throws IOException {
-    return Stream.concat(
-            MarkdownBlock.all("yaml").stream()
-                .filter(block -> block.note().isEmpty())
-                .map(MarkdownBlock::text),
-            Stream.of(example("replicas.yaml"), example("replicas-dns.yaml")))
+    return texts("yaml", "", examples("kubernetes", ".yaml")).stream()
         .flatMap(text -> Stream.of(text.split("(?m)^---\\n", -1)))
         .toList();
-  }
-
-  private static String example(String manifest) throws IOException {
-    return Files.readString(Path.of("examples", "kubernetes", manifest));
   }
 
   /**

@@ -64,8 +64,7 @@ class SnippetsTest {
   void compiles() throws IOException {
     List<String> snippets = new ArrayList<>();
     MarkdownBlock.all("java").stream()
-        // A descriptor is tried by the test that runs its page.
-        .filter(block -> block.note().isEmpty() && !block.text().startsWith("module "))
+        .filter(block -> block.note().isEmpty())
         .forEach(block -> snippets.add(block.text()));
     for (Path source : Project.files(".java")) {
       if (source.startsWith(Project.ROOT.resolve("election-api/src/main"))) {

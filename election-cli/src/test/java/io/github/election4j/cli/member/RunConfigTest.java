@@ -45,8 +45,7 @@ class RunConfigTest {
   private static final Path PAGE = Path.of("..", "module-info-docs", "reference/command.md");
   private static final Pattern OWN_KEYS = Pattern.compile("The command adds [^:]*");
   private static final Pattern KEY = Pattern.compile("`([^`]+)`");
-  private static final Pattern FILE =
-      Pattern.compile("(?s)(?:```properties\\n|\\.properties: \\|\\n)(.*?)(?:```|---)");
+  private static final Pattern FILE = Pattern.compile("(?s)\\.properties: \\|\\n(.*?)---");
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -123,12 +122,12 @@ class RunConfigTest {
   @Test
   @DisplayName("accepts the files that the manual shows for systemd and Kubernetes")
   void acceptsThePage() throws Exception {
-    String recipes =
-        Files.readString(PAGE.resolveSibling("../guide/systemd.md"))
-            + Files.readString(PAGE.resolveSibling("../guide/kubernetes-disks.md"));
-    List<String> files = FILE.matcher(recipes).results().map(found -> found.group(1)).toList();
-    assertEquals(2, files.size());
-    for (String text : files) {
+    Path examples = Path.of("..", "module-info-docs", "examples");
+    Matcher configMap =
+        FILE.matcher(Files.readString(examples.resolve("kubernetes/persistent-command.yaml")));
+    assertTrue(configMap.find());
+    String nightly = Files.readString(examples.resolve("systemd/nightly.properties"));
+    for (String text : List.of(nightly, configMap.group(1))) {
       Files.writeString(file, text);
       String id = text.contains("report-0=") ? "report-0" : "a";
       assertEquals(0, check(Map.of(), "--id", id, "--", "job"), messages::toString);

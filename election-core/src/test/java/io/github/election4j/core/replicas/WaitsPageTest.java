@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The manual's table of waits")
 class WaitsPageTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "guide/replicas.md");
+  private static final Path PAGE = Path.of("..", "module-info-docs", "reference/settings.md");
   private static final Pattern SECONDS = Pattern.compile("([\\d.]+) s\\b");
 
   private final ElectionBuilder defaults = Election.builder("a");
@@ -39,8 +39,8 @@ class WaitsPageTest {
     Times current = replica(Duration.ZERO);
     Times stale = replica(ReplicaList.of(List::of).staleness());
 
-    assertEquals(current.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(0));
-    assertEquals(stale.bootstrapWaitNanos(), statedNanos("Bootstrap wait").get(1));
+    assertEquals(current.bootstrapWaitNanos(), statedNanos("Bootstrap delay").get(0));
+    assertEquals(stale.bootstrapWaitNanos(), statedNanos("Bootstrap delay").get(1));
     assertEquals(List.of(stale.leaseWaitNanos()), statedNanos("Lease wait"));
     assertEquals(List.of(machine.contactWaitNanos()), statedNanos("Contact wait"));
   }
@@ -52,7 +52,7 @@ class WaitsPageTest {
     long closeNanos = defaults.settings().handOver().closeTimeout().toNanos();
 
     assertEquals(List.of(leaveNanos), statedNanos("Leave wait"));
-    assertEquals(closeNanos + leaveNanos, statedNanos("Stop time").getFirst());
+    assertEquals(closeNanos + leaveNanos, statedNanos("Shutdown time").getFirst());
   }
 
   private Times replica(Duration staleness) {

@@ -31,8 +31,9 @@ import javax.net.ssl.SSLContext;
  *
  * <ul>
  *   <li>a member by the URI {@code election://GROUP/ID}. Letters, digits, {@code .}, {@code _} and
- *       {@code -} stand for themselves, a colon is written {@code %3A}. The holder can act only as
- *       this member of this group; a certificate may identify several members.
+ *       {@code -} stand for themselves, a colon is written {@code %3A}, and a dot at the end of the
+ *       group {@code %2E}. The holder can act only as this member of this group; a certificate may
+ *       identify several members.
  *   <li>every member of one group by the URI {@code election://GROUP/*}, so that one certificate
  *       serves all {@linkplain io.github.election4j.ElectionBuilder#replicas(String) replicas}. The
  *       holder can act as any member of this group, but not as an operator.
@@ -42,6 +43,21 @@ import javax.net.ssl.SSLContext;
  *   <li>by a DNS name, if {@link Builder#memberDnsName} or {@link Builder#operatorDnsName} sets a
  *       pattern for such names.
  * </ul>
+ *
+ * <p>The wildcard counts only as the whole id: there is none for groups, for parts of ids, or in
+ * DNS names. A process with several groups needs a name for each. A thousand short names take 24
+ * KiB, and the JDK refuses certificates above 32 KiB unless {@code jdk.tls.maxHandshakeMessageSize}
+ * allows more. An extended key usage, if present, must contain {@code serverAuth} and {@code
+ * clientAuth}.
+ *
+ * <p>A chain expires with its earliest certificate, which may be an intermediate. The JDK does not
+ * check the dates of trusted authorities, so an authority is trusted until you remove it. With
+ * pins, only the expiry of the member's own certificate counts.
+ *
+ * <p>A private key in PEM must be PKCS#8 without a passphrase. A PEM block is skipped if {@code #},
+ * {@code ;} or {@code //} stands before its {@code BEGIN} line. A file is refused if other text
+ * stands there, if a block is inside a comment of C or XML, or if only the later lines of a block
+ * are commented out.
  *
  * <p>The files are checked for changes when a connection is made, at most once a second, and
  * changed files apply to that connection and all later connections. Existing connections stay open,

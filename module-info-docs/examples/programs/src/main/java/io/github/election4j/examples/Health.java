@@ -24,9 +24,16 @@ final class Health implements AutoCloseable {
     this.server = HttpServer.create(new InetSocketAddress(port), 0);
     // For a liveness probe: a restart helps only a member that is not live.
     answer("/alive", () -> election.health().live());
+    // For a readiness probe. A replica that cannot join passes too, because a rolling update must
+    // go on to remove the old pods that may be in its way.
+    answer("/ready", () -> election.health().ready() || isStalled(election));
     // For requests that only the leader may handle.
     answer("/leader", election::isLeader);
     server.start();
+  }
+
+  private static boolean isStalled(Election election) {
+    return election.namedCounters().byName().getOrDefault("replica-stalled", 0L) == 1;
   }
 
   private void answer(String path, BooleanSupplier question) {

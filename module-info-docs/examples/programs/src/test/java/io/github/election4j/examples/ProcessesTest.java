@@ -79,6 +79,8 @@ class ProcessesTest {
       String alive = nextLine().replace("health: ", "");
       URL leads = URI.create(alive.replace("/alive", "/leader")).toURL();
       Await.until("the program reports that it leads", () -> answers(leads));
+      URL ready = URI.create(alive.replace("/alive", "/ready")).toURL();
+      Await.until("the program reports that it is ready", () -> answers(ready));
       assertReplaced("udp", process.toHandle()::destroy);
       assertEquals("closed", nextLine());
     }

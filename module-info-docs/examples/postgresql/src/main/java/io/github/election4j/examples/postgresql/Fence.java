@@ -9,7 +9,12 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Transactions that PostgreSQL commits one at a time, and never after one of a higher term. */
+/**
+ * Transactions that PostgreSQL commits one at a time, and never after one of a higher term.
+ *
+ * <p>Each transaction locks the row of the fence until its commit, so all jobs take turns. If one
+ * job has long transactions and the jobs share no rows, give each job its own fence row.
+ */
 final class Fence {
 
   /** The work of one transaction. */
@@ -21,7 +26,21 @@ final class Fence {
 
   private Fence() {}
 
-  /** Returns the result of the step. After an exception the caller must close the connection. */
+  /**
+   * Returns the result of the step. After an exception the caller must close the connection.
+   *
+   * <p>A leader that freezes inside a transaction holds the lock of the fence, and its successor
+   * waits. The two timeouts let the server end that wait: after 5 s for each job if the session is
+   * between statements, and after 30 s if it runs a statement or waits for a lock. They also apply
+   * to a healthy leader, so raise them for slower work. Set no {@code lock_timeout} below them, or
+   * a job fails while it waits for its turn.
+   *
+   * <p>Neither timeout applies to a session that has sent part of a statement, or does not read a
+   * large result. This example avoids both: each result is one short row, and the driver sends a
+   * statement below 8 KiB in one write. With large parameters, batches or results, set PostgreSQL
+   * 17's {@code transaction_timeout}, or end the session with {@code pg_terminate_backend}. The
+   * jobs are delayed until then, but nothing is written twice.
+   */
   static boolean transact(Connection connection, long term, Step step) throws Exception {
     try (Statement limits = connection.createStatement()) {
       limits.execute("SET LOCAL idle_in_transaction_session_timeout = '5s'");
@@ -33,6 +52,22 @@ final class Fence {
     return worked;
   }
 
+  /**
+   * Raises the fence to the term, or throws if a higher term has written. Every part is needed:
+   *
+   * <ul>
+   *   <li>Without {@code SET}, the row would keep its old value, and every former leader would
+   *       pass.
+   *   <li>Without {@code WHERE}, a former leader would lower the row. With {@code <} instead of
+   *       {@code <=}, a leader could write only once.
+   *   <li>Without the check of the row count, the work would go on, because an update of no rows is
+   *       not an error.
+   *   <li>If this were not the first statement that touches a table, the job could read the
+   *       schedule before the former leader's last commit, and repeat that period.
+   *   <li>In a separate transaction the lock would be released, and a successor could write between
+   *       the check and the commit.
+   * </ul>
+   */
   private static void raise(Connection connection, long term) throws SQLException {
     try (PreparedStatement raise =
         connection.prepareStatement("UPDATE fence SET term = ? WHERE term <= ?")) {

@@ -57,7 +57,11 @@ public final class Worker {
     }
   }
 
-  /** Throws when a job keeps failing, because another member may be able to reach the database. */
+  /**
+   * Throws when a job keeps failing, so that the leader resigns, because another member may be able
+   * to reach the database. If the database is down, or one job fails on all members, the members
+   * resign in turn. At times none leads then, and the other job pauses too.
+   */
   private static void watchJobs(Election election) throws InterruptedException {
     int seconds = 0;
     while (seconds < FAILING_SECONDS) {

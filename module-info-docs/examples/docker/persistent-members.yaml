@@ -1,0 +1,13 @@
+# Tries three persistent members on one machine. Send admin commands with `docker compose exec` in the leader's container.
+# In production, run one container on each machine, with --network host.
+# Do not publish the port unless --allow-admin is tls or none: rootless Podman forwards remote callers from the container's
+# own address, so they could send admin commands.
+services:
+  a: &member
+    build: .
+    command: [--id, a, --, report]
+    environment: {ELECTION_MEMBERS: "a=a:7400,b=b:7400,c=c:7400"}
+    volumes: ["a:/var/lib/report"]
+  b: {<<: *member, command: [--id, b, --, report], volumes: ["b:/var/lib/report"]}
+  c: {<<: *member, command: [--id, c, --, report], volumes: ["c:/var/lib/report"]}
+volumes: {a: {}, b: {}, c: {}}

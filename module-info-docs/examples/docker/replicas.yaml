@@ -1,0 +1,11 @@
+# Replicas of the Dockerfile's image: docker compose --file replicas.yaml up --scale report=3
+# The staleness of 2 s is safe only under the conditions in guide/platforms.md. The command itself caches an address for 1 s.
+services:
+  report:
+    build: .
+    entrypoint: [/opt/election/bin/election, run, --replicas, "report:7400", --replica-staleness, 2s, --allow-admin, none, --restart, --, report]
+    environment:
+      - ELECTION_MINIMUM_FOUNDERS=2
+      - ELECTION_GROUP=report.${COMPOSE_PROJECT_NAME}
+    stop_grace_period: 30s
+    restart: unless-stopped

@@ -1,0 +1,85 @@
+# Three persistent members in a Spring Boot service. See reference/kubernetes-details.md.
+apiVersion: v1
+kind: Service
+metadata: {name: report}
+spec:
+  clusterIP: None
+  # With podManagementPolicy: Parallel, this lets members vote before their pods are ready. Otherwise the first pod would
+  # wait for a leader, and the others for that pod. Send HTTP requests through a second service.
+  # A restarted pod has a new address, and is unready until the caches of CoreDNS (30 s) and Java (30 s by default) have it.
+  publishNotReadyAddresses: true
+  selector: {app: report}
+  ports: [{port: 7400}]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: report}
+spec:
+  maxUnavailable: 1
+  selector: {matchLabels: {app: report}}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: report}
+spec:
+  serviceName: report
+  replicas: 3
+  podManagementPolicy: Parallel
+  # Only a safety margin. Kubernetes before 1.34 ignores it together with Parallel.
+  minReadySeconds: 10
+  selector: {matchLabels: {app: report}}
+  template:
+    metadata:
+      labels: {app: report}
+      # Safety: a sidecar forwards remote callers from loopback, and they could then send admin commands.
+      annotations:
+        traffic.sidecar.istio.io/excludeInboundPorts: "7400"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "7400"
+        config.linkerd.io/skip-inbound-ports: "7400"
+        config.linkerd.io/skip-outbound-ports: "7400"
+    spec:
+      # Covers the draining of requests and the close. Never set 0: Kubernetes would then start a replacement with the same
+      # id while the old pod may still run. A leader hands over on SIGTERM, so do not add a preStop hook with
+      # `election resign`, which would go to the leader in another pod.
+      terminationGracePeriodSeconds: 60
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1000
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: {type: RuntimeDefault}
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector: {matchLabels: {app: report}}
+      containers:
+        - name: report
+          image: registry.example.org/report:1.0.0
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          env:
+            - name: ELECTION_ID
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: ELECTION_MEMBERS
+              value: report-0=report-0.report:7400,report-1=report-1.report:7400,report-2=report-2.report:7400
+            - {name: ELECTION_BIND, value: "0.0.0.0:7400"}
+            - {name: ELECTION_STATE, value: /var/lib/report/election}
+            # A pod without a vote must be unready, or a rollout or a drain would stop one of the real voters.
+            - {name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE, value: "readinessState,electionVote"}
+          resources:
+            requests: {cpu: 500m}
+            limits: {memory: 1Gi}
+          startupProbe:
+            httpGet: {path: /actuator/health/liveness, port: 8080}
+            failureThreshold: 30
+          livenessProbe:
+            httpGet: {path: /actuator/health/liveness, port: 8080}
+          readinessProbe:
+            httpGet: {path: /actuator/health/readiness, port: 8080}
+          volumeMounts: [{name: state, mountPath: /var/lib/report}]
+  # An emptyDir does not work, because a pod that returns without its volume has no vote.
+  volumeClaimTemplates:
+    - metadata: {name: state}
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources: {requests: {storage: 16Mi}}

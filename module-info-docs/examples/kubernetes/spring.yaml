@@ -1,0 +1,79 @@
+# Replicas of a Spring Boot service with the starter, Actuator and a web server. See guide/kubernetes.md.
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: report}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: report-list-pods}
+rules: [{apiGroups: [""], resources: [pods], verbs: [list]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: report-list-pods}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: report-list-pods}
+subjects: [{kind: ServiceAccount, name: report}]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: report}
+spec:
+  replicas: 3
+  # An old pod stops only when a new pod has joined, so the cluster survives the update even with a single replica.
+  strategy:
+    rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
+  selector: {matchLabels: {app: report}}
+  template:
+    metadata:
+      labels: {app: report}
+      # Safety: a sidecar forwards remote callers from loopback, and they could then send admin commands.
+      annotations:
+        traffic.sidecar.istio.io/excludeInboundPorts: "7400"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "7400"
+        config.linkerd.io/skip-inbound-ports: "7400"
+        config.linkerd.io/skip-outbound-ports: "7400"
+    spec:
+      serviceAccountName: report
+      # Covers the close (1.5 times task-grace, by default 22.5 s) and one failover (7 s). Add the time of any preStop
+      # hook and of your longest request. Never set 0, which makes every deletion a forced deletion.
+      terminationGracePeriodSeconds: 60
+      securityContext: {runAsNonRoot: true, runAsUser: 1000, seccompProfile: {type: RuntimeDefault}}
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector: {matchLabels: {app: report}}
+      containers:
+        - name: report
+          image: registry.example.org/report:1.0.0
+          securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
+          env:
+            # Safety: the selector must match every pod of this Deployment, in all its versions.
+            # It should match no other pod, because a pod without a replica blocks a bootstrap.
+            - {name: ELECTION_REPLICAS, value: "kubernetes:app=report:7400"}
+            - name: POD_NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+            # A TLS certificate must name this group. A rolling update cannot change it.
+            - {name: ELECTION_GROUP, value: "report.$(POD_NAMESPACE)"}
+            # Adds the starter's health indicators to the probes.
+            - {name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_LIVENESS_INCLUDE, value: "livenessState,election"}
+            - {name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE, value: "readinessState,electionVote"}
+          resources:
+            requests: {cpu: 500m}
+            limits: {memory: 1Gi}
+          startupProbe:
+            httpGet: {path: /actuator/health/liveness, port: 8080}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 60
+          # A pod is ready when it has first known a leader, so the first pods get no requests during the bootstrap delay.
+          readinessProbe:
+            httpGet: {path: /actuator/health/readiness, port: 8080}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          # The timeouts are long, because there is no leader if this probe restarts most pods of an overloaded cluster,
+          # and the kubelet delays each further restart by up to five minutes.
+          livenessProbe:
+            httpGet: {path: /actuator/health/liveness, port: 8080}
+            periodSeconds: 30
+            timeoutSeconds: 20
