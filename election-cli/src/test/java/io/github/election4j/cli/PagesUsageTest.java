@@ -35,7 +35,7 @@ class PagesUsageTest {
   private static final Path MANUAL = ROOT.resolve("module-info-docs");
 
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(sh|ini|yaml)$(.*?)^ *```$");
-  private static final Pattern LIST = Pattern.compile("\\[([^\\]]*)\\]");
+  private static final Pattern LIST = Pattern.compile("\\[([^\\]{]*)\\]");
   private static final Pattern WITHIN_SENTENCE = Pattern.compile("`(election [^`]*)`");
 
   /** With the folder that it is in, or the key of a unit's file. */
