@@ -12,6 +12,15 @@ import java.util.function.Consumer;
 /**
  * The reasons for which a member may not lead at present. It is eligible while there is none
  * (design, section 6 rule 10, Eligibility). Confined to the executor, except for {@link #reasons}.
+ *
+ * <p>Eligibility is local, and is not stored. A member that becomes ineligible ends its candidacy
+ * and refuses {@code TimeoutNow}. One eligible member that reaches a quorum is enough to elect a
+ * leader. A member without a leader that becomes eligible campaigns after a few heartbeat
+ * intervals, or at once if it is the sole voter.
+ *
+ * <p>An ineligible member names its leader in each granted heartbeat reply, which otherwise has no
+ * hint. So the leader can skip that member in a hand-over, without a new wire format. A leader that
+ * ignores the hint has its {@code TimeoutNow} refused, and asks the next member.
  */
 public final class Eligibility {
 

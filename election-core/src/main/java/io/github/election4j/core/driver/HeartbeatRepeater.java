@@ -28,6 +28,21 @@ import java.util.stream.Stream;
  * LeaseRenewal}. The machine learns of it before its next input. So a beat costs no step, where one
  * step for each of 1,000 elections would take 17 ms.
  *
+ * <p><b>Liveness.</b> Only the requests that a beat names count, so the beats of other elections
+ * keep no leader alive.
+ *
+ * <ul>
+ *   <li>The leader ends its repetitions when its lease ends. It sends plain heartbeats during a
+ *       hand-over, so tasks get their whole grace period. It also sends them until a peer has
+ *       confirmed a new configuration, so a follower's slow disk does not end the lease.
+ *   <li>If the election has not run for {@link #STALL_LEASES} leases, the transport's thread ends
+ *       the repetitions, because a stalled leader must not keep its followers.
+ *   <li>While the heartbeats to all other peers are repeated, a peer that has been silent for the
+ *       shortest election timeout gets one heartbeat per timeout. While there is evidence that the
+ *       peer has ended, it gets one heartbeat per two longest election timeouts, until the
+ *       transport reports a new connection.
+ * </ul>
+ *
  * <p>Confined to the executor, except for {@link #onConfirmed}, {@link #isStalled} and {@link
  * #leaseEndNanos}.
  */

@@ -26,6 +26,13 @@ import java.util.OptionalLong;
  * would repeat one in flight, or a heartbeat that the transport repeats. A request that is not sent
  * can cost a leadership, but never safety.
  *
+ * <p><b>Slow peers</b> (design, section 7 rule 8). A peer whose latest reply took half of the RPC
+ * timeout gets the RPC timeout of the ceiling. So does one call at a time to a peer whose calls
+ * time out: see {@link Peer#tryLongTimeout}. A late reply counts as contact and confirms the
+ * configuration, so the peer can take over. Its promise still counts from the sending of the
+ * request, and has usually ended by then. Heartbeats are repeated only to a peer whose round trip
+ * the lease tolerates three times.
+ *
  * <p>Confined to the executor. The transport calls {@link Rpc} on its own threads.
  */
 final class PeerClient {

@@ -10,6 +10,15 @@ import java.util.concurrent.TimeUnit;
 /**
  * Chooses the length of the promise that fits a delay (design, section 7 rule 2, Near misses).
  * Immutable and pure. Safety does not depend on the choice.
+ *
+ * <p>The result is the shortest promise that tolerates the delay plus a margin. It grows in steps
+ * of a third of the configured promise, or of 100 ms if that is less. The margin is four steps, and
+ * at most three times the delay.
+ *
+ * <p>Each process chooses the promise from its own delays, so a successor that has seen no delay
+ * begins with the configured promise. A member whose round trip exceeds half of the configured
+ * lease can therefore lose its first term. With the timing {@code LOCAL}, so can a JVM that is
+ * still loading classes.
  */
 final class StretchRule {
 

@@ -22,6 +22,23 @@ import java.util.Optional;
  * the machine which promise the delays of the whole process call for. The machine is safe with any
  * promise, so a mistake here costs only time or a leadership.
  *
+ * <p>These events count as delays:
+ *
+ * <ul>
+ *   <li>A timer fires late, or a leader's quorum confirms late: the lateness counts.
+ *   <li>Without a leader, the reply to a pre-vote or vote takes longer than the RPC timeout, or a
+ *       vote request gets no reply: that time counts. So elections that keep timing out back off,
+ *       even if the cause is a slow disk.
+ *   <li>A leader that fell silent answers again from the same process: its silence counts, so its
+ *       successor learns of a pause in another process. A leader that answers at once has stepped
+ *       down without a release, which counts as the delay that its lease tolerated.
+ *   <li>A lease expires: the delay of its quorum so far counts.
+ *   <li>The process runs many elections: it always expects a delay of 2 ms per election. When this
+ *       process or a peer starts, closes, dies, hands over or returns, all elections have work at
+ *       once. The process then expects 10 ms per election, if the configured lease does not
+ *       tolerate that total. These estimates never count as recurring.
+ * </ul>
+ *
  * <p>Confined to the executor, except where it says otherwise.
  */
 final class Stretcher {

@@ -36,6 +36,11 @@ import java.util.stream.Stream;
  * earlier term</em>. A member may lead again while a run of its previous leadership ignores the
  * interrupt (design, section 4 rule 8, Hand-over).
  *
+ * <p>A job, or a task that is inside a job, is interrupted after nine tenths of the grace period,
+ * which leaves the last tenth for its cleanup. It counts as finished only if it was not interrupted
+ * and returns before the lease ends. The scheduled jobs of a leadership together count as one job,
+ * and their hold also ends after nine tenths of the grace period at the latest.
+ *
  * <p>Confined to the executor, except where it says otherwise.
  */
 final class TaskTracker {

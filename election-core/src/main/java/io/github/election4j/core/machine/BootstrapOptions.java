@@ -10,6 +10,11 @@ import io.github.election4j.wire.ConfigurationMember;
 /**
  * The options with which a member would bootstrap a cluster if it had no record. A member that has
  * one ignores them, so a cluster can outgrow them unnoticed (design, section 5 rule 12, Bootstrap).
+ *
+ * <p>A member warns while its list has a quorum that includes the member, but that contains no
+ * majority of the current voters. Another founder counts as a voter only at its listed address.
+ * With discovered founders, a member warns while their number is less than a majority of the
+ * current voters.
  */
 public sealed interface BootstrapOptions {
 

@@ -22,6 +22,28 @@ import java.util.OptionalLong;
  * The rules for a cluster's first election (design, section 5 rule 12, Bootstrap). Safety: a
  * founder may have lost its record of a cluster that still runs, or have another list than its
  * peers. So it neither votes nor campaigns before it has asked them.
+ *
+ * <ul>
+ *   <li><b>Answers.</b> A founder asks every listed or discovered address. A peer has a cluster if
+ *       it refuses the founder's identity or membership, or presents a later configuration. When
+ *       all peers have presented the founder's list, the highest in rank campaigns at once, and
+ *       each lower rank three heartbeat intervals later. Among replicas, the proposer goes first.
+ *   <li><b>Calls from an existing cluster.</b> Members that joined later are on no founder's list,
+ *       so they must call the founder. A member sends its configuration at once to a peer that
+ *       reconnects, and a leader also sends it to a peer that replies without its recorded
+ *       identity. Otherwise a leader calls a silent member once per shortest election timeout,
+ *       which may be stretched. A call comes too late if, for example, the JVM's DNS cache (30 s by
+ *       default) still has the founder's old address.
+ *   <li><b>The contact wait</b> ({@link MachineSettings#contactWaitNanos}) begins when the first
+ *       record is durable, and does not count pauses of the process.
+ *   <li><b>A wrong list</b> can be corrected by a restart. The new list replaces an unconfirmed
+ *       list, and the vote and the promises stay. A cluster of another origin therefore ends a
+ *       listed founder's bootstrap only if it names that founder. Otherwise it counts as another
+ *       list.
+ *   <li><b>The bootstrap ends</b> when a quorum has confirmed the first version of the
+ *       configuration, and an active leader writes the next version. From then on, other lists are
+ *       refused and reported.
+ * </ul>
  */
 final class BootstrapRules {
 

@@ -25,6 +25,16 @@ import java.util.Set;
 /**
  * Runs this node's candidacy: an election timeout or evidence of the leader's failure starts a
  * pre-vote, and a won pre-vote starts a vote (Raft 5.2, thesis 9.6).
+ *
+ * <p><b>Ties</b> (design, section 3 rule 5). A new follower draws one random timeout and keeps it.
+ * If two pre-candidates collide anyway, the one of lower {@link Rank} grants the pre-vote and calls
+ * {@link #deferTo}. Followers never defer, because they would wait for a candidate that cannot win,
+ * and then all time out together.
+ *
+ * <p><b>Proof of death</b> (design, section 6 rule 7). A voter that has no proof yet refuses the
+ * vote, and the candidate asks again after a few round trips. A transport reports nothing while the
+ * leader's port still accepts and then resets connections, because the port may close a moment
+ * later.
  */
 final class Campaign {
 

@@ -8,7 +8,14 @@ import io.github.election4j.core.machine.RoleState.Candidate;
 import io.github.election4j.core.machine.RoleState.PreCandidate;
 import io.github.election4j.wire.Configuration;
 
-/** Puts a newer configuration of another member in force (design, section 5). */
+/**
+ * Puts a newer configuration of another member in force (design, section 5).
+ *
+ * <p>A sole founder that has bootstrapped its cluster a second time returns to the first cluster by
+ * {@link #rejoin}. If the founder was always alone, a configuration with a higher version counts as
+ * newer even if its term is lower, because the founder's own terms may have overtaken the
+ * cluster's. The founder then follows only once the cluster has reached the founder's term.
+ */
 final class ConfigurationInstaller {
 
   private final RaftState state;

@@ -28,6 +28,21 @@ import java.util.stream.Collectors;
  * <p>Safety: the discovered members beyond the expected number may already have a cluster. A node
  * holds its list only while all of them have answered that they have none, so the list in its
  * messages also stands for those answers.
+ *
+ * <ul>
+ *   <li>A member that is not among the first N by id joins the cluster instead. It accepts no
+ *       unbound list from its peers, because it could receive a list that it has just discarded. An
+ *       unbound member does accept a bound list that names it.
+ *   <li>After each lookup, a founder asks all members beyond its list. Two founders cannot wait for
+ *       each other, because each asks only ids that are higher than those on its own list.
+ *   <li>A candidate needs the agreement of all listed members since its latest pre-vote began. So a
+ *       founder need not abstain when a peer has a different list. Abstaining would let a changing
+ *       name service stop all founders.
+ *   <li>If a founder is lost before the bootstrap, it must return under its id, or all founders
+ *       must start again with empty directories.
+ *   <li>The ids come from reverse DNS, which needs no request that an unauthenticated client could
+ *       answer, and which works with TLS.
+ * </ul>
  */
 final class DiscoveredBootstrap {
 

@@ -21,6 +21,25 @@ import java.util.stream.Stream;
  * How a leader hands over (thesis 3.10; design, section 4 rule 8, Hand-over). It stops being
  * active, its tasks end, and then it sends its release to a successor. Afterwards it lets others
  * lead for a while.
+ *
+ * <p><b>The successor</b> must hold the current configuration and have replied within the shortest
+ * election timeout. {@link #bestSuccessor} chooses among such voters; a voter is near if the
+ * configured lease tolerates its round trip. Without a successor, the tasks get their grace period,
+ * and a resigning leader then starts an election in which it does not take part. A transfer to a
+ * member that cannot lead changes nothing.
+ *
+ * <p><b>Rolling updates.</b> The member that joined last is preferred only if it has replied within
+ * two heartbeat intervals. Replicas are ordered by their wall clocks at their starts, so a wrong
+ * clock can cause extra hand-overs, but nothing worse. Other members are ordered by their first
+ * replies to this leader. Such a member is preferred only when the longest lease has passed since
+ * that reply, because it may owe a promise from before its restart. Only voters can be successors,
+ * so the leadership moves again if all other voters are still to be replaced.
+ *
+ * <p><b>Yielding.</b> {@link #yieldToPriority} treats a silence of the shortest election timeout as
+ * a gap. A new leader counts from zero, so the leadership moves at most once per {@code
+ * yieldAfter}. No leader yields during a change of members. A preferred voter that replies to the
+ * leader but cannot win causes an election each time. That happens if it cannot reach the other
+ * voters, or has a higher {@code minimumQuorum}.
  */
 final class HandOver {
 

@@ -14,6 +14,11 @@ import java.util.OptionalLong;
 /**
  * The leader that this node knows. {@code incarnation} is the one in its heartbeats, and is empty
  * if the leader is known only from a hint of the member {@code hintedBy}.
+ *
+ * <p>A refusal names a leader only if the refusing voter considers that leader alive. A leader that
+ * is known only from such a hint is no reason to refuse a candidate or to wait, and is forgotten
+ * when {@code hintedBy} stops naming it. Otherwise two members could keep each other from replacing
+ * a dead leader (design, section 3 rule 4, Pre-vote).
  */
 record LeaderContact(
     long term,

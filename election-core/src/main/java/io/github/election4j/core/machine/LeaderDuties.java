@@ -28,6 +28,9 @@ import java.util.TreeSet;
 /**
  * The work of a leader: it sends heartbeats, and renews its lease while a quorum replies (Raft 5.2;
  * design, section 4).
+ *
+ * <p>A new leader sends its first heartbeats while it is still writing the configuration of its
+ * term. That is safe because only its own confirmation depends on the write.
  */
 final class LeaderDuties {
 

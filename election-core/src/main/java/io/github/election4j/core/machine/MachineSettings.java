@@ -12,6 +12,11 @@ import java.time.Duration;
  * The settings for the rules, in nanoseconds. {@code timing} and {@code promiseNanos} are the
  * configured times, which may stretch until the promise is {@code maxPromiseNanos} long (design,
  * section 7, Stretching).
+ *
+ * <p>A leader or candidate stretches its times by the promise that its process wants. A follower
+ * stretches them by the promise that it gave last, up to its own ceiling. The heartbeat interval is
+ * a fifth of the part of the promise that exceeds twice the configured longest election timeout,
+ * and at least the configured interval: see {@link #heartbeatNanosFor}.
  */
 public record MachineSettings(
     Timing timing,

@@ -17,6 +17,25 @@ import java.util.Optional;
 /**
  * Refuses values that no correct member sends. A term never goes back and a promise must be kept,
  * so an implausible message changes nothing (design, section 3 rule 8, Bounds).
+ *
+ * <p>Such a message is refused as {@code IMPLAUSIBLE}, and causes one warning per sender. The
+ * limits are:
+ *
+ * <ul>
+ *   <li><b>Term:</b> the receiver's term, plus a millionth of the terms left in its {@link Era}. So
+ *       a few messages cannot exhaust the era, and even constant elections need two days to reach
+ *       the limit. A member that may still meet a first term from the clock allows half of the era.
+ *   <li><b>Last term of an era:</b> neither adopted nor begun, because the next era must be above
+ *       it.
+ *   <li><b>Era:</b> the receiver's era, because only a recovery begins another. {@link #isJoining}
+ *       has the exceptions.
+ *   <li><b>Promise,</b> requested or reported: twice the receiver's longest election timeout at the
+ *       ceiling, or a faulty voter could delay the winner. A reported promise of 2 s is always
+ *       allowed.
+ *   <li><b>Incarnation:</b> 2^20 above the last known incarnation, or 2^40 with volatile votes. Any
+ *       number up to 2^42 is allowed, because a peer may use a clock in milliseconds.
+ *   <li><b>Term of a configuration:</b> the term of its sender.
+ * </ul>
  */
 final class MessageValidator {
 

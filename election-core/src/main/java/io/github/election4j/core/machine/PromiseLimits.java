@@ -12,6 +12,14 @@ import java.util.function.Predicate;
  * The longest promise that each peer may be asked for, after it has refused a longer one. Members
  * with fixed times and those of earlier releases do so (design, section 7 rule 6, Refusals). A
  * limit ends with the peer's incarnation, because a restart may bring other settings. Immutable.
+ *
+ * <p>A member with the fixed times of {@code LOCAL} refuses a promise above 600 ms. After each
+ * refusal, the sender asks that peer for the next length of {@link MachineSettings#shorterThan}.
+ * Regular heartbeats continue meanwhile, so a refusal does not end the lease.
+ *
+ * <p>Such members keep their short election timeouts. If they form a majority, they replace a
+ * leader that pauses for longer. With {@code LOCAL} and the default heartbeat interval, a pause of
+ * 25 ms can be enough.
  */
 record PromiseLimits(Map<String, Limit> byPeer) {
 

@@ -15,6 +15,9 @@ import java.util.OptionalInt;
 
 /**
  * Gives new members to a cluster that has lost its majority (design, section 5 rule 15, Recovery).
+ *
+ * <p>A member of another era than the survivors must join again. If a record has impossible values,
+ * the operator supplies the era and the longest lease.
  */
 public final class Recovery {
 

@@ -16,6 +16,10 @@ import io.github.election4j.wire.PeerRequest.PreVoteRequest;
  *
  * <p>The other parts of that rule are {@link Effect.StopRepeating}, by which a leader ends its
  * repetitions, and {@link LeaseRenewal}, which counts their confirmations.
+ *
+ * <p>Only a heartbeat that asks for the wanted length of promise is repeated. Another member's
+ * pre-vote ends a repeated reply only if it brings a newer configuration, or if the cluster is
+ * bootstrapping.
  */
 public final class RepetitionRules {
 

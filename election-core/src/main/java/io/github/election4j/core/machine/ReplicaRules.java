@@ -15,6 +15,9 @@ import java.util.Optional;
 /**
  * Which configurations a replica takes, and how it becomes a new member (design, section 8). The
  * choices themselves come from {@code core.replicas}.
+ *
+ * <p>Only a leader that is itself a replica records the identity of a new member in advance. So a
+ * persistent leader cannot add a replica.
  */
 final class ReplicaRules {
 

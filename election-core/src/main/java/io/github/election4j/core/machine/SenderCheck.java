@@ -21,6 +21,14 @@ import java.util.Optional;
  * Decides whose messages count: those from a member of the newest configuration, in its latest
  * incarnation, with the state directory that the configuration records (design, section 3 rule 1,
  * Terms, and section 5).
+ *
+ * <p>Only a joining member accepts a configuration of an unknown origin. A voter without a live
+ * leader also installs the newer configuration of a pre-vote that it refuses, because the only
+ * holder of that configuration may be a witness or an ineligible member, which cannot win.
+ *
+ * <p>A member that was removed while it was down still campaigns, so its peers reply with the
+ * configuration that removed it. Without TLS it must first prove its former membership: see {@link
+ * #missedItsRemoval}.
  */
 final class SenderCheck {
 

@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /**
  * Compares terms before anything else is considered (Raft 5.1; design, section 3 rule 1, Terms).
+ *
+ * <p>A member that is stuck at a higher term than the leader's rejoins through its replies to
+ * heartbeats, because the leader adopts the term of those replies.
  */
 final class Terms {
 

@@ -22,7 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A replica that leads one term. It keeps the members, and resigns if it should not lead. */
+/**
+ * A replica that leads one term. It keeps the members, and resigns if it should not lead.
+ *
+ * <p>An ineligible leader resigns as soon as it has a successor. Without a successor, it first
+ * makes an eligible observer a voter, and stays active meanwhile for at most the longest election
+ * timeout. A closing leader is a caretaker while its tasks end, so it still admits replicas.
+ */
 final class Leading implements Phase {
 
   private final Parts parts;

@@ -28,6 +28,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * rule 8, Rehearsal). When a leader has been stable for a second, a member in memory loses its
  * leader and is elected, several times. It stops at the first sign of a real election, or after a
  * timeout.
+ *
+ * <p>A cold failover takes several times as long as a warm one. The rehearsal runs the real code
+ * against simulated peers, and uses none of the application's files, ports, logs or tasks. It runs
+ * at the lowest priority on platform threads. Virtual threads would not do, because the JDK's
+ * carrier threads keep the priority of the thread that first needs them.
  */
 final class Rehearsal {
 

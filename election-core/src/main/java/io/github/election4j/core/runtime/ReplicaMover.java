@@ -26,6 +26,11 @@ import java.util.function.Function;
 /**
  * Moves a replica without a cluster to the address of this machine that its list names (design,
  * section 8 rule 1). Binding blocks, so it works on a worker, with one answer at a time.
+ *
+ * <p>A replica moves only if the user has not set its address, and never to a loopback address,
+ * which every machine has. To the protocol, one process ends and another starts, so the replica's
+ * uptime and its waits begin again. For that reason, a replica that had to guess among several
+ * addresses takes part only once its list has included it.
  */
 final class ReplicaMover {
 

@@ -37,6 +37,9 @@ import java.util.stream.Stream;
  * <p>The lock is on a separate file that is never deleted. That file exists before the vote file,
  * names the holding process, and records that a vote file was created, so that a missing one is
  * detected. Deleting it admits no other process, because the vote file is locked as well.
+ *
+ * <p>Permissions that are too loose are tightened. Links, and directories of other users, are
+ * refused.
  */
 final class StateDirectory implements Closeable {
 

@@ -35,6 +35,30 @@ import java.util.zip.CRC32C;
  * full, so most writes contain only the change. The space for these changes is preallocated with
  * {@link #FILLER}, so that a truncated file and a damaged last change differ from a slot with fewer
  * changes.
+ *
+ * <ul>
+ *   <li>When a slot is full, the next snapshot goes to the other slot. Each change begins a new
+ *       {@link #PAGE}. The first record of an election is written twice, so that damage to one copy
+ *       cannot hide it.
+ *   <li>A file that has served only one election keeps the single-election format, so that a
+ *       downgrade stays possible.
+ *   <li>A preallocated snapshot carries a mark: see {@link Save}. If the file must grow, it grows
+ *       first, with its own fsync. So no crash leaves a marked snapshot in a slot that is too
+ *       short.
+ *   <li>{@link #retire} writes a snapshot of the remaining records to each slot, and then truncates
+ *       the file. The first snapshot commits the retirement. If no record remains, one empty entry
+ *       keeps the member id.
+ * </ul>
+ *
+ * <p><b>Damage</b> (design, section 9 rule 7). The file is refused if it is shorter than its
+ * initial length or than a marked snapshot requires, if no slot is readable, if the sequence
+ * numbers are not consecutive, or if a readable change follows an unreadable or missing change. One
+ * unreadable slot only causes a warning, and the next save replaces it. Anything but filler after
+ * the last readable change also causes a warning, and is overwritten.
+ *
+ * <p>A slot without the mark records neither its length nor its number of changes. So its last
+ * change is lost unnoticed if that change is zeroed entirely, or cut off at a page boundary. The
+ * next save writes a marked slot.
  */
 public final class VoteSlots implements Closeable {
 

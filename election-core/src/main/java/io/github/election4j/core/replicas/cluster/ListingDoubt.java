@@ -24,6 +24,9 @@ import java.util.OptionalLong;
  * restarts nor resigns without a successor, and for a refusal alone it hands over only once until a
  * lookup succeeds. A sole leader therefore continues, even beside its replacement. That is a
  * documented limit.
+ *
+ * <p>The leader doubts its listing when its token is refused, or when its lookups fail and an
+ * applicant's list omits it. It hands over when the doubt has lasted for {@code Times.DOUBT}.
  */
 public final class ListingDoubt {
 

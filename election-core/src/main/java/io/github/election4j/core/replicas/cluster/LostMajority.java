@@ -17,6 +17,10 @@ import java.util.List;
  * Decides whether a cluster without a leader can never elect one (design, section 8 rule 4). A
  * false positive is as harmful as a crash of this member. A false negative leaves the processes
  * without a leader.
+ *
+ * <p>A voter counts as lost if another process answers at its address. It also counts as lost if it
+ * has been silent for {@link Times#LOST_VOTER_SILENCE}, and an answer of the list includes this
+ * member but omits that voter.
  */
 public final class LostMajority {
 

@@ -22,6 +22,14 @@ import java.util.function.Predicate;
  * Knows the clusters of this replica's application, by their origins (design, section 8 rule 7,
  * Applications). Safety: a replica that joined another application's cluster could lead it, beside
  * the leader of its own.
+ *
+ * <p>A replica follows only the reports of such a cluster to its leader, which a stale list need
+ * not include. So a replica without a working list joins no cluster.
+ *
+ * <p>A new replica that has not guessed its address is admitted at once while some listed member
+ * has run for the staleness, as in a rolling update. If all members are younger, it waits until its
+ * own list and the leader's list both include the two of them, or until a member has run for the
+ * staleness.
  */
 public final class OwnClusters {
 

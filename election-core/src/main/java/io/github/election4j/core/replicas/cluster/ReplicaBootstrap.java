@@ -30,6 +30,14 @@ import java.util.function.Predicate;
  *
  * <p>Safety: a bootstrap beside a running cluster makes two leaders active. So a bootstrap needs an
  * answer from <em>every</em> process of the application, and silence is never consent.
+ *
+ * <p>A listed process that keeps restarting within the staleness never becomes empty, so it blocks
+ * the bootstrap like a silent process.
+ *
+ * <p>A partial answer of the list violates the design's assumption. As a second defence, an omitted
+ * address stays a founder for the bootstrap wait if its process answers and is ours, or if the
+ * answer has 8 or 48 addresses and may be truncated. This defence is weak behind DNS caches, where
+ * a replica sees only a few different answers.
  */
 public final class ReplicaBootstrap {
 

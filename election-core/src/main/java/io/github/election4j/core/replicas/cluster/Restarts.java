@@ -20,6 +20,14 @@ import java.util.Optional;
 /**
  * Decides when a replica gives up its cluster and starts again as a new member (design, section 8
  * rules 4, 7 and 8). To the other members that is a crash.
+ *
+ * <p>A replica starts again only after its tasks have had their grace period. If a founder ends
+ * before it is bound, the first leader cannot become active, and starts again after {@code
+ * Times.memberSilenceNanos}.
+ *
+ * <p>A leader notifies a member that it finds foreign, and that member then looks up its own list.
+ * The member starts again if the leader is foreign to it too, and still replies. A member whose
+ * list contains only itself stays.
  */
 public final class Restarts {
 

@@ -23,6 +23,10 @@ import java.util.OptionalLong;
  * Compares the wall clocks of the replicas, from which a cluster takes its first term (design,
  * section 8 rule 6, Terms keep rising).
  *
+ * <p>A founder accepts a proposal only when it knows the clocks of two other founders, if there are
+ * that many, so one wrong clock among three has no effect. The setting {@code firstTermFromClock}
+ * gives persistent members a first term from the winner's clock alone.
+ *
  * @param wallMillis this replica's wall clock at {@code nowNanos}
  */
 public record WallClocks(AddressBook book, long wallMillis, long nowNanos) {

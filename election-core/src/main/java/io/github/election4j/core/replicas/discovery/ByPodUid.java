@@ -23,6 +23,21 @@ import java.util.OptionalLong;
  * The rules for the list of pods (design, section 8 rule 8, Pods). An answer is a consistent read,
  * but its records lag: a pod may run before it is recorded, and keep its record after another pod
  * has got its address. So these rules judge a process by the UID of its pod, which is never reused.
+ *
+ * <ul>
+ *   <li>A replica takes its pod's UID from its token. To take part means to report that it is
+ *       empty, to found a cluster or to join one. A member whose pod is no longer in its latest
+ *       answer starts again, and stays out. A consistent read covers all pages of the list.
+ *   <li>A process without a UID is judged by {@link ByAge}.
+ *   <li>While the leader's lookups fail, it admits an applicant whose list includes them both. That
+ *       is safe because an applicant takes part only while its own pod is listed, and it has
+ *       checked a member's UID.
+ *   <li>A pod whose image was never pulled is not listed, and blocks nothing. If its status is
+ *       merely late, its process waits until the pod is listed.
+ *   <li>A pod in {@code CrashLoopBackOff} is listed, and blocks a bootstrap. Its container may have
+ *       restarted since that status was written, and the new process cannot tell its own status
+ *       from its predecessor's.
+ * </ul>
  */
 final class ByPodUid implements ListRules {
 

@@ -16,6 +16,43 @@ import java.util.OptionalLong;
  * Everything that depends on the kind of list. Applications may share a group, and a platform gives
  * the address of one application's process to another's next. So a listed address alone does not
  * say whose process answers there: {@link #judge} does.
+ *
+ * <p>The design lists what replicas assume (design, section 8). Violations are detected as follows:
+ *
+ * <ul>
+ *   <li><b>An answer omits a running process.</b> The start refuses a name that can only return the
+ *       caller. {@code minimumFounders} prevents small clusters, and a cluster of one causes a
+ *       warning. The leader warns of an unlisted member, and of a second cluster in its list.
+ *   <li><b>Selectors differ, or match another application.</b> The same checks apply. A process
+ *       that its own selector does not match stays out, and logs why.
+ *   <li><b>An answer has an address of another application,</b> because the answer or a pod's
+ *       record is too old, or because the address was passed back and forth. The leader and the
+ *       foreign member then omit each other from their lists, and the member starts again. Two
+ *       applications of one replica each stay mixed, which {@code health()} reports. Applications
+ *       may also stay mixed while one has exactly 8 or 48 replicas, because its list may be
+ *       truncated. If the leader belongs to that application, nothing warns.
+ *   <li><b>An address of a fixed list is ambiguous.</b> The start refuses a name with several
+ *       addresses, and two spellings of one address. The log names a member that answers in
+ *       another's place.
+ *   <li><b>Replicas use different address families.</b> A listed address that does not answer
+ *       blocks the bootstrap. Two sets of machines without a common family are not detected.
+ *   <li><b>A running pod is unlisted.</b> Within 20 s, the leader drops an unlisted member, or
+ *       hands over if it is unlisted itself. A sole leader notices a lost label within a second.
+ *       Two leaders are active if no voter or successor is listed, or if a sole leader's pod is
+ *       deleted, and for up to 20 s if all pods lose their label.
+ *   <li><b>A listed process does not answer.</b> A running cluster is not affected, and its leader
+ *       warns after two minutes. During an outage, the log and {@code health()} give the address
+ *       and the reason.
+ *   <li><b>A lookup hangs.</b> It is interrupted and repeated with a warning, first after 5 s and
+ *       then after twice as long each time, up to {@code Times.MAX_LOOKUP_TIMEOUT}.
+ *   <li><b>The voters share a failure domain.</b> After two minutes, the leader warns if the loss
+ *       of one address range or zone, or of any one voter, would leave no majority.
+ *   <li><b>A wall clock is wrong.</b> A difference of more than 5 s causes a warning.
+ *   <li><b>Not detected:</b> a close that the platform interrupts; a replica with an older kind of
+ *       list that starts while its pod is unlisted; and a JVM that caches addresses for longer than
+ *       its properties say. A property that is set after the first lookup never lowers the
+ *       staleness.
+ * </ul>
  */
 public sealed interface ListRules permits ByAge, ByPodUid {
 

@@ -21,6 +21,23 @@ import java.util.Set;
 /**
  * The function {@link #next}, from a configuration and facts to the members that the leader wants.
  * The machine gets there by one voter at a time. An instance lives for one call.
+ *
+ * <ul>
+ *   <li>The leader admits a process that asks to join, unless that process is foreign. With a
+ *       staleness of 0, the list must include the process.
+ *   <li>The voters are an odd number up to five, with eligible members first, and the other members
+ *       observe. {@link VoterSpread} spreads the voters by zone or node, and then by address
+ *       prefix. A voter that becomes ineligible keeps its vote for 1 s if another voter can lead,
+ *       because both it and the observer that would replace it may be closing.
+ *   <li>A member is dropped when it leaves, when another process answers at its address, or after
+ *       {@code Times.memberSilenceNanos}. A silent voter that is still listed may return, so it
+ *       stays if there would otherwise be fewer than three voters.
+ *   <li>A foreign member is dropped as {@link #withoutForeign} allows. A list of pods is never
+ *       partial, and an empty or failed lookup changes nothing.
+ *   <li>A leader that stays removes a closing voter before it gives or takes any other vote. A
+ *       closing leader never reduces the number of other voters, unless all members close. It
+ *       replaces voters that close or crash, and makes one voter if it has no successor.
+ * </ul>
  */
 public final class MemberChoice {
 
