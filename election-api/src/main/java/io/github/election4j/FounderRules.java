@@ -39,7 +39,7 @@ final class FounderRules {
       faults.add(
           "replicas",
           Optional.empty(),
-          "expected the addresses of the peers: call replicas(addresses). Members with disks need"
+          "expected the addresses of the peers: call replicas(addresses). Persistent members need"
               + " an {id} and {members} instead");
       return;
     }

@@ -90,7 +90,7 @@ final class SettingsRules {
       faults.add(
           "lease",
           lease.promise(),
-          "expected at most {minElectionTimeout} (%s): a new leader would only wait for it"
+          "expected at most {minElectionTimeout} (%s): a longer lease would only delay a new leader"
               .formatted(Faults.show(shortest)));
     }
     // A lease shorter than two heartbeat intervals would not survive one lost heartbeat.

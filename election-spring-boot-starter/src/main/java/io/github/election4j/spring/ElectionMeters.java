@@ -72,7 +72,7 @@ final class ElectionMeters implements MeterBinder {
         .register(registry);
     flag(
             "election.task.hanging",
-            "a run continues after its leadership and the task grace have ended",
+            "a run continues after its leadership and the grace period have ended",
             it -> it.tasks().hanging())
         .register(registry);
     FunctionCounter.builder("election.task.failures", election, it -> it.tasks().failures())
@@ -89,7 +89,8 @@ final class ElectionMeters implements MeterBinder {
         .register(registry);
     flag(
             "election.replica.stalled",
-            "this replica has been unable to join or bootstrap a cluster for the stall timeout",
+            "this replica has been unable to join or bootstrap a cluster for too long (it is"
+                + " stalled)",
             it -> named(it, "replica-stalled") == 1)
         .register(registry);
     TimeGauge.builder(
@@ -101,7 +102,7 @@ final class ElectionMeters implements MeterBinder {
         .register(registry);
     for (String counter : election.namedCounters().byName().keySet()) {
       if (counter.startsWith(CAUTION)) {
-        flag("election.caution", "this member reports the caution", it -> named(it, counter) == 1)
+        flag("election.caution", "this member reports the warning", it -> named(it, counter) == 1)
             .tag("name", counter.substring(CAUTION.length()))
             .register(registry);
       }

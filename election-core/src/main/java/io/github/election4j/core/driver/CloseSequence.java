@@ -92,8 +92,8 @@ public final class CloseSequence {
   private void closeMachine() {
     if (!doesNotLead(view.current())) {
       log.warning(
-          "Closed without a hand-over, which did not finish within closeTimeout. The others elect a"
-              + " leader when the lease has expired.");
+          "Closed without a hand-over, because the hand-over did not finish within closeTimeout."
+              + " The other members elect a leader when the lease has expired.");
     }
     driver.submitAsync(new Input.CloseRequested());
   }

@@ -60,7 +60,8 @@ public final class PeerHandler {
     listener.onSpeakerRefused(request, origin.address());
     if (warned.compareAndSet(false, true)) {
       log.warning(
-          "other speaker", "Request refused: " + reason + ". Further ones are only counted.");
+          "other speaker",
+          "Request refused: " + reason + ". Further refusals are counted, but not logged.");
     } else {
       log.debug(() -> reason);
     }
@@ -69,7 +70,7 @@ public final class PeerHandler {
 
   private static String describe(Speaker speaker) {
     return switch (speaker) {
-      case Speaker.Untold ignored -> "an unknown client";
+      case Speaker.Untold ignored -> "an unauthenticated client";
       case Speaker.Anonymous ignored -> "a client without a member id";
       case Speaker.Greeted greeted -> "member '%s'".formatted(greeted.memberId());
       case Speaker.Proved proved ->

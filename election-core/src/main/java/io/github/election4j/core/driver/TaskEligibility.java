@@ -74,8 +74,8 @@ final class TaskEligibility implements TaskTracker.Obstacles {
       context
           .log()
           .warning(
-              "A task hangs. This member leaves the leadership to the others until the task"
-                  + " returns.");
+              "A task is hanging. This member leaves the leadership to the other members until the"
+                  + " task returns.");
     }
     eligibility.set(Reason.TASK_HANGS, othersMayLead);
   }
@@ -115,7 +115,7 @@ final class TaskEligibility implements TaskTracker.Obstacles {
         .log()
         .warning(
             "eligible although a task hangs",
-            "No other member leads, so this member is eligible for %d ms although a task hangs. That task cannot run again until it returns. Make it return when it is interrupted, or restart the process."
+            "No other member leads, so this member is eligible for %d ms even though a task is hanging. That task cannot run again until it returns. Make it return when it is interrupted, or restart the process."
                 .formatted(millis));
     eligibility.set(Reason.TASK_HANGS, false);
   }

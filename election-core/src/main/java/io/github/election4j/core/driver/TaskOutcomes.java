@@ -66,7 +66,7 @@ final class TaskOutcomes {
     }
     JobCutShortException cut =
         new JobCutShortException(
-            "%s was cut short in term %d, so its work may be incomplete: %s"
+            "%s was interrupted in term %d, so its work may be incomplete: %s"
                 .formatted(subject(job), run.term(), run.whyCutShort()));
     thrown.ifPresent(cut::initCause);
     // What leaves the call is the new exception from a job, and the task's own from runIfLeader.

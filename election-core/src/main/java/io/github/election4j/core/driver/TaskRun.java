@@ -137,8 +137,8 @@ final class TaskRun implements Leadership {
         ? "a hand-over interrupted it. To let it finish, "
             + (isInJob() ? "set" : "use runJobIfLeader with")
             + " a taskGrace that is longer than the job"
-        : "it found isValid() false during a hand-over. A job that may finish asks isHandingOver()"
-            + " instead";
+        : "isValid() returned false during a hand-over. A job that is allowed to finish should"
+            + " check isHandingOver() instead";
   }
 
   /**

@@ -37,9 +37,9 @@ final class BootstrapMessages {
             differences,
             BootstrapState.isComplete(theirs)
                 ? ALREADY_BOOTSTRAPPED
-                : "This member stays out of the first election until all initial members have the"
-                    + " same list. Restart the members whose list is wrong, then this member if"
-                    + " it still waits.");
+                : "This member does not take part in the first election until all initial members"
+                    + " have the same member list. Restart the members whose list is wrong, then"
+                    + " restart this member if it is still waiting.");
   }
 
   /** The warning of a founder that has met an existing cluster. */
@@ -50,7 +50,7 @@ final class BootstrapMessages {
 
   /** The warning of a founder that waits for a discovered member outside its list. */
   static String waitsForAnswer(Member peer) {
-    return "This member does not bootstrap a cluster before the discovered member '%s' at %s has answered that it has no cluster and no other list of initial members. Start that member, make it reachable, or remove it from the service discovery."
+    return "This member does not bootstrap a cluster until the discovered member '%s' at %s confirms that it has no cluster and no other list of initial members. Start that member, make it reachable, or remove it from the service discovery."
         .formatted(peer.id(), peer.address());
   }
 

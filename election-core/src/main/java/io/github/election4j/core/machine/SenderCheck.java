@@ -461,7 +461,7 @@ final class SenderCheck {
       warnings.warnOnce(
           sender.id(),
           "long promise",
-          "Member '%s' uses longer times than this member accepts, which is safe but can slow a failover: %s."
+          "Member '%s' uses longer timeouts than this member accepts, which is safe but can slow a failover: %s."
               .formatted(sender.id(), error.get()));
     } else if (error.isPresent()) {
       warnings.warnOnce(

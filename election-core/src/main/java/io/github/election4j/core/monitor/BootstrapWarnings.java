@@ -78,7 +78,8 @@ final class BootstrapWarnings {
     }
     if (warnedPeriod.isPresent()) {
       recoveries.accept(
-          TOPIC, "This member's options need a majority of the voters for a bootstrap again.");
+          TOPIC,
+          "This member can no longer bootstrap a second cluster without a majority of the voters.");
     }
     dueNanos = OptionalLong.empty();
     warnedPeriod = OptionalLong.empty();

@@ -316,7 +316,7 @@ final class HealthCheck {
               .orElseGet(
                   () ->
                       replica
-                          ? "This replica has no cluster."
+                          ? "This replica has not joined a cluster."
                           : OperatorMessages.joiner(self.get()));
     }
     List<PeerStatus> others = peers(view);

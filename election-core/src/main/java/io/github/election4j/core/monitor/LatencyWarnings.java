@@ -80,7 +80,7 @@ final class LatencyWarnings {
     if (isRepeatedExcess(TIMER, nanos) && isWorse(Figure.TIMER, nanos)) {
       warning.accept(
           "late timer",
-          "A timer woke up %d ms late. A delay above %d ms can cost a leader its lease. Check for a busy or paused machine, a CPU limit or long garbage collections, or %s."
+          "A timer woke up %d ms late. A delay above %d ms can cause a failover. Check for a busy or paused machine, a CPU limit or long garbage collections, or %s."
               .formatted(millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
     }
   }
@@ -89,7 +89,7 @@ final class LatencyWarnings {
     if (isRepeatedExcess(peer, nanos) && isWorse(Figure.REPLY, nanos)) {
       warning.accept(
           "late reply of " + peer,
-          "Member '%s' replied after %d ms. A delay above %d ms can cost a leader its lease. Check the network and that member's machine and disk, or %s."
+          "Member '%s' replied after %d ms. A delay above %d ms can cause a failover. Check the network and that member's machine and disk, or %s."
               .formatted(
                   peer, millis(nanos), millis(toleratedNanos), advice(nanos, toleratedNanos)));
     }
@@ -130,7 +130,7 @@ final class LatencyWarnings {
     if (isWorse(Figure.WRITE, nanos)) {
       warning.accept(
           "slow fsync",
-          "An fsync %s. Above %d ms, the shortest election timeout, elections are slow or fail. Check the disk, or %s."
+          "An fsync %s. If it takes longer than the minimum election timeout (%d ms), elections are slow or fail. Check the disk, or %s."
               .formatted(what, millis(ceilingNanos), advice(nanos, ceilingNanos)));
     }
   }
@@ -156,7 +156,7 @@ final class LatencyWarnings {
     String setCeiling = "set stretchUpTo (--stretch-up-to) to %d s".formatted(seconds);
     boolean defaultSuffices = seconds <= Timing.WIDE.minElectionTimeout().toSeconds();
     return isFixed && defaultSuffices
-        ? "let the times adapt on all members: leave the timing out, or " + setCeiling
+        ? "let the timeouts adapt on all members: remove the timing settings, or " + setCeiling
         : setCeiling + " on all members";
   }
 

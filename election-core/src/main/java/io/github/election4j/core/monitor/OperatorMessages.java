@@ -117,7 +117,7 @@ public final class OperatorMessages {
     if (options.replicas().isPresent()) {
       members = "the replicas of " + options.replicas().get();
     } else if (onRecord.members().isEmpty()) {
-      members = plan.users().expected().isPresent() ? "to be discovered" : "none yet, it joins";
+      members = plan.users().expected().isPresent() ? "to be discovered" : "none yet (joining)";
     } else {
       members = format(Configurations.of(onRecord), ",");
       members += onRecord.members().size() == 1 ? " alone" : "";
@@ -154,7 +154,8 @@ public final class OperatorMessages {
     }
     String recovery =
         plan.seams().storage() instanceof Storage.Directory where
-            ? ". If a majority of the stored members is lost for good, stop all members and run: "
+            ? ". If a majority of the stored members is permanently lost, stop all members and run:"
+                + " "
                 + recover(where.directory(), given)
             : "";
     return Optional.of(
@@ -181,7 +182,7 @@ public final class OperatorMessages {
   }
 
   static String joiner(Member self) {
-    return "Member '%s' waits to join a cluster, and no leader has contacted it. To bootstrap a new cluster, start its members with the full member list, not as joining members. To add this member to a running cluster, run: election members add %s --member LEADER=HOST:PORT"
+    return "Member '%s' is waiting to join a cluster, and no leader has contacted it. To bootstrap a new cluster, start its members with the full member list, not as joining members. To add this member to a running cluster, run: election members add %s --member LEADER=HOST:PORT"
         .formatted(self.id(), arguments(List.of(self)));
   }
 
@@ -224,9 +225,9 @@ public final class OperatorMessages {
             : ", and no other discovered member (%s) has a cluster or fails to answer"
                 .formatted(names(found.subList(count, found.size())));
     return own
-        ? "Member '%s' has found %s. The cluster bootstraps when all of them have found the same %d%s."
+        ? "Member '%s' has found %s. The cluster bootstraps when all of them have found the same %d members%s."
             .formatted(self.id(), names(founders), count, others)
-        : "Member '%s' waits to join: it has found %d members, and only the first %d by id bootstrap the cluster (%s). Run on the leader's machine: election members add %s"
+        : "Member '%s' is waiting to join: it has found %d members, and only the first %d by id bootstrap the cluster (%s). Run on the leader's machine: election members add %s"
             .formatted(self.id(), found.size(), count, names(founders), arguments(List.of(self)));
   }
 
@@ -308,7 +309,7 @@ public final class OperatorMessages {
       case ElectionEvent.TaskOverrun overrun ->
           log.warning(
               "task overrun",
-              "A task still runs %s after its leadership ended. Make it return when it is interrupted."
+              "A task is still running %s after its leadership ended. Make it return when it is interrupted."
                   .formatted(duration(overrun.overrun().toNanos())));
       case ElectionEvent.Warning ignored -> {}
       case ElectionEvent.Stopped last ->

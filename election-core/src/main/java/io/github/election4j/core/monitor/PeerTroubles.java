@@ -37,7 +37,7 @@ public final class PeerTroubles {
               + OperatorMessages.OTHER_DISK_ADVICE);
 
   private static final Trouble FOUNDERS_DIFFER =
-      new Trouble(Kind.FOUNDERS_DIFFER, "it was given other initial members than this member");
+      new Trouble(Kind.FOUNDERS_DIFFER, "its initial members differ from this member's");
 
   private PeerTroubles() {}
 
@@ -75,7 +75,8 @@ public final class PeerTroubles {
     return switch (verdict) {
       case WRONG_IDENTITY -> Optional.of(OTHER_DISK);
       case STALE_INCARNATION ->
-          trouble(Kind.STALE_INCARNATION, "two processes use its member id. Stop the older one");
+          trouble(
+              Kind.STALE_INCARNATION, "two processes use its member id. Stop the older process");
       case FOUNDERS_DIFFER -> Optional.of(FOUNDERS_DIFFER);
       default -> Optional.empty();
     };

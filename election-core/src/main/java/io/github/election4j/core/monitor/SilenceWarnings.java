@@ -116,7 +116,8 @@ final class SilenceWarnings {
       // LeaderChanges logs any other leader.
       if (unheard.equals(view.leader())) {
         String id = unheard.get().id();
-        infos.accept("heartbeats of " + id, "Heartbeats of leader '%s' arrive now.".formatted(id));
+        infos.accept(
+            "heartbeats of " + id, "Heartbeats from leader '%s' are now arriving.".formatted(id));
       }
       unheard = Optional.empty();
     }

@@ -87,7 +87,7 @@ public final class ReplicaPolicy {
     if (!sender.equals(peer.id())) {
       onInquiryFailed(peer, "member '%s' is at this address".formatted(sender));
     } else if (report.isEmpty()) {
-      onInquiryFailed(peer, "the member there is no replica");
+      onInquiryFailed(peer, "the member at this address is not a replica");
     } else {
       long uptimeNanos =
           report

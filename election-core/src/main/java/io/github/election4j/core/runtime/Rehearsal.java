@@ -98,7 +98,7 @@ final class Rehearsal {
       rehearse();
     } catch (Throwable failure) {
       // The member works without a rehearsal.
-      parts.log().debug("The warm-up rehearsal failed", failure);
+      parts.log().debug("The warm-up election failed", failure);
     }
   }
 
@@ -113,7 +113,7 @@ final class Rehearsal {
         try {
           parts.transport().call(peer, new ControlRequest.StatusRequest(), callTimeout);
         } catch (IOException | InterruptedException noReply) {
-          parts.log().debug("A request of the warm-up rehearsal got no reply", noReply);
+          parts.log().debug("A request of the warm-up election got no reply", noReply);
         }
         return;
       }

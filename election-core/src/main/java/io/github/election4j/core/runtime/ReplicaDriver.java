@@ -207,7 +207,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
         shown.isPresent()
             && !policy.accepts(shown.get(), request.header().sender().id(), status.get());
     if (refused) {
-      answer.refuse("its own list and settings do not let it join this cluster yet");
+      answer.refuse("its own replica list and settings do not let it join this cluster yet");
     }
     return refused;
   }

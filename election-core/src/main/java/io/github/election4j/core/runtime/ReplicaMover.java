@@ -196,7 +196,7 @@ final class ReplicaMover {
         .log()
         .info(
             "moved",
-            "This replica has moved from %s to %s, the address of this machine that its list names."
+            "This replica has moved from %s to %s, this machine's address in the replica list."
                 .formatted(before.address(), now.address()));
   }
 
@@ -220,7 +220,7 @@ final class ReplicaMover {
             .log()
             .warning(
                 "listed address unavailable",
-                "This replica cannot move to %s, the address of this machine that its list names: %s"
+                "This replica cannot move to %s, this machine's address in the replica list: %s"
                     .formatted(identity.self().address(), unavailable.getMessage()));
       }
       return Optional.empty();

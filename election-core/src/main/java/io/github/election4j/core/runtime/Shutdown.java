@@ -173,14 +173,14 @@ final class Shutdown {
       warned = true;
       log.warning(
           "threads left behind",
-          "Closed, but these still run after the closeTimeout of %d ms: %s. %s"
+          "Closed, but the following are still running after the closeTimeout of %d ms: %s. %s"
               .formatted(
                   begun.join().timeout().toMillis(),
                   String.join(", ", left),
                   queued
                       ? "The close waited for the closes of other elections. Raise closeTimeout."
-                      : "Make tasks and listeners return sooner, check the disk if the store is"
-                          + " named, or raise closeTimeout."));
+                      : "Make tasks and listeners return sooner, check the disk if the vote store"
+                          + " is listed, or raise closeTimeout."));
     } finally {
       warningLock.unlock();
     }

@@ -24,7 +24,7 @@ class LatencyWarningsTest {
 
   private static final MachineSettings FIXED = MachineSettings.of(ElectionSettings.DEFAULTS);
   private static final String ADAPT =
-      "or let the times adapt on all members: leave the timing out, or set stretchUpTo"
+      "or let the timeouts adapt on all members: remove the timing settings, or set stretchUpTo"
           + " (--stretch-up-to) to 1 s.";
 
   private long now;
@@ -72,7 +72,7 @@ class LatencyWarningsTest {
     haveStarted();
     assertEquals(
         Optional.of(
-            "A timer woke up 90 ms late. A delay above 72 ms can cost a leader its lease. Check for"
+            "A timer woke up 90 ms late. A delay above 72 ms can cause a failover. Check for"
                 + " a busy or paused machine, a CPU limit or long garbage collections, "
                 + ADAPT),
         warned(() -> lateness.onTimerLate(millis(90))));
@@ -87,7 +87,7 @@ class LatencyWarningsTest {
     assertTrue(warned(() -> lateness.onTimerLate(millis(90))).isPresent());
     assertEquals(
         Optional.of(
-            "Member 'b' replied after 90 ms. A delay above 72 ms can cost a leader its lease. Check"
+            "Member 'b' replied after 90 ms. A delay above 72 ms can cause a failover. Check"
                 + " the network and that member's machine and disk, "
                 + ADAPT),
         warned(() -> lateness.onReplyLate("b", millis(90))));
@@ -169,8 +169,8 @@ class LatencyWarningsTest {
     assertEquals(Optional.empty(), warned(() -> writes.onWriteEnded(millis(10))));
     assertEquals(
         Optional.of(
-            "An fsync took 210 ms (average 110 ms). Above 150 ms, the shortest election timeout,"
-                + " elections are slow or fail. Check the disk, "
+            "An fsync took 210 ms (average 110 ms). If it takes longer than the minimum election"
+                + " timeout (150 ms), elections are slow or fail. Check the disk, "
                 + ADAPT),
         warned(() -> writes.onWriteEnded(millis(210))));
     assertEquals(new Writes(2, Duration.ofMillis(110), Duration.ofMillis(210)), writes.writes());

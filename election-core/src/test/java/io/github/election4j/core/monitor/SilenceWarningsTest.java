@@ -161,7 +161,9 @@ class SilenceWarningsTest {
     tick(LED_BY_B);
     assertEquals(1, warnings.size());
     assertEquals(
-        List.of("Waiting for heartbeats of leader 'b'.", "Heartbeats of leader 'b' arrive now."),
+        List.of(
+            "Waiting for heartbeats of leader 'b'.",
+            "Heartbeats from leader 'b' are now arriving."),
         infos);
   }
 

@@ -151,7 +151,7 @@ class OutagesTest extends PlayedReplicas {
   @CsvSource({
     "FIXED_LIST, stop all replicas",
     "DNS_NAME, delete its pod",
-    "SUPPLIER, let the supplier"
+    "SUPPLIER, make the supplier"
   })
   @DisplayName("names each silent address with its reason, and the way out for its kind of list")
   void namesWayOut(ReplicaSettings.Source source, String wayOut) {

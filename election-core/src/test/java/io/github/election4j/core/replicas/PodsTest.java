@@ -106,7 +106,8 @@ class PodsTest extends PlayedReplicas {
     search(20);
     assertEquals("", wanted());
     assertTrue(
-        progress.contains("until the list includes this replica's pod, pod-a1, at a."), progress);
+        progress.contains("until the replica list includes this replica's pod, pod-a1, at a."),
+        progress);
   }
 
   @ParameterizedTest
@@ -136,7 +137,7 @@ class PodsTest extends PlayedReplicas {
     runs("b1", Optional.empty());
     search(20);
     assertEquals("", wanted());
-    assertTrue(progress.contains("the pod that now answers at b"), progress);
+    assertTrue(progress.contains("the pod that now responds at b"), progress);
   }
 
   @ParameterizedTest
@@ -204,7 +205,8 @@ class PodsTest extends PlayedReplicas {
     String text =
         policy.review(without(Configuration.NONE), false, wallMillis(), now + 2).progress().text();
     assertTrue(
-        text.contains("The list has that pod at z, so correct or remove replicaAddress"), text);
+        text.contains("The replica list has that pod at z. Correct or remove replicaAddress"),
+        text);
   }
 
   @Test

@@ -62,7 +62,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
   @CsvSource({
     "b, until the list includes this replica",
     "abc, Waiting for 1 of 3 replicas to start: c. No reply from c (connection refused).",
-    "'', it is empty"
+    "'', the result is empty"
   })
   @DisplayName("bootstraps none unless it is listed and all answer, and says what it waits for")
   void waits(String list, String reason) {
@@ -136,7 +136,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
     assertEquals(list.length(), wanted().length());
     pass(2, time -> leading(wanted(), list.substring(1), time));
     assertEquals(
-        warns, cautions.stream().anyMatch(each -> each.message().contains("a cluster of one")));
+        warns, cautions.stream().anyMatch(each -> each.message().contains("has only one replica")));
   }
 
   @ParameterizedTest
@@ -265,7 +265,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
     search(2);
     assertEquals("", wanted());
     assertTrue(
-        progress.contains("An address counts for 3 s after the name has dropped it"), progress);
+        progress.contains(
+            "Replicas still wait for an address for 3 s after it has left the DNS name"),
+        progress);
     search(1);
     assertEquals("a", wanted());
   }
@@ -314,9 +316,9 @@ class ReplicaPolicyTest extends PlayedReplicas {
     review(without(Configuration.NONE));
     review(without(Configuration.NONE));
     assertTrue(
-        progress.contains("The bootstrap wait ends within 11 s. To avoid the wait, "), progress);
+        progress.contains("The bootstrap delay ends within 11 s. To avoid the wait, "), progress);
     search(2);
-    assertTrue(progress.contains("The bootstrap wait ends within 10 s."), progress);
+    assertTrue(progress.contains("The bootstrap delay ends within 10 s."), progress);
     assertTrue(progress.contains("kubernetes:SELECTOR:PORT"), progress);
   }
 

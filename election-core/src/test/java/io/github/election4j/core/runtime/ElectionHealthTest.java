@@ -63,7 +63,7 @@ class ElectionHealthTest {
   void joining() {
     try (Election joiner = member("c").volatileVotes().joining("place-3").start()) {
       assertEquals(Condition.JOINING, joiner.health().condition());
-      assertHealth(true, false, "waits to join a cluster", joiner.health());
+      assertHealth(true, false, "is waiting to join a cluster", joiner.health());
     }
   }
 

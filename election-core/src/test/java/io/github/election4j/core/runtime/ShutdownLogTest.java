@@ -41,10 +41,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class ShutdownLogTest {
 
   private static final String HAND_OVER = "This member no longer leads";
-  private static final String OVERRUN = "A task still runs";
+  private static final String OVERRUN = "A task is still running";
 
   /** The last line of the close, which is logged only when the close timeout has passed. */
-  private static final String LEFT_BEHIND = "these still run after the closeTimeout";
+  private static final String LEFT_BEHIND =
+      "the following are still running after the closeTimeout";
 
   private static final String OF_TRANSPORT = "the first line of the transport";
   private static final String OF_APPLICATION = "a line of the application";

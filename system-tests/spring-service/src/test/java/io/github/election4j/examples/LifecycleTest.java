@@ -268,7 +268,7 @@ class LifecycleTest {
     assertNotEquals(run.member(), following.member());
     assertTrue(following.term() > run.term());
     leader.process().waitFor();
-    assertFalse(leader.log().contains("cut short"), leader.log());
+    assertFalse(leader.log().contains("was interrupted in term"), leader.log());
     // The JDK removes Spring's bridge from java.util.logging as soon as the signal arrives.
     String shutdown = leader.log().substring(loggedBefore);
     String handOver = ".* INFO .* term=%d This member no longer leads.*".formatted(run.term());

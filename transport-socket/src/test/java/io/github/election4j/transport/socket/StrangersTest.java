@@ -220,7 +220,8 @@ class StrangersTest {
     }
     RawConnection outside = keep(RawConnection.greet(node, PEER));
     assertEquals(
-        Optional.of("3 connections are already open, which is the limit for unknown clients"),
+        Optional.of(
+            "3 connections are already open, which is the limit for unauthenticated clients"),
         outside.readToTheEnd());
     expectTurnedAway(node, 1);
     expectOverLimit(node, Limit.CONNECTIONS_OF_STRANGERS, 1);

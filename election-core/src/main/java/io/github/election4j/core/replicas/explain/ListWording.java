@@ -18,36 +18,37 @@ import java.util.Optional;
 record ListWording(String forSilence, String forLongWait, Optional<String> forSoleAddress) {
 
   private static final String LOWER_STALENESS =
-      "To shorten the wait, lower replica-staleness to the longest lag of the list.";
+      "To shorten the wait, lower replica-staleness to the longest time by which the replica list"
+          + " can lag.";
 
   static ListWording of(ReplicaSettings settings) {
     long leaseSeconds = Math.ceilDiv(settings.times().leaseWaitNanos(), Times.SECOND);
     return switch (settings.source()) {
       case FIXED_LIST ->
           new ListWording(
-              "start a replica there, or stop all replicas and start them with a list without that"
-                  + " address.",
+              "start a replica at that address, or stop all replicas and start them again without"
+                  + " that address in the replica list.",
               LOWER_STALENESS,
               Optional.empty());
       case DNS_NAME ->
           new ListWording(
-              "start a replica there, or delete its pod or container, by force only if its machine is off. An address counts for %d s after the name has dropped it."
+              "start a replica at that address, or delete its pod or container (force the deletion only if its machine is off). Replicas still wait for an address for %d s after it has left the DNS name."
                   .formatted(leaseSeconds),
-              "To avoid the wait, use a list that cannot lag: kubernetes:SELECTOR:PORT, or fixed"
-                  + " addresses. With Docker Compose on one engine, set replica-staleness to 2s,"
-                  + " and start the JVM with -Dsun.net.inetaddr.ttl=1.",
+              "To avoid the wait, use a replica list that cannot lag: kubernetes:SELECTOR:PORT, or"
+                  + " fixed addresses. With Docker Compose on one engine, set replica-staleness to"
+                  + " 2s, and start the JVM with -Dsun.net.inetaddr.ttl=1.",
               Optional.of(
-                  "This is a cluster of one, because %s has no other address. If other replicas run, the name hides them, and each will lead. Set minimumFounders (--minimum-founders) to 2 unless one replica is intended."
+                  "This cluster has only one replica, because %s has no other address. If other replicas are running, the DNS name does not list them, and each replica will become a leader. Set minimumFounders (--minimum-founders) to 2 unless one replica is intended."
                       .formatted(settings.listName())));
       case PODS ->
           new ListWording(
-              "start a replica there, or delete that pod, by force only if its node is off. A pod"
-                  + " that runs no replica must not match the selector.",
+              "start a replica at that address, or delete that pod (force the deletion only if its"
+                  + " node is off). The selector must match only pods that run a replica.",
               LOWER_STALENESS,
               Optional.empty());
       case SUPPLIER ->
           new ListWording(
-              "start a replica there, or let the supplier drop the address once its process has certainly ended. It counts for %d s after that."
+              "start a replica at that address, or make the supplier omit the address once its process has definitely ended. Replicas still wait for the address for %d s after that."
                   .formatted(leaseSeconds),
               LOWER_STALENESS,
               Optional.empty());

@@ -55,7 +55,7 @@ public final class Wording {
           withCountdown(of(bootstrap.obstacle()), bootstrap.remainingNanos());
       case Waits.ForRoom room ->
           new Explanation(
-              "This replica stays out, because the cluster of %s has the maximum of %d members. Run fewer replicas."
+              "This replica cannot join, because the cluster of %s has the maximum of %d members. Run fewer replicas."
                   .formatted(room.leader(), MemberChoice.MAX_MEMBERS));
       case Waits.ForAdmission admission ->
           waiting("to be admitted by the leader at " + admission.leader())
@@ -72,10 +72,10 @@ public final class Wording {
       return "The leader is unreachable: %s.".formatted(admission.silence().get());
     }
     if (admission.call().isEmpty()) {
-      return "The leader has not called this replica back.";
+      return "The leader has not contacted this replica yet.";
     }
     return admission.call().get().saysUnlisted()
-        ? "The leader's list must include %s.".formatted(settings.self().address())
+        ? "The leader's replica list must include %s.".formatted(settings.self().address())
         : "The leader is handing over, or changing the members.";
   }
 
@@ -84,18 +84,19 @@ public final class Wording {
     return switch (decision) {
       case BootstrapDecision.NotListed ignored -> untilListed();
       case BootstrapDecision.TooManyAddresses ignored ->
-          waiting("until the list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
+          waiting(
+              "until the replica list has at most %d addresses".formatted(WireLimits.MAX_MEMBERS));
       case BootstrapDecision.TooFewAddresses few ->
           waiting(
-              "until the list has %d addresses, as minimumFounders requires; it has %d"
+              "until the replica list has %d addresses, as minimumFounders requires; it has %d"
                   .formatted(settings.minimumFounders(), few.size()));
       case BootstrapDecision.Silent silent -> waitingFor(silent.addresses(), silent.total());
       case BootstrapDecision.JustOmitted at ->
           waiting(
-              "until %s has been off the list for %d s"
+              "until %s has been absent from the replica list for %d s"
                   .formatted(at.address(), seconds(times.leaseWaitNanos())));
       case BootstrapDecision.OtherProcess at ->
-          waiting("until the list has the pod that now answers at " + at.address());
+          waiting("until the replica list includes the pod that now responds at " + at.address());
       case BootstrapDecision.HasLeader at ->
           new Explanation(
               "Found a cluster at %s; waiting for discovery to confirm that it belongs to this application."
@@ -105,8 +106,8 @@ public final class Wording {
               "for %s, which is stopping or has a cluster without a leader"
                   .formatted(at.address()));
       case BootstrapDecision.LacksOwnPod at ->
-          waiting("for %s to find its own pod in the list".formatted(at.address()))
-              .withMoreDetails("That replica's log says why it has not.");
+          waiting("for %s to find its own pod in the replica list".formatted(at.address()))
+              .withMoreDetails("See that replica's log for the cause.");
       case BootstrapDecision.NotEmpty ignored ->
           waiting(
               "until every listed replica has run for %d s"
@@ -129,12 +130,14 @@ public final class Wording {
       return waiting("for the first answer of the API server");
     }
     return waiting(
-            "until the list includes this replica's pod, %s, at %s"
+            "until the replica list includes this replica's pod, %s, at %s"
                 .formatted(settings.pod().get().name(), address))
         .withMoreDetails(
             rules
                 .ownPodAddress()
-                .map("The list has that pod at %s, so correct or remove replicaAddress."::formatted)
+                .map(
+                    "The replica list has that pod at %s. Correct or remove replicaAddress."
+                        ::formatted)
                 .orElse(
                     "The pod must match the selector, and all its containers must have started."));
   }
@@ -146,7 +149,7 @@ public final class Wording {
     }
     long roundedNanos = Math.ceilDiv(remainingNanos, Times.COUNTDOWN_STEP) * Times.COUNTDOWN_STEP;
     String summary =
-        "%s The bootstrap wait ends within %d s."
+        "%s The bootstrap delay ends within %d s."
             .formatted(obstacle.summary(), seconds(Math.min(roundedNanos, waitNanos)));
     return new Explanation(summary, obstacle.details()).withMoreDetails(remedies.forLongWait());
   }
@@ -155,7 +158,7 @@ public final class Wording {
     return new Explanation(
         "Waiting for %d of %d replicas to start: %s."
             .formatted(silent.size(), total, join(silent, Silence::address)),
-        "No reply from %s. If this lasts, %s"
+        "No reply from %s. If this persists, %s"
             .formatted(
                 join(silent, each -> "%s (%s)".formatted(each.address(), each.reason())),
                 remedies.forSilence()));
@@ -173,19 +176,19 @@ public final class Wording {
   private static String of(LookupFailure failure) {
     return switch (failure) {
       case LookupFailure.Thrown thrown -> thrown.message();
-      case LookupFailure.Empty ignored -> "it is empty";
+      case LookupFailure.Empty ignored -> "the result is empty";
       case LookupFailure.TimedOut late ->
           "a lookup has not returned within %d s".formatted(late.timeoutNanos() / Times.SECOND);
     };
   }
 
   public String warningOfHang(long timeoutNanos) {
-    return "A lookup of %s has not returned within %d s, so it is interrupted and repeated. Until one returns, no cluster is bootstrapped. Check the name service, or give the supplier a timeout."
+    return "A lookup of %s has not returned within %d s, so it is interrupted and retried. No cluster is bootstrapped until a lookup returns. Check the name service, or give the supplier a timeout."
         .formatted(list, timeoutNanos / Times.SECOND);
   }
 
   public String warningOf(LookupFailure failure) {
-    return "A running cluster goes on, but this replica may be unable to join or bootstrap one, because a lookup of %s has failed: %s"
+    return "A running cluster keeps working, but this replica may be unable to join or bootstrap a cluster, because a lookup of %s has failed: %s"
         .formatted(list, of(failure));
   }
 
@@ -198,14 +201,17 @@ public final class Wording {
   public String of(RestartReason reason) {
     return switch (reason) {
       case RestartReason.Unlisted ignored ->
-          list + " no longer has its pod, which was deleted by force or has lost a label";
+          list
+              + " no longer includes this replica's pod, which was deleted by force or has lost a"
+              + " label";
       case RestartReason.UnboundFounder ignored ->
-          "a founder of its cluster has not stored the members, and has probably ended";
+          "an initial member of its cluster has not stored the member list, and has probably"
+              + " stopped";
       case RestartReason.OtherCluster at ->
-          "%s belongs to another cluster of this application, which has a leader. If both had one, %s has omitted running processes for longer than the staleness"
+          "%s belongs to another cluster of this application, which has a leader. If both clusters had a leader, %s has omitted running processes for longer than replica-staleness"
               .formatted(at.address(), list);
       case RestartReason.ForeignLeader at ->
-          "it had joined the cluster of another application: %s does not name the leader at %s, and that leader's list does not name this replica. Give each application its own group"
+          "it had joined the cluster of another application: %s does not include the leader at %s, and that leader's replica list does not include this replica. Give each application its own group"
               .formatted(list, at.address());
       case RestartReason.Full ignored ->
           "it was dropped from a cluster that has the maximum of %d members"
@@ -219,7 +225,7 @@ public final class Wording {
   /** For a replica that has started again, and is no member yet. */
   public Explanation afterRestart(Explanation wait, RestartReason reason) {
     return wait.withMoreDetails(
-        "This replica has started again, because %s.".formatted(of(reason)));
+        "This replica has restarted as a new member, because %s.".formatted(of(reason)));
   }
 
   // ---- risks
@@ -229,17 +235,17 @@ public final class Wording {
       case Risk.UnlistedMember at ->
           new Caution(
               Caution.Kind.UNLISTED_MEMBER,
-              "The member %s has been missing from %s for longer than the staleness. Either the list is wrong, or it belongs to another application and will leave."
+              "The member %s has been missing from %s for longer than replica-staleness. Either the replica list is wrong, or that member belongs to another application and will leave."
                   .formatted(at.address(), list));
       case Risk.UnlistedByLeader at ->
           new Caution(
               Caution.Kind.UNLISTED_MEMBER,
-              "This replica has been missing from the list of its leader, %s, for longer than the staleness. Either that list is wrong, or the leader belongs to another application, and this replica will leave."
+              "This replica has been missing from the replica list of its leader, %s, for longer than replica-staleness. Either that list is wrong, or the leader belongs to another application and this replica will leave the cluster."
                   .formatted(at.address()));
       case Risk.SecondCluster at ->
           new Caution(
               Caution.Kind.SECOND_CLUSTER,
-              "%s names %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same list, and other applications another group."
+              "%s includes %s, which belongs to another cluster with a leader. Two leaders may be active. Give all replicas of this application the same replica list, and give other applications a different group."
                   .formatted(list, at.address()));
       case Risk.NoSpareVoter few -> new Caution(Caution.Kind.NO_SPARE_VOTER, explain(few));
       case Risk.OneFailureDomain one -> new Caution(Caution.Kind.ONE_FAILURE_DOMAIN, explain(one));
@@ -253,7 +259,7 @@ public final class Wording {
       case Risk.ClockDiffers at ->
           new Caution(
               Caution.Kind.CLOCKS_DIFFER,
-              "The wall clock of %s is %d s %s this replica's. A new cluster takes its first term from the clocks, and a fence refuses a term that is too low. Synchronize the clocks."
+              "The wall clock of %s is %d s %s this replica's. A new cluster takes its first term from the clocks, and a resource that checks fencing tokens refuses a term that is too low. Synchronize the clocks."
                   .formatted(
                       at.address(),
                       Math.round(Math.abs(at.offsetMillis()) / 1_000.0),
@@ -286,12 +292,12 @@ public final class Wording {
     return risk.isZone()
         ? new Explanation(
             "The voters %s are in one zone or on one node.".formatted(voters),
-            "Its loss would leave the cluster without a leader. Spread the replicas over three or"
-                + " more.")
+            "Losing that zone or node would leave the cluster without a leader. Spread the replicas"
+                + " over at least three zones or nodes.")
         : new Explanation(
-            "The voters %s are in one range of addresses.".formatted(voters),
-            "If that is one node or zone, its loss would leave the cluster without a leader. Spread"
-                + " the replicas over three or more, or name their zones with replicaZone"
-                + " (--replica-zone).");
+            "The voters %s are in one address range.".formatted(voters),
+            "If that range is one node or zone, losing it would leave the cluster without a leader."
+                + " Spread the replicas over at least three nodes or zones, or set their zones with"
+                + " replicaZone (--replica-zone).");
   }
 }

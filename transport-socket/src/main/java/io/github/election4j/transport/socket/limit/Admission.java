@@ -136,7 +136,7 @@ public final class Admission {
     if (count >= limits.of(limit)) {
       throw new ProtocolException(
           limit,
-          "%d connections %sare already open, which is the limit for unknown clients"
+          "%d connections %sare already open, which is the limit for unauthenticated clients"
               .formatted(count, where));
     }
   }
