@@ -151,7 +151,7 @@ public final class ReplicaListRules {
       return Optional.empty();
     }
     return Optional.of(
-        "expected a name for all replicas, but '%s' is the host name of this machine, so each replica would find only itself and lead. Give the machine another host name (in Compose, remove 'hostname:'), or list the IP addresses"
+        "expected a name for all replicas, but '%s' is the host name of this machine, so each replica would find only itself and become a leader. Give the machine another host name (in Compose, remove 'hostname:'), or list the IP addresses"
             .formatted(name.host()));
   }
 
@@ -161,7 +161,7 @@ public final class ReplicaListRules {
       return Optional.empty();
     }
     return Optional.of(
-        "expected a name for all replicas, but '%s' resolves only to the loopback address %s, as behind a local proxy, so each replica would find only itself and lead. Use a name with the address of each replica, or a supplier. For a test on one machine, set replica-address to a loopback address"
+        "expected a name for all replicas, but '%s' resolves only to the loopback address %s, as behind a local proxy, so each replica would find only itself and become a leader. Use a name with the address of each replica, or a supplier. For a test on one machine, set replica-address to a loopback address"
             .formatted(name.host(), addresses.getFirst().getHostAddress()));
   }
 

@@ -40,11 +40,11 @@ public final class Settings {
               .shows(builder -> builder.settings().group())
               .variable("ELECTION_GROUP"),
           new Setting(
-              IDENTITY, "joining", "join a running cluster; --member then names only this member"),
+              IDENTITY, "joining", "join a running cluster; give only this member in --member"),
           new Setting(
                   IDENTITY,
                   "state DIR",
-                  "state directory for the term and the vote; never share or delete it")
+                  "state directory, which stores the term and the vote; never share or delete it")
               .alsoNamed("stateDirectory", "stateDir"),
           new Setting(
                   TRANSPORT,
@@ -67,20 +67,22 @@ public final class Settings {
           new Setting(BEHAVIOUR, "replica-address HOST:PORT", "the address of this replica")
               .reads(text -> text, ElectionBuilder::replicaAddress)
               .byDefault(
-                  "the first listed address of this machine that is free, or the address of its"
-                      + " host name")
+                  "the first free address of this machine in the replica list, or the address of"
+                      + " the machine's host name")
               .variable("ELECTION_REPLICA_ADDRESS"),
           new Setting(
                   BEHAVIOUR,
                   "replica-staleness TIME",
-                  "how far the list of replicas may lag behind the running processes; too short a"
-                      + " time can make two leaders active")
+                  "the longest time by which the replica list may lag behind the running processes;"
+                      + " too low a value can result in two active leaders")
               .reads(SettingValues::durationOrZero, ElectionBuilder::replicaStaleness)
               .byDefault(
-                  "0ms for a list, pods or localhost; for a DNS name 40s more than the JVM caches"
-                      + " addresses, so usually 70s in a Java program and 41s with election run"),
+                  "0ms for a fixed list, pods or localhost; for a DNS name, the JVM's DNS cache"
+                      + " time plus 40s, usually 70s in a Java program and 41s with election run"),
           new Setting(
-                  BEHAVIOUR, "minimum-founders N", "fewest replicas that can bootstrap a cluster")
+                  BEHAVIOUR,
+                  "minimum-founders N",
+                  "minimum number of replicas (initial members) needed to bootstrap a cluster")
               .reads(SettingValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)
               .byDefault("1")
               .variable("ELECTION_MINIMUM_FOUNDERS"),
@@ -94,7 +96,7 @@ public final class Settings {
               .alsoNamed(
                   "tlsCertificate", "tlsKeyStore", "tlsKeystore", "sslCert", "sslCertificate")
               .variable("ELECTION_TLS_CERT"),
-          new Setting(TLS, "tls-key FILE", "its private key, PEM")
+          new Setting(TLS, "tls-key FILE", "the certificate's private key, PEM")
               .byDefault("read from the --tls-cert file")
               .variable("ELECTION_TLS_KEY"),
           new Setting(TLS, "tls-password FILE", "a file with the password of a PKCS12 --tls-cert")
@@ -114,16 +116,18 @@ public final class Settings {
                   TIMING,
                   "timing PRESET",
                   "heartbeat and election timeout: local (50ms, 150ms..300ms), shared (150ms,"
-                      + " 500ms..1s) or wide (500ms, 2s..4s); the options below override single"
-                      + " values; a preset or any given time fixes all times")
+                      + " 500ms..1s) or wide (500ms, 2s..4s); the options below override individual"
+                      + " values; setting a preset, interval, timeout or lease turns off the"
+                      + " automatic lengthening of all timeouts")
               .reads(SettingValues::preset, ElectionBuilder::timing)
-              .byDefault("a lease of 1s, which stretches after delays"),
+              .byDefault("a lease of 1s, lengthened automatically after delays"),
           new Setting(
                   TIMING,
                   "stretch-up-to TIME",
-                  "upper limit for the minimum election timeout when delays stretch it and the"
-                      + " lease; a time or a preset; no stretching by default if another time is"
-                      + " given")
+                  "maximum timeout, as a duration or a preset: after delays, the lease and the"
+                      + " minimum election timeout are lengthened (stretched) until that timeout"
+                      + " reaches this value; off by default if a preset, interval, timeout or"
+                      + " lease is set")
               .reads(SettingValues::ceiling, ElectionBuilder::stretchUpTo)
               .shows(builder -> SettingValues.text(builder.stretchUpTo())),
           new Setting(TIMING, "heartbeat TIME", "interval between the leader's heartbeats")
@@ -141,17 +145,22 @@ public final class Settings {
           new Setting(
                   TIMING,
                   "lease TIME",
-                  "how long after a heartbeat no other member can become the active leader")
+                  "lease duration: for this long after a heartbeat, no other member can become the"
+                      + " active leader")
               .reads(SettingValues::duration, ElectionBuilder::lease)
               .shows(builder -> SettingValues.text(builder.settings().lease().promise())),
-          new Setting(TIMING, "drift FRACTION", "largest error of a clock's rate")
+          new Setting(
+                  TIMING, "drift FRACTION", "maximum clock drift, as a fraction of the clock rate")
               .reads(SettingValues::fraction, ElectionBuilder::maxClockDrift)
               .shows(builder -> Double.toString(builder.settings().lease().maxClockDrift()))
               .alsoNamed("maxClockDrift"),
           new Setting(TIMING, "rpc-timeout TIME", "timeout of one request")
               .reads(SettingValues::duration, ElectionBuilder::rpcTimeout)
               .shows(builder -> SettingValues.text(builder.settings().timing().rpcTimeout())),
-          new Setting(BEHAVIOUR, "priority N", "preference as leader, higher first; 0 never leads")
+          new Setting(
+                  BEHAVIOUR,
+                  "priority N",
+                  "election priority: higher values are preferred, and a member with 0 never leads")
               .reads(
                   SettingValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
               .shows(builder -> Integer.toString(Member.DEFAULT_PRIORITY)),
@@ -164,8 +173,8 @@ public final class Settings {
                   BEHAVIOUR,
                   "activation WHEN",
                   "when a new leader becomes active: exclusive (after the previous lease has"
-                      + " expired) or elected (at once; only if your resources check the fencing"
-                      + " token)")
+                      + " expired) or elected (immediately; safe only if your resources check the"
+                      + " fencing token)")
               .reads(SettingValues::activation, ElectionBuilder::activation)
               .shows(builder -> SettingValues.word(builder.settings().lease().activation())),
           new Setting(
@@ -192,13 +201,14 @@ public final class Settings {
           new Setting(
                   BEHAVIOUR,
                   "first-term-from-clock",
-                  "begin a new cluster at a term from the wall clock instead of 1, so that fencing"
-                      + " tokens also rise when it is created again; replicas always do")
+                  "take the first term of a new cluster from the wall clock instead of starting at"
+                      + " 1, so that fencing tokens keep increasing even if the cluster is"
+                      + " recreated; always on for replicas")
               .reads(SettingValues::flag, ElectionBuilder::firstTermFromClock),
           new Setting(
                   LIBRARY,
                   "rehearse",
-                  "warm up the JVM for the first failover by an in-memory election")
+                  "warm up the JVM for the first failover with an in-memory election")
               .reads(SettingValues::flag, ElectionBuilder::rehearse)
               .byDefault("true"),
           new Setting(
@@ -206,10 +216,16 @@ public final class Settings {
                   "no-rehearsal",
                   "skip the in-memory election that warms up the JVM for the first failover")
               .reads(SettingValues::flag, (builder, without) -> builder.rehearse(!without)),
-          new Setting(LIBRARY, "eligible", "whether the member may lead from its start")
+          new Setting(
+                  LIBRARY,
+                  "eligible",
+                  "whether the member is eligible to lead as soon as it starts")
               .reads(SettingValues::flag, ElectionBuilder::eligible)
               .byDefault("true"),
-          new Setting(LIBRARY, "task-grace TIME", "how long a hand-over waits for tasks and jobs")
+          new Setting(
+                  LIBRARY,
+                  "task-grace TIME",
+                  "grace period: how long a hand-over waits for tasks and jobs to finish")
               .reads(SettingValues::durationOrZero, ElectionBuilder::taskGrace)
               .shows(builder -> SettingValues.text(builder.settings().handOver().taskGrace()))
               .alsoNamed("grace"),

@@ -42,10 +42,10 @@ public final class ClusterOptions {
   public static Options addGroupsTo(Options options) {
     Setting group = setting("group");
     return options
-        .add(Option.of(group, group.help() + "; repeat for several").repeated())
+        .add(Option.of(group, group.help() + "; repeat for several groups").repeated())
         .add(
-            "groups FILE | a file of group names, one on each line, at most 10000; # begins a"
-                + " comment");
+            "groups FILE | a file of group names, one per line, at most 10000; comments begin with"
+                + " #");
   }
 
   public static Options addReplicasTo(Options options, String help) {

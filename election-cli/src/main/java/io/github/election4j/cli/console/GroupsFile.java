@@ -80,7 +80,7 @@ final class GroupsFile {
     }
     if (rows.size() > 1 && HEADER.matcher(names.getFirst()).matches()) {
       warnings.accept(
-          "%s:%d: '%s' counts as a group; if it is a header, put a # before it"
+          "%s:%d: '%s' is read as a group name; if it is a header, put a # before it"
               .formatted(file, rows.getFirst().number(), names.getFirst()));
     }
     return names;
@@ -134,12 +134,12 @@ final class GroupsFile {
       throw refusal(text, "a name alone on each line, not YAML, JSON or a list with bullets");
     }
     if (FOREIGN_COMMENT.matcher(text).find()) {
-      throw refusal(text, "a name alone: only # begins a comment");
+      throw refusal(text, "only a group name; a comment must begin with #");
     }
     checkName(cells.getFirst());
     if (cells.size() > 1 && !inList && !differInNumbersOnly(cells)) {
       throw new IllegalArgumentException(
-          "%s has a second column, %s; expected %s, without a header or other columns; if all are groups, put each on its own line"
+          "%s has a second column, %s; expected %s, without a header or other columns; if all columns are group names, put each name on its own line"
               .formatted(quote(text), quote(cells.get(1)), EXPECTED));
     }
     if (text.startsWith(",")) {

@@ -42,7 +42,8 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
       StringJoiner help = new StringJoiner("; ").add(description);
       if (!setting.variable().isEmpty()) {
         help.add(
-            (setting.isList() ? "or a comma-separated list in " : "or in ") + setting.variable());
+            (setting.isList() ? "environment (comma-separated): " : "environment: ")
+                + setting.variable());
       }
       String byDefault = setting.defaultText();
       if (!byDefault.isEmpty()) {
@@ -180,7 +181,8 @@ public record Options(List<Option> all, boolean takesWords, boolean takesProgram
         value = words.get(index);
       }
       if (given.containsKey(option.name) && !option.repeatable) {
-        throw new UsageException("--%s is given twice; expected it once".formatted(option.name));
+        throw new UsageException(
+            "--%s is given twice; expected it only once".formatted(option.name));
       }
       given.computeIfAbsent(option.name, first -> new ArrayList<>()).add(value);
     }

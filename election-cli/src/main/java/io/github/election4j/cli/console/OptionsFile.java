@@ -97,7 +97,7 @@ public final class OptionsFile {
     Integer before = lines.putIfAbsent(key, entry.number());
     if (before != null) {
       arguments.addFault(
-          "%s is given on line %d already; expected it once%s"
+          "%s is already given on line %d; expected it only once%s"
               .formatted(source, before, option.repeatable() ? ", with commas" : ""));
       return;
     }
@@ -137,7 +137,7 @@ public final class OptionsFile {
       Matcher other = ENTRY.matcher(next);
       if (other.lookingAt() && options.containsKey(other.group(1))) {
         return Optional.of(
-            "%s ends with a backslash, which makes the line of %s a part of it; remove the backslash"
+            "%s ends with a backslash, so the next line (%s) becomes part of its value; remove the backslash"
                 .formatted(source, other.group(1)));
       }
       // Other lists are refused by their parsers, but two names joined are a valid name.

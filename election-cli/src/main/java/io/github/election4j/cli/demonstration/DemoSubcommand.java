@@ -66,14 +66,14 @@ public final class DemoSubcommand extends Subcommand {
             RunOptions.addTiming(
                     Options.COMMON.add(
                         """
-                        replicas | run replicas, without ids or disks, and replace the killed ones
+                        replicas | run replicas (no ids or disks), and replace each killed replica
                         members N | number of members, from 3 to 15; default: 3
                         groups N | number of groups (elections), up to 1000; default: 1
                         kills K | number of leaders to kill; default: 3\
                         """))
                 .add(
                     """
-                    events | print every event, and not only the changes of leader
+                    events | print every event, not only leader changes
                     json | print JSON lines instead of a timeline
                     draw FILE | also write an HTML timeline, as election draw does\
                     """));

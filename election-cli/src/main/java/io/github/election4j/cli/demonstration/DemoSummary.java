@@ -23,9 +23,9 @@ record DemoSummary(List<Kill> kills, int lost) {
 
   private static final String FASTER_FAILOVERS =
       """
-      With election run, there are two ways to a faster failover:
+      With election run, there are two ways to speed up a failover:
         --refused-means-dead               do not wait for the lease of a dead process
-        --timing local --stretch-up-to 2s  use a shorter lease, which a pause can end\
+        --timing local --stretch-up-to 2s  use a shorter lease; a pause can outlast it\
       """;
 
   record Kill(Mode mode, Failover failover) {}
@@ -122,7 +122,7 @@ record DemoSummary(List<Kill> kills, int lost) {
 
   private String verdict(boolean several) {
     long good = kills.stream().map(Kill::failover).filter(Failover::isGood).count();
-    return "%s%d of %d %s were followed by exactly one new leader of a higher term."
+    return "%s%d of %d %s were followed by exactly one new leader with a higher term."
         .formatted(
             isGood() ? "" : "FAILED: only ",
             good,
@@ -133,12 +133,12 @@ record DemoSummary(List<Kill> kills, int lost) {
   private String losses() {
     long others = lostWithoutKill();
     String count =
-        "Leaderships lost: %d by a kill, %d without one.".formatted(lost - others, others);
+        "Leaderships lost: %d by a kill, %d without a kill.".formatted(lost - others, others);
     return others == 0
         ? count
         : count
             + " A live leader steps down when it cannot renew its lease in time, usually because"
-            + " the machine is busy. That costs a failover, but two members never lead at once. For"
-            + " longer timeouts, use --timing wide.";
+            + " the machine is busy. That causes a failover, but two members never lead at once."
+            + " For longer timeouts, use --timing wide.";
   }
 }

@@ -62,7 +62,7 @@ final class Page {
     long longest = gaps.stream().mapToLong(gap -> gap.to() - gap.from()).max().orElse(0);
     long total = gaps.stream().mapToLong(gap -> gap.to() - gap.from()).sum();
     long events = history.lanes().stream().mapToLong(lane -> lane.marks().size()).sum();
-    return "%d members, %d events from %s on, by the clock of each member. "
+    return "%d members, %d events since %s, timed by each member's own clock. "
             .formatted(history.lanes().size(), events, Timestamps.text(history.start()))
         + "%d leaderships. %d periods without a leader, including any before the first leader: the longest %s, in total %s."
             .formatted(
@@ -147,7 +147,7 @@ final class Page {
               lease:lease
               rest:lease running out
               vote:vote
-              promise:promise to a leader
+              promise:support for a lease
               pin:event
               grave:process ended
               """

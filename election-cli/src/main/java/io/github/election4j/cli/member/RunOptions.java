@@ -89,8 +89,8 @@ public final class RunOptions {
     }
     return options
         .add(
-            "grace TIME | time between SIGTERM and SIGKILL for the program; no effect on Windows;"
-                + " default: 5s")
+            "grace TIME | grace period between SIGTERM and SIGKILL for the program; no effect on"
+                + " Windows; default: 5s")
         .add("restart | keep the member running when the program exits")
         .program()
         .add("json | print events as JSON lines")
@@ -196,8 +196,8 @@ public final class RunOptions {
       // time only the lease keeps the next program from starting.
       arguments.addFault(
           arguments.source("refused-means-dead")
-              + " cannot be used with a program: the program outlives a killed member for a moment,"
-              + " so two could run at once; remove the option");
+              + " cannot be used with a program: the program briefly outlives a killed member, so"
+              + " two instances could run at once; remove the option");
     }
     Duration grace =
         arguments.attempt(() -> arguments.get("grace", GRACE, DEFAULT_GRACE)).orElse(DEFAULT_GRACE);

@@ -35,7 +35,7 @@ public final class AdminSubcommand extends Subcommand {
         "transfer",
         "Make the leader hand over to a given member",
         "--to ID " + SYNOPSIS,
-        Options.COMMON.add("to ID | the member that should lead; of a replica, its address"));
+        Options.COMMON.add("to ID | the member that should lead; for a replica, give its address"));
   }
 
   public static Subcommand reset() {
@@ -43,7 +43,7 @@ public final class AdminSubcommand extends Subcommand {
         "reset",
         "Make a member forget the leader and wait for an election",
         "--id ID " + SYNOPSIS,
-        Options.COMMON.add("id ID | the member to reset; of a replica, its address"));
+        Options.COMMON.add("id ID | the member to reset; for a replica, give its address"));
   }
 
   @Override

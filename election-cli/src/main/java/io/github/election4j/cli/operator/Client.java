@@ -165,7 +165,7 @@ record Client(
     if (member.address().isEmpty()) {
       throw new IOException(
           replicas.isPresent()
-              ? "its address is unknown, because the list of replicas lacks it"
+              ? "its address is unknown, because it is not in the replica list"
               : "its address is unknown, because members hide addresses from other machines; add it"
                   + " with --member");
     }
@@ -304,7 +304,7 @@ record Client(
         case ForeignPeerException foreign when foreign.isOfOtherGroup() ->
             Optional.of(NAME_THE_GROUP);
         case ForeignPeerException otherMember when replica ->
-            Optional.of("give --replicas the same name or list as the replicas have");
+            Optional.of("give --replicas the same DNS name or replica list that the replicas use");
         case ForeignPeerException otherMember ->
             Optional.of("check that the id and the address in --member belong to the same member");
         case SocketTimeoutException late ->

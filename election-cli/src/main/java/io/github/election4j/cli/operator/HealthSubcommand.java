@@ -46,17 +46,17 @@ public final class HealthSubcommand extends Subcommand {
                             "ask this machine's replica")
                         .add(
                             """
-                            replica-address HOST:PORT | the replica to ask; or in \
+                            replica-address HOST:PORT | the replica to ask; environment: \
                             ELECTION_REPLICA_ADDRESS; default: as for election run | \
                             ELECTION_REPLICA_ADDRESS
-                            id ID | the member to ask, if several are given; or in ELECTION_ID | \
+                            id ID | the member to ask, if several are given; environment: ELECTION_ID | \
                             ELECTION_ID\
                             """))
                 .add(
                     """
-                    ready | also require that it leads or knows a leader, and that its vote counts
-                    voter | also require that it is a voter whose vote counts, even without a leader
-                    ready-or-stalled | as --ready, but also pass a replica for which waiting cannot help
+                    ready | also require that the member leads or knows a leader, and that its vote counts
+                    voter | also require that the member is a voter whose vote counts; no leader is needed
+                    ready-or-stalled | like --ready, but also succeed for a stalled replica (waiting cannot help it)
                     timeout TIME | total time to wait for each group; default: 1s, with TLS 5s\
                     """));
   }
@@ -93,7 +93,7 @@ public final class HealthSubcommand extends Subcommand {
       boolean orStalled = arguments.has("ready-or-stalled");
       if (orStalled && (ready || voter)) {
         throw new UsageException(
-            "--ready-or-stalled is given with %s, which a stalled replica fails; expected one of them"
+            "--ready-or-stalled is given with %s, which fails for a stalled replica; expected only one of the two options"
                 .formatted(ready ? "--ready" : "--voter"));
       }
       return new Requirement(ready || orStalled, voter, orStalled);

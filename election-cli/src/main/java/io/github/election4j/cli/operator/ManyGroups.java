@@ -211,7 +211,7 @@ final class ManyGroups {
     if (refusing.isEmpty()) {
       return failed.isEmpty()
           ? ""
-          : "; no finished step was undone: correct the cause, and repeat the command";
+          : "; completed steps were not undone: correct the cause, and repeat the command";
     }
     return "; run the same command on the machines of %s, or use --allow-admin tls and an operator's certificate"
         .formatted(String.join(", ", refusing));

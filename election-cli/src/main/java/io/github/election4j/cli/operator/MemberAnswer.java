@@ -240,7 +240,7 @@ record MemberAnswer(
       case "application" ->
           "its application is starting or stopping, or has called eligible(false), as election run"
               + " does after its program fails";
-      case "unconfirmed" -> "it has joined while its list could not be looked up";
+      case "unconfirmed" -> "it joined while the lookup of its replica list was failing";
       case "task-failed" -> "a task has failed";
       case "task-hangs" -> "a task of an earlier leadership has not ended";
       default -> reason;
@@ -260,23 +260,23 @@ record MemberAnswer(
           "could bootstrap a second cluster without a majority of the voters if it loses its state;"
               + " restart it with --joining, or joining(address) in a program";
       case "unlisted-member" ->
-          "is in a cluster with a member that the leader's list omits; check the list, and give"
-              + " each application its own group";
+          "is in a cluster with a member that is missing from the leader's replica list; check the"
+              + " replica list, and give each application its own group";
       case "second-cluster" ->
-          "lists a replica of another cluster, so two leaders may be active; give all replicas the"
-              + " same list";
+          "has a replica of another cluster in its replica list, so two leaders may be active; give"
+              + " all replicas the same replica list";
       case "no-spare-voter" ->
-          "leads a cluster that another crash can leave without a leader; keep at least three"
-              + " replicas running";
+          "leads a cluster with no spare voter: another crash can leave the cluster without a"
+              + " leader; keep at least three replicas running";
       case "one-failure-domain" ->
-          "leads a cluster that the loss of one zone or range of addresses would leave without a"
-              + " leader; spread the replicas over three";
+          "leads a cluster that would have no leader after the loss of one zone or address range;"
+              + " spread the replicas over three zones or ranges";
       case "silent-address" ->
-          "has a listed address that does not answer, and would block a bootstrap; its log names"
-              + " it";
+          "has an address in its replica list that does not respond and would block a bootstrap;"
+              + " see its log for the address";
       case "clocks-differ" ->
-          "has met a replica whose wall clock differs by more than 5 s; synchronize the clocks";
-      default -> "reports the caution '%s'; see its log".formatted(name);
+          "has found a replica whose wall clock differs by more than 5 s; synchronize the clocks";
+      default -> "reports the warning '%s'; see its log".formatted(name);
     };
   }
 
@@ -308,7 +308,7 @@ record MemberAnswer(
         .times()
         .map(
             times ->
-                "lease promise %d ms, election timeout %d to %d ms"
+                "lease duration %d ms, election timeout %d to %d ms"
                     .formatted(
                         times.promise().toMillis(),
                         times.minElectionTimeout().toMillis(),

@@ -163,14 +163,14 @@ final class MembersChange {
       if (answer.isDone() || answer.outcome().equals(NOT_FINISHED)) {
         return new Answer(
             failure.outcome(),
-            "the change of the members is not finished, so the removal of %s was withdrawn; the remaining voters need a majority and an eligible member: check election status --all, then repeat the command%s"
+            "the membership change is not finished, so the removal of %s was withdrawn; the remaining voters need a majority and an eligible member: check election status --all, then repeat the command%s"
                 .formatted(Removal.names(leavers), describeUnreachable()),
             failure.member());
       }
     }
     return new Answer(
         failure.outcome(),
-        "%s; the removal of %s could not be withdrawn, and may still happen: to cancel it, give election members set the members to keep"
+        "%s; the removal of %s could not be withdrawn, and may still happen: to cancel it, run election members set with the members to keep"
             .formatted(failure.detail(), Removal.names(requested)),
         failure.member());
   }

@@ -81,7 +81,7 @@ record MembersEdit(
       boolean sameAddress = other.isAt(given.address());
       if (other.id().equals(given.id()) && !sameAddress) {
         throw new IllegalArgumentException(
-            "member '%s' is at %s already, so nothing was changed; use a new id for a new member, or members move for a new address"
+            "member '%s' already exists at %s, so nothing was changed; use a new id for a new member, or members move for a new address"
                 .formatted(other.id(), other.address()));
       }
       if (!other.id().equals(given.id()) && sameAddress) {

@@ -52,7 +52,7 @@ public final class MembersSubcommand extends Subcommand {
                     timeout TIME | how long to wait for the result in each group; default: 15s
                     json | print one JSON object instead of a sentence
                     observer | for add and replace: make it an observer (a non-voting member)
-                    priority N | for add and replace: preference as leader; 0 for a witness, \
+                    priority N | for add and replace: election priority; 0 for a witness, \
                     which votes but never leads; default: 1\
                     """)
                 .words());
@@ -64,7 +64,7 @@ public final class MembersSubcommand extends Subcommand {
     Verb verb = verb(arguments.words());
     if (verb != Verb.LIST && arguments.has("replicas")) {
       throw new UsageException(
-          "%s does not apply to %s, because the leader of replicas chooses the members; start or stop replicas instead"
+          "%s does not apply to %s, because in a cluster of replicas the leader chooses the members; start or stop replicas instead"
               .formatted(Values.word(verb), arguments.source("replicas")));
     }
     requireOptionsOfAddOnly(verb, arguments);

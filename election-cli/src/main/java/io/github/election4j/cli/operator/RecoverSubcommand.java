@@ -46,13 +46,13 @@ public final class RecoverSubcommand extends Subcommand {
                 .add(
                     """
                     state DIR | the state directory of a member that is not running
-                    members ID=HOST:PORT,... * | the new members, including the owner of --state
+                    members ID=HOST:PORT,... * | the new members, including the member that owns --state
                     group NAME * | a group that has lost its majority, if the state directory has \
                     several
                     all-groups | recover all groups of the state directory
                     lease TIME | the longest --lease or --stretch-up-to of any lost member; \
                     default and minimum: 2s
-                    era N | the era of terms to start, if the stored term or promise is corrupt; \
+                    era N | the era of terms to start, if the stored term or lease is corrupt; \
                     both are then ignored; default: the next era\
                     """)
                 .add(CONSENT + " | confirm that a majority of the old members is permanently gone")
@@ -109,7 +109,7 @@ public final class RecoverSubcommand extends Subcommand {
   }
 
   private static String sentence(Recovered recovered, List<Member> members) {
-    return "Recovered member '%s' of group '%s': term %d, configuration %s, members %s. Start it, then let the others join"
+    return "Recovered member '%s' of group '%s': term %d, configuration %s, members %s. Start this member, then let the other members join"
         .formatted(
             recovered.memberId(),
             recovered.group(),

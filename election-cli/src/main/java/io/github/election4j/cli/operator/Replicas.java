@@ -202,7 +202,7 @@ final class Replicas {
       found = String.valueOf(unresolved.getMessage());
     }
     throw new UsageException(
-        "the replica to ask is unknown: %s; name it with --replica-address".formatted(found));
+        "the replica to ask is unknown: %s; specify it with --replica-address".formatted(found));
   }
 
   /** Probes of all pods would load the API server, so they rely on the host name. */

@@ -31,9 +31,9 @@ public final class RetireSubcommand extends Subcommand {
                 """
                 state DIR | the state directory of a member that is not running
                 group NAME * | a group to retire
-                groups FILE | groups to retire, one on each line
+                groups FILE | a file of groups to retire, one per line
                 all-except | keep the given groups, and retire all others
-                list | only print the stored groups, one on each line\
+                list | only print the stored groups, one per line\
                 """));
   }
 

@@ -48,7 +48,7 @@ public final class StatusSubcommand extends Subcommand {
                 .add(
                     """
                     timeout TIME | how long to wait for each reply; default: 1s, with TLS 5s
-                    all | exit with 0 only if every vote counts, and any one voter may stop
+                    all | exit with 0 only if every vote counts and any single voter can be stopped safely
                     watch | keep running and show changes; without a terminal, one line for each \
                     change
                     every TIME | polling interval of --watch; default: 1s

@@ -83,13 +83,13 @@ final class VoterCheck {
       return Optional.empty();
     }
     return Optional.of(
-        "the stop of a voter leaves no majority, because only %d of %d members can vote; expected %d voters: %s"
+        "stopping a voter would leave no majority, because only %d of %d members can vote; expected %d voters: %s"
             .formatted(
                 current.voterCount(),
                 current.members().size(),
                 REDUNDANT_VOTERS,
                 report.isOfReplicas()
-                    ? "wait until the leader has chosen them"
+                    ? "wait until the leader has chosen the voters"
                     : "give an observer a vote with election members add"));
   }
 
@@ -104,10 +104,10 @@ final class VoterCheck {
     }
     String others =
         candidates.stream().anyMatch(MemberAnswer::hidesEligibility)
-            ? "no successor of the leader is known to be; make it eligible, or run this on the"
-                + " machine of a follower that is"
-            : "the stop of the leader leaves no member that is; wait until its application is"
-                + " ready, or repair it";
+            ? "no successor of the leader is known to be eligible; make it eligible, or run this"
+                + " command on the machine of an eligible follower"
+            : "stopping the leader would leave no eligible member; wait until its application is"
+                + " ready, or repair the member";
     return candidates.stream()
         .filter(MemberAnswer::isIneligible)
         .map(answer -> "'%s' is not eligible, and %s".formatted(answer.member().id(), others))
@@ -138,7 +138,7 @@ final class VoterCheck {
       // A replica that shuts down gracefully passes its vote on.
       if (!report.isOfReplicas()) {
         cautions.add(
-            "with fewer than %d voters, there is no leader while one is stopped"
+            "with fewer than %d voters, there is no leader while a voter is stopped"
                 .formatted(REDUNDANT_VOTERS));
       } else if (report.answers().stream()
           .noneMatch(
@@ -162,7 +162,7 @@ final class VoterCheck {
             .toList();
     if (!hidden.isEmpty() && !hasSuccessor(candidates)) {
       cautions.add(
-          "the eligibility of '%s' was not checked; run this on a follower's machine, or with an operator's certificate"
+          "the eligibility of '%s' was not checked; run this command on a follower's machine, or with an operator's certificate"
               .formatted(String.join("', '", hidden)));
     }
     return cautions;

@@ -128,8 +128,8 @@ public final class LeaderProgram implements AutoCloseable {
     if (!host.findsDetachedChildren()) {
       terminal.printMessage(
           "election run: Detached child processes of the program cannot be found, because this"
-              + " system has no /proc. They would keep running beside the next leader's program."
-              + " Make the program wait for its children.");
+              + " system has no /proc. They would keep running at the same time as the next"
+              + " leader's program. Make the program wait for its children.");
     }
     if (host == HostSystem.WINDOWS) {
       terminal.printMessage(
@@ -301,7 +301,7 @@ public final class LeaderProgram implements AutoCloseable {
     }
     if (over.kind() == Kind.ENDED_BY_ITSELF && passed < MIN_TENURE.toNanos()) {
       terminal.printMessage(
-          "election run: The program exited right after it started, so each next leader will run it"
+          "election run: The program exited right after it started, so every new leader will run it"
               + " again. The program must keep running while its member leads; for a periodic job,"
               + " use a loop that sleeps.");
     }
@@ -327,7 +327,7 @@ public final class LeaderProgram implements AutoCloseable {
   private void stayOut(Run run, long status, Duration pause) {
     run.member.eligible(false);
     terminal.printMessage(
-        "election run: The program of group '%s' failed with status %d. This member will not lead for %d s, so that another one can try. If the program fails on all members, none leads."
+        "election run: The program of group '%s' failed with status %d. This member will not lead for %d s, so that another member can try. If the program fails on all members, there is no leader."
             .formatted(run.group, status, pause.toSeconds()));
     CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS, VIRTUAL_THREADS)
         .execute(() -> run.member.eligible(true));
@@ -379,7 +379,7 @@ public final class LeaderProgram implements AutoCloseable {
       // The leadership task does not return in this case, so the lease is not released.
       programStuck = true;
       terminal.printMessage(
-          "election run: The program cannot be ended: %s. This member exits without a hand-over. When its lease has expired, another member may lead while the program still runs. Kill the program before you restart this member."
+          "election run: The program cannot be stopped: %s. This member exits without a hand-over. When its lease has expired, another member may lead while the program still runs. Kill the program before you restart this member."
               .formatted(report.text()));
       ended.complete(EXIT_PROGRAM_STUCK);
     } else if (report.isOver()) {

@@ -65,8 +65,8 @@ record ReportSocket(ServerSocketChannel server, Path path) implements Closeable 
       return ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     } catch (UnsupportedOperationException missing) {
       throw new IOException(
-          "this system has no Unix domain sockets; Windows has them from Windows 10 version 1803"
-              + " and Server 2019 on",
+          "this system has no Unix domain sockets; on Windows they require Windows 10 version 1803,"
+              + " Server 2019 or later",
           missing);
     }
   }

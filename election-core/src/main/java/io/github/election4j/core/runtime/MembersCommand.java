@@ -58,8 +58,7 @@ final class MembersCommand {
     checkMembers(wanted);
     if (!lock.tryLock(deadline.remainingNanos(), TimeUnit.NANOSECONDS)) {
       throw new TimeoutException(
-          "another change of the members is in progress; try again when it has ended; "
-              + inForce());
+          "another membership change is in progress; try again when it has ended; " + inForce());
     }
     try {
       MembersProgress progress =
@@ -94,8 +93,8 @@ final class MembersCommand {
   void requireNoReplica() {
     if (replica) {
       throw new ElectionException(
-          "the members of replicas cannot be set, because their leader takes them from the list."
-              + " Start or stop processes instead");
+          "the members of replicas cannot be set, because their leader takes them from the replica"
+              + " list. Start or stop processes instead");
     }
   }
 
@@ -171,7 +170,7 @@ final class MembersCommand {
   }
 
   private String notFinished() {
-    return "the change of the members is not finished; "
+    return "the membership change is not finished; "
         + inForce()
         + ". The leader continues the change, and it is safe to repeat the request";
   }

@@ -35,7 +35,7 @@ final class OfflineRecovery {
             known -> {
               if (known.size() > 1) {
                 throw new ElectionException(
-                    "state directory '%s' has elections of %d groups, such as '%s'; name the groups to recover, or choose all groups"
+                    "state directory '%s' has elections of %d groups, such as '%s'; specify the groups to recover, or choose all groups"
                         .formatted(plan.directory(), known.size(), known.get(0)));
               }
               return known;
@@ -121,7 +121,7 @@ final class OfflineRecovery {
     }
     if (Recovery.eraAfter(old).isEmpty()) {
       throw new ElectionException(
-          "nothing was recovered: the record in '%s' holds term %d, which is too high for another recovery. Name the era to begin (--era): 1 if the cluster was never recovered, otherwise more than the era of its last recovery"
+          "nothing was recovered: the record in '%s' holds term %d, which is too high for another recovery. Specify the new era (--era): 1 if the cluster was never recovered, otherwise more than the era of its last recovery"
               .formatted(plan.directory(), old.ballot().term()));
     }
     return Recovery.recovered(old, members, lease);

@@ -97,7 +97,7 @@ public final class FileVoteStore implements NonBlockingVoteStore {
     Path absolute = directory.toAbsolutePath().normalize();
     if (!hasVoteFile(absolute)) {
       throw new IOException(
-          "directory '%s' holds no state of a member; expected the state directory of one"
+          "directory '%s' contains no member state; expected a member's state directory"
               .formatted(absolute));
     }
     return OpenDirectories.OF_PROCESS.call(absolute, VoteFile::open, action);

@@ -188,7 +188,7 @@ class OfflineRecoveryTest {
         assertThrows(
             ElectionException.class,
             () -> ElectionRecovery.replaceMembers(directory, alone, Duration.ZERO));
-    assertTrue(refused.getMessage().contains("Name the era"), refused.getMessage());
+    assertTrue(refused.getMessage().contains("Specify the new era"), refused.getMessage());
     assertEquals(before, load("a"));
     Recovered recovered =
         ElectionRecovery.replaceMembersInEra(directory, alone, Duration.ofSeconds(3), 1);
