@@ -31,7 +31,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which class uses which, as the JDK's jdeps reads it from the classes (design, section 2). */
+/**
+ * Checks which class uses which, as the JDK's jdeps reads it from the classes (design, section 2).
+ *
+ * <p>In the core and in the socket transport, neither packages nor classes form a cycle. In the
+ * API, the root package uses {@code spi} and {@code settings}, and both use the root package.
+ * {@code settings} never uses {@code spi}.
+ */
 @DisplayName("Of the classes of the library,")
 class ArchitectureTest {
 

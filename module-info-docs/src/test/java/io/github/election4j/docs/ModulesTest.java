@@ -29,7 +29,21 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The difference between two releases is that of the golden files at their tags. */
+/**
+ * Compares the modules with golden files, so a diff of those files between two tags shows what a
+ * release has changed. The descriptors follow these rules:
+ *
+ * <ul>
+ *   <li>Services are plain classes, listed both in the descriptor and in {@code META-INF/services},
+ *       because the class path ignores {@code provider()} methods.
+ *   <li>JFR and JMX have their own modules, because a linked image treats {@code requires static
+ *       jdk.jfr} as absent.
+ *   <li>There are no qualified exports to tests, because such exports break {@code -Xlint:all
+ *       -Werror}. Tests are patched into the module instead.
+ *   <li>There are no nullness annotations, because users would need them to compile. NullAway
+ *       checks the main code.
+ * </ul>
+ */
 @DisplayName("The modules")
 class ModulesTest {
 

@@ -6,5 +6,7 @@
 /**
  * The threads that run code of the application: tasks, listeners and observers. The driver hands
  * work to them and never waits, so a slow listener cannot cost a lease.
+ *
+ * <p>Begin with {@code EventDispatcher}.
  */
 package io.github.election4j.core.app;

@@ -6,6 +6,138 @@
 /**
  * Runs the machine of one election: inputs in, effects out. Nothing here blocks, starts a thread or
  * decides a rule of the election. {@link io.github.election4j.core.driver.GroupDriver} explains the
- * threads, the ownership and the order.
+ * threads, the ownership and the order. The sections below follow the main operations through the
+ * code, including the machine and the socket transport.
+ *
+ * <h2>A vote</h2>
+ *
+ * <ol>
+ *   <li>The candidate's {@code Campaign} emits {@code Effect.Call}, and {@code GroupDriver.step}
+ *       passes the call to {@code PeerClient.call}.
+ *   <li>In the transport, {@code Endpoint.send} finds the {@code PeerConnector} in the {@code
+ *       PeerTable}. The connector's {@code ClientStream} queues a frame at the {@code
+ *       OutboundConnection}. Frames are sent together at the end of a {@code Turn}, which is a
+ *       thread's batch of work. {@code SendQueue} drops a request that times out before its first
+ *       byte is written.
+ *   <li>At the voter, {@code InboundConnection.onRequest} calls {@code RequestRouter.receive} with
+ *       a {@code PendingRequest}. {@code PeerHandler.receive} checks that the connection belongs to
+ *       the sender, and {@code GroupDriver.receive} queues the input.
+ *   <li>{@code ElectionMachine.step} calls {@code Voter.onRequest}. {@code SenderCheck} checks the
+ *       sender, {@code MessageValidator} the values and {@code Terms} the term. Then {@code Voter}
+ *       applies the voting rules. If the vote is granted, {@code Outbox} emits {@code
+ *       Effect.Persist} and holds the reply back.
+ *   <li>{@code GroupDriver.persist} calls {@code Outputs.store}, which {@code Components.wire} has
+ *       bound to {@code FileVoteStore.saveLater}. The record passes through {@code SharedDirectory}
+ *       to {@code GroupCommit}, which writes all waiting records with one fsync.
+ *   <li>The input {@code RecordDurable} releases {@code Effect.Respond}, and {@code
+ *       PendingRequests.respond} sends the reply. If the voter crashes between the fsync and the
+ *       reply, it grants the same vote to the same candidate again.
+ *   <li>At the candidate, {@code ClientStream.deliver} calls {@code PeerClient.Rpc.replied}, which
+ *       queues the input {@code ReplyReceived}.
+ * </ol>
+ *
+ * <h2>A heartbeat</h2>
+ *
+ * <ol>
+ *   <li>{@code ElectionTimer} fires, and {@code TimerPolicy} decides that the machine needs a step.
+ *       {@code LeaderDuties} records the time, and <em>then</em> calls each member. The first
+ *       heartbeat takes the same path as a vote, because it carries the configuration of the new
+ *       term. For later heartbeats, the follower makes its promise and replies without a write.
+ *   <li>{@code ProgressTracker} and {@code Quorum} find the newest round of heartbeats that a
+ *       quorum has answered. The {@code Lease} is extended from the time that was recorded before
+ *       that round.
+ *   <li>{@code LeadershipLifecycle.publish} puts the view into {@code PublishedView}. {@code
+ *       isValid()} compares the view with the clock, without taking a lock.
+ *   <li>The following heartbeats would be identical. If the machine's {@code RepetitionRules} allow
+ *       it, the leader asks for repetition ({@code Rpc.repeatEvery}), the follower agrees ({@code
+ *       PendingRequests.respond}), and the leader begins to count confirmations ({@code
+ *       Rpc.beginRepetition}). From then on, {@code RepeatedCalls} sends one <em>beat</em> per
+ *       interval, which lists the repeated calls of all elections on the connection.
+ *   <li>At the follower, {@code RepeatedReplies.echo} lets {@code ReplyRepeater} record the time,
+ *       and then confirms each reply that is still being repeated.
+ *   <li>At the leader, {@code RepeatedCalls.onEcho} reaches {@code HeartbeatRepeater.onConfirmed}
+ *       through {@code PeerClient.Rpc.repliedAgain}. The machine's {@code LeaseRenewal} extends the
+ *       published lease without a step.
+ *   <li>Before its next input, each machine is told of the beats by {@code
+ *       GroupDriver.stepAfterBeats}. If the input may change the follower's reply, {@code
+ *       ReplyRepeater.drainBefore} <em>first</em> ends the repetition, and then reads the time. A
+ *       leader ends its repetitions with {@code Effect.StopRepeating}.
+ * </ol>
+ *
+ * <h2>A failover</h2>
+ *
+ * <p>At a follower whose leader's process has died:
+ *
+ * <ol>
+ *   <li>{@code Connection.onError} leads through {@code ClientStream.onDisconnected} to {@code
+ *       PeerConnector.onLost}, which reconnects.
+ *   <li>When the reconnect fails ({@code PeerConnector.onConnectFailed}) and the leader's own
+ *       stream has also closed ({@code PeerTable.onInboundClosed}), {@code
+ *       FailureDetector.evaluate} reports the evidence. {@code PeerHandler.suspect} turns the
+ *       evidence into the input {@code PeerSuspected}. If the user has allowed it, {@code
+ *       PeerHandler.refused} turns a refused connection into {@code ProcessDead}. Without evidence,
+ *       {@code ElectionTimer} fires after the election timeout.
+ *   <li>{@code Campaign} asks for pre-votes. {@code CampaignQueue} holds the requests until {@code
+ *       CampaignLimiter} grants a permit. The vote follows as above.
+ *   <li>The winner becomes active when the promises to the old leader have expired.
+ * </ol>
+ *
+ * <p>At a leader that is cut off from the other members:
+ *
+ * <ol>
+ *   <li>The lease expires by the clock, so {@code isValid()} returns false without any step. That
+ *       call marks the {@code PublishedView}, so that a late renewal does not count. If a step
+ *       publishes a late renewal, the driver gives the machine the input {@code LeaseExpired}.
+ *   <li>{@code ElectionTimer} fires, and the machine steps down.
+ *   <li>{@code LeadershipLifecycle} publishes the view, has {@code TaskTracker} interrupt the
+ *       tasks, and then passes the event to {@code EventDispatcher}.
+ * </ol>
+ *
+ * <h2>A job</h2>
+ *
+ * <ol>
+ *   <li>{@code runJobIfLeader} calls {@code TaskCalls.runJob}, which takes no step. It adds a
+ *       {@code TaskRun} for the caller's thread, and <em>then</em> checks the lease (design,
+ *       section 4 rule 17).
+ *   <li>When the leadership ends, {@code TaskTracker} starts the run's grace period. If the lease
+ *       is lost, the job is interrupted at once. In a hand-over ({@code TaskRun.mayFinish}), the
+ *       job is interrupted when the grace period is nearly over.
+ *   <li>A hand-over emits {@code Effect.EndTasks}, and the heartbeats continue. After the last run
+ *       has ended, {@code TaskTracker} submits {@code TasksEnded}, and the machine releases the
+ *       lease. After {@code TasksOverran}, the machine lets the lease expire instead.
+ *   <li>{@code TaskOutcomes} logs and counts a run that has failed or was interrupted. The caller
+ *       of an interrupted job gets a {@code JobCutShortException}.
+ * </ol>
+ *
+ * <h2>A scheduled run</h2>
+ *
+ * <ol>
+ *   <li>At the start of a leadership, {@code ScheduledJobs} takes a {@code Hold}, and tells the
+ *       {@code Timetable} when the {@code Predecessor} was last known to be alive.
+ *   <li>{@code BatchWorker} calls {@code Timetable.poll} after each event, and when the next job is
+ *       due. {@code ScheduledJobs} starts a {@code TaskRun} for each {@code Start}.
+ *   <li>In a hand-over, {@code Drain} decides which runs may still start. When the timetable
+ *       returns {@code Action.Release}, the hold ends, and {@code TaskTracker} submits {@code
+ *       TasksEnded}.
+ * </ol>
+ *
+ * <h2>Lengthening the timeouts</h2>
+ *
+ * <ol>
+ *   <li>{@code Stretcher} detects a near miss: a late timer, a late quorum or an expired lease. It
+ *       reports the delay to the process's {@code DelayTracker}, whose {@code DelayMemory} keeps
+ *       each delay until a deadline. {@code FollowedLeader} also reports the pause of a leader that
+ *       the follower had given up and that answers again.
+ *   <li>Before its next input, and once a second, each driver asks {@code StretchRule} for the
+ *       right promise length. If the length has changed, the driver gives the machine the input
+ *       {@code PromiseWanted}.
+ *   <li>A leader writes the new length to its disk, unless the stored length already covers it.
+ *       Then {@code LeaderDuties.adjustPromise} ends the leader's repetitions, and {@code
+ *       requestLongerPromise} asks each peer.
+ *   <li>Each reply is a {@code ProgressTracker.Grant} with its own length. A follower derives its
+ *       timeouts from the promise in {@code RaftState.useTimesOf}.
+ *   <li>After the step, {@code Stretcher} publishes the promise and the timeouts together as one
+ *       {@code TimesInForce}, which the API, the monitor and operators read.
+ * </ol>
  */
 package io.github.election4j.core.driver;

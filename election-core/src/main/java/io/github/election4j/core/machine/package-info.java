@@ -14,5 +14,11 @@
  *
  * <p>Begin with {@link ElectionMachine}, {@link RoleState} and {@link RaftState}, the state of one
  * node. Each rule has a type of its own that uses the node. {@link Invariants} are always checked.
+ *
+ * <p>An input is a timeout, a message, a command or the completion of a write. An effect is a
+ * write, a reply, a call, a timer, a view or an event.
+ *
+ * <p>To add a rule, first write it into the design. Then add a test that cites the rule, the code,
+ * and a planted fault that omits the rule.
  */
 package io.github.election4j.core.machine;

@@ -20,6 +20,30 @@
  *   <li>{@code explain}: diagnoses and all wording. No decision depends on them.
  * </ul>
  *
+ * <p><b>The life of a replica.</b> The runtime's {@code ReplicaDriver} runs in the executor of its
+ * {@code GroupDriver}. After each lookup, inquiry or change of the view, it calls {@code
+ * ReplicaPolicy.review} and executes the {@code Decision}.
+ *
+ * <ol>
+ *   <li>{@code ReplicaLookups} reads the replica list on its own thread, and {@code Inquiries}
+ *       chooses which processes to ask for a {@code Report}. {@code AddressBook} keeps the results
+ *       of both. At the process that is asked, {@code ReplicaDriver.intercept} replies without a
+ *       step of the machine.
+ *   <li>If no report mentions a cluster, {@code ReplicaBootstrap} decides when all listed processes
+ *       have been without a cluster for long enough. At the lowest address, the phase {@code
+ *       Outside} then submits {@code FoundersChosen}, and a vote follows.
+ *   <li>If a report mentions a cluster that {@code OwnClusters} recognizes as this application's,
+ *       the replica asks that cluster's leader to admit it. At the leader, the phase {@code
+ *       Leading} submits {@code MembersChosen}, with the result of {@code MemberChoice} and {@code
+ *       VoterChoice}. The machine then changes the configuration by one voter at a time.
+ *   <li>In both cases the replica receives a configuration. {@code ReplicaPolicy.accepts} checks
+ *       the configuration against the replica's own list, and the machine's {@code ReplicaRules}
+ *       check it against the replica's identity.
+ *   <li>If {@code LostMajority} finds that the cluster can never elect a leader again, {@code
+ *       Restarts} waits for the tasks to end. The input {@code Restarted} then gives the machine a
+ *       new identity, and the search for a cluster begins again.
+ * </ol>
+ *
  * <p><b>Safety.</b> The machine keeps each cluster to one active leader. This package must keep
  * each application to one cluster, and a process out of the clusters of other applications. That
  * rests on the times in {@code facts}, on {@code ListRules}, {@code ReplicaBootstrap} and {@code

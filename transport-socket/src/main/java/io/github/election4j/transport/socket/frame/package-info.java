@@ -2,5 +2,8 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-/** The bytes on the wire. Released members read them, so no layout may change. */
+/**
+ * The bytes on the wire. Released members read them, so no layout may change. Begin with {@code
+ * Frame}.
+ */
 package io.github.election4j.transport.socket.frame;

@@ -5,5 +5,7 @@
 /**
  * Mutual TLS: reading keys, checking certificates, and mapping their names to members. It uses real
  * threads, files and clocks, and is not simulated.
+ *
+ * <p>Begin with {@code PortTls}.
  */
 package io.github.election4j.transport.socket.tls;
