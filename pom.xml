@@ -189,7 +189,11 @@
     <pluginManagement>
       <!-- Every plugin that any lifecycle phase binds is pinned here. -->
       <plugins>
-        <!-- Mutation testing; see the profile "mutation" of the api and the core. -->
+        <!--
+          Mutation tests; see the profile "mutation" of the api and the core. PIT changes single instructions of a
+          package, and runs that package's tests against each change. The simulations take no part. A mutation that
+          makes a test time out counts as detected. The build fails if the tests detect fewer than 90%.
+        -->
         <plugin>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-maven</artifactId>
@@ -651,9 +655,9 @@
     </profile>
 
     <!--
-      mvn -Pfuzzing test -DskipTests -Dfuzzing.seconds=N: so long for each module that names a
-      target. Outside of the default build, which has the seeded part. On the class path, since the
-      fuzzer is no module and changes the classes that it watches.
+      mvn -Pfuzzing test -DskipTests -Dfuzzing.seconds=300 fuzzes each parser, guided by coverage. It runs
+      for that long in each module that sets fuzzing.target. The default build has only the seeded tests of
+      the parsers. The fuzzer runs on the class path, because it is not a module and instruments the classes.
     -->
     <profile>
       <id>fuzzing</id>

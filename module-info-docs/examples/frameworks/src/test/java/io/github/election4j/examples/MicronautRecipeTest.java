@@ -16,6 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
+/**
+ * Runs one member with Micronaut 4.10, calls the liveness check, and sends SIGTERM during a run.
+ */
 @DisplayName("In a process that Micronaut.run starts,")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class MicronautRecipeTest extends RecipeContract {

@@ -26,6 +26,22 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/**
+ * Starts PostgreSQL on loopback and three processes of the example, both as persistent members and
+ * as replicas. Triggers hold the leader inside a transaction or inside its commit. The test then
+ * kills the leader, freezes it until a successor leads, sends it SIGTERM, or makes it resign. It
+ * requires:
+ *
+ * <ul>
+ *   <li>Each period is recorded exactly once, even though the table's primary key is removed. Each
+ *       message is sent, and is marked as sent once.
+ *   <li>No write of a lower term is committed after a write of a higher term.
+ *   <li>The server ends the session of a frozen leader, and a hand-over lets the running
+ *       transaction commit.
+ *   <li>In a copy of the example without the fence, the same check finds a repeated period and a
+ *       write that is out of order.
+ * </ul>
+ */
 @DisplayName("Three processes of the example with PostgreSQL")
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(
