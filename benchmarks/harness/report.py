@@ -7,11 +7,13 @@ import textwrap
 import chart
 from building import BENCHMARKS, CHECKOUT
 from conditions import CONDITIONS
-from contestants import COMPARISONS, CONTESTANTS, OURS
+from contestants import COMPARISONS, CONTESTANTS, DEFAULTS, OURS
 from figures import PHASES, contestants, key_of, median, number, rank, values
 
 RESULTS = os.path.join(BENCHMARKS, 'results')
-PAGE = os.path.join(CHECKOUT, 'module-info-docs', 'reference/performance.md')
+# The manual has the comparison with default timeouts, and the README of the benchmarks has the other summaries.
+MANUAL_PAGE = os.path.join(CHECKOUT, 'module-info-docs', 'reference', 'performance.md')
+README = os.path.join(BENCHMARKS, 'README.md')
 BEGIN, END = '<!-- written by benchmarks/run, {} -->\n', '<!-- end of what benchmarks/run wrote -->\n'
 PAGE_WIDTH = 140
 BUSY = 0.1
@@ -89,7 +91,7 @@ def idle(results):
 
 def summary(results):
     """One row for each contestant: medians and maxima of its losses, and what it takes at rest."""
-    phases = {'kill': '`kill -9`', 'hang': 'SIGSTOP', 'stop': 'orderly stop', 'transfer': 'transfer', 'start': 'cold start'}
+    phases = {'kill': '`kill -9`', 'hang': 'SIGSTOP', 'stop': 'orderly stop'}
     rows = []
     for name in contestants(results):
         took = [values(results, phase, name, key_of(phase)) for phase in phases]
@@ -116,9 +118,9 @@ def method(results):
     others = ', '.join(f'{CONTESTANTS[CONTESTANTS[name].module].title.split(" with ")[0]} {versions[CONTESTANTS[name].version]}'
                        for name in libraries(results) if CONTESTANTS[name].version)
     is_slow = any(run['phase'] in CONTESTANTS[run['contestant']].slow for run in results['runs'])
-    slow = f' ({settings["slow_repetitions"]} where a loss takes tens of seconds)' if is_slow else ''
-    return (f'Each cell has {settings["repetitions"]} losses{slow}, with {settings["calm_seconds"]:g} s of calm before each; a cold start has '
-            f'one for each kind of loss. {at["processor"]}, {at["cores"]} processors, Linux, JDK {at["java"]}, `{settings["jvm"][0]}`. '
+    slow = f' ({settings["slow_repetitions"]} where a failover takes tens of seconds)' if is_slow else ''
+    return (f'Each time is from {settings["repetitions"]} failovers{slow}, each after {settings["calm_seconds"]:g} s of calm. '
+            f'{at["processor"]}, {at["cores"]} processors, Linux, JDK {at["java"]}, `{settings["jvm"][0]}`. '
             + f'The other libraries: {others}. ' * bool(others))
 
 
@@ -126,7 +128,8 @@ def circumstances(results):
     settings, versions = results['settings'], results['versions']
     busy = [run['neighbours'] for run in results['runs']]
     blocks = sum(share > BUSY for share in busy)
-    return (f'{method(results)}Election4j {versions["election4j.version"]} at {versions["revision"]}. Turns: {settings["turns"]}. '
+    return (f'{method(results)}A cold start is measured once for each kind of loss. '
+            f'Election4j {versions["election4j.version"]} at {versions["revision"]}. Turns: {settings["turns"]}. '
             f'The run took {results.get("minutes", "?")} minutes; others used {max(busy, default=0):.2f} processors at most, '
             f'and more than {BUSY} in {blocks} of {len(busy)} blocks{": take no time from this run" if blocks * 2 > len(busy) else ""}.\n\n')
 
@@ -222,7 +225,7 @@ def write_results(folder, comparison, results):
 
 
 def write(folder):
-    """Prints all tables, and writes them beside the results; where these are the project's, its page gets the summaries."""
+    """Prints all tables, and writes them beside the results; where these are the project's, the pages get the summaries."""
     measured, endured = read(folder, PARTS), read(folder, STEADINESS)
     text = ''.join(write_comparison(folder, comparison) for comparison in COMPARISONS)
     if endured:
@@ -233,7 +236,7 @@ def write(folder):
     with open(os.path.join(folder, 'tables.md'), 'w') as file:
         file.write('# Results\n\n' + text)
     if folder == RESULTS and endured:
-        write_into_page(BEGIN.format('steadiness'), steadiness_summary(endured), steadiness_method(endured))
+        write_into_page(README, BEGIN.format('steadiness'), steadiness_summary(endured), steadiness_method(endured))
 
 
 def write_comparison(folder, comparison):
@@ -244,15 +247,15 @@ def write_comparison(folder, comparison):
     with open(os.path.join(folder, f'{comparison}.svg'), 'w') as file:
         file.write(chart.svg(results))
     if folder == RESULTS:
-        write_into_page(BEGIN.format(comparison), summary(results), method(results))
+        write_into_page(MANUAL_PAGE if comparison == DEFAULTS else README, BEGIN.format(comparison), summary(results), method(results))
     return (f'## {COMPARISONS[comparison]}\n\n{circumstances(results)}Every single figure is in [{comparison}.json]({comparison}.json).\n\n'
             f'![Every loss as a point]({comparison}.svg)\n\n'
             + ''.join(losses(results, phase) for phase in PHASES) + idle(results) + footprint(results))
 
 
-def write_into_page(begin, table_text, paragraph):
-    with open(PAGE) as file:
+def write_into_page(page, begin, table_text, paragraph):
+    with open(page) as file:
         before, rest = file.read().split(begin)
     wrapped = textwrap.fill(paragraph.strip(), PAGE_WIDTH, break_on_hyphens=False)
-    with open(PAGE, 'w') as file:
+    with open(page, 'w') as file:
         file.write(f'{before}{begin}\n{table_text}{wrapped}\n\n{END}{rest.split(END, 1)[1]}')
