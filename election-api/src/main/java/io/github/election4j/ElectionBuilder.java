@@ -929,7 +929,7 @@ public final class ElectionBuilder {
       faults.add(
           "stretchUpTo",
           ceiling,
-          "expected at least {minElectionTimeout} (%s), which keeps the times fixed"
+          "expected at least {minElectionTimeout} (%s), which keeps the timeouts fixed"
               .formatted(Faults.show(shortestTimeout)));
     }
   }

@@ -64,7 +64,7 @@ public final class ElectionProperties {
       properties.refuse(
           "id",
           "missing",
-          "expected the id of a member with a disk, or else only %s, such as 127.0.0.1:7400"
+          "expected the id of a persistent member, or else only %s, such as 127.0.0.1:7400"
               .formatted(properties.name(REPLICAS)));
     } else if (!properties.has("id")) {
       properties.missing("id", "expected the id of this member");

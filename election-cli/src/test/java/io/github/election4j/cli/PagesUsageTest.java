@@ -169,6 +169,7 @@ class PagesUsageTest {
     try (Stream<Path> root = Files.list(ROOT);
         Stream<Path> manual = Files.walk(MANUAL)) {
       return Stream.concat(root, manual)
+          .filter(file -> !file.toString().matches(".*[/\\\\]target[/\\\\].*"))
           .filter(file -> file.toString().matches(".*\\.(md|yaml|service)"))
           .sorted()
           .toList();

@@ -76,7 +76,7 @@ final class TaskOutcomes {
       cutShort.incrementAndGet();
       log.inTerm(run.term())
           .warning(
-              "run cut short",
+              "run interrupted",
               cut.getMessage() + thrown.map(cause -> ". It threw " + cause).orElse(""));
     }
     return cut;

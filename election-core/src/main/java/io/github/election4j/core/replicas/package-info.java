@@ -72,8 +72,8 @@
  *       <em>has a cluster</em> once a leader was elected with that list, so both can hold.
  *   <li>An <em>observer</em> is a member without a vote. A configuration is <em>staged</em> while
  *       the leader writes it.
- *   <li>A follower's <em>promise</em> not to vote is what a lease rests on. The machine
- *       <em>stretches</em> it, and the other times, after delays.
+ *   <li>A lease rests on the followers' <em>promises</em> to help no other member become active.
+ *       The machine <em>stretches</em> it, and the other times, after delays.
  *   <li>A <em>fence</em> is a resource that refuses a term below the highest that it has seen.
  * </ul>
  */

@@ -290,7 +290,7 @@ final class ManualTasks {
   private Optional<Throwable> onCutShort(
       ManualRun run, Optional<String> job, Optional<Throwable> thrown) {
     String message =
-        "%s was cut short in term %d, so its work may be incomplete"
+        "%s was interrupted in term %d, so its work may be incomplete"
             .formatted(job.map(name -> "Job '" + name + "'").orElse("A task"), run.term());
     Optional<Throwable> result = thrown;
     if (job.isPresent() && !(thrown.orElse(null) instanceof JobCutShortException)) {
