@@ -4,7 +4,6 @@
  */
 package io.github.election4j.jmx;
 
-
 import io.github.election4j.Election;
 import io.github.election4j.testkit.Await;
 import java.io.File;
