@@ -249,7 +249,7 @@ class ElectionBuilderTest {
     }
     refused(
         valid().stretchUpTo(Duration.ofSeconds(1)).timing(ElectionSettings.Timing.WIDE),
-        "stretchUpTo is 1s; expected at least minElectionTimeout (2s), which keeps the times"
+        "stretchUpTo is 1s; expected at least minElectionTimeout (2s), which keeps the timeouts"
             + " fixed");
   }
 

@@ -136,7 +136,8 @@ class AlertRulesTest {
   @Test
   @DisplayName("has each caution of the manual")
   void cautions() throws IOException {
-    List<MatchResult> cautions = find("(?m)^\\| `([a-z]+(?:-[a-z]+)+)` \\|", page());
+    String section = find("(?s)## Risk warnings.*?\n## ", page()).getFirst().group();
+    List<MatchResult> cautions = find("(?m)^\\| `([a-z]+(?:-[a-z]+)+)` \\|", section);
     assertEquals(find("(?m)^election_caution\\{", scrape).size(), cautions.size());
     cautions.forEach(row -> assertScraped("election_caution\\{name=\"" + row.group(1) + "\""));
   }
