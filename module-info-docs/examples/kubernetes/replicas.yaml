@@ -60,6 +60,7 @@ spec:
             requests: {cpu: 500m}
             limits: {memory: 1Gi}
           # With --ready, a new pod would wait for broken old pods, which the update keeps until the new pod is ready.
+          # A rollout can therefore finish without a leader, so end each deployment with `election status`.
           # Without a leader, all pods fail this probe until the stall timeout is over. If they also serve requests that
           # need no leader, make it the startupProbe instead, with a failureThreshold of 60.
           readinessProbe:

@@ -1,8 +1,8 @@
-# Prometheus alerting rules for the meters of election-spring-boot-starter. metrics.md explains them.
+# Prometheus alerting rules for the meters of election-spring-boot-starter. reference/metrics.md explains them.
 groups:
   - name: election
     rules:
-      # Two minutes in all, which covers the bootstrap wait of replicas with a DNS name.
+      # Two minutes in all, which covers the bootstrap delay of replicas with a DNS name.
       - alert: ElectionNoLeader
         expr: election_leader_absence_seconds > 60
         for: 1m
@@ -33,7 +33,8 @@ groups:
         for: 1m
       - alert: ElectionRunCutShort
         expr: increase(election_runs_cut_short_total[1h]) > 0
-      # No success on any replica for 25 hours, across restarts. Set "for" to the period of your job.
+      # Covers only @LeaderScheduled methods. No success on any replica for 25 hours, across restarts.
+      # Set "for" to the period of your job.
       # If one Prometheus job scrapes several clusters, add the label that tells them apart to "by".
       - alert: ElectionJobOverdue
         expr: time() - max by (job, name) (max_over_time(election_job_last_success_seconds[1h])) > 3600

@@ -689,7 +689,8 @@ public interface Election extends AutoCloseable {
    * the group takes its priorities from {@link Member#rankedFor} when its members change. A witness
    * remains a witness, and a priority higher than the number of members is kept.
    *
-   * @param members supplies the members; called on a virtual thread, and may block
+   * @param members supplies the members; called on a virtual thread with the caller's context class
+   *     loader and inheritable thread locals, and may block
    * @param every the time between two calls of the supplier; positive
    * @return the registration; closing it ends the synchronization
    * @throws IllegalArgumentException if {@code every} is not positive

@@ -11,7 +11,8 @@ import java.time.Instant;
  * has its own virtual thread, and the library holds no lock during the call. A listener may block,
  * which delays only the delivery of later events to the same listener. A listener may call any
  * method of {@link Election}, including {@code close()}. If a listener throws, the exception is
- * logged and delivery continues with the next event.
+ * logged and delivery continues with the next event. A listener's thread has the context class
+ * loader and the inheritable thread locals of the thread that registered the listener.
  *
  * <p>Leadership may have changed again before an event is delivered. Do the leader's work in a task
  * rather than in a listener: see {@link Election#whileLeader}.

@@ -92,7 +92,8 @@ public record Member(String id, String address, int priority, boolean voter) {
    * member computes the same priorities. The members are ordered by a hash. With hundreds of
    * groups, each member leads about the same number of groups, and the groups of a failed member
    * are spread over all other members. With few groups the distribution is uneven, for example 6, 5
-   * and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution.
+   * and 1 of twelve groups; use {@link #rankedEvenly} for an even distribution. Also set {@link
+   * ElectionBuilder#yieldAfter}, or else a member that starts after the others leads no group.
    *
    * <pre>{@code
    * for (String shard : shards) {

@@ -97,6 +97,9 @@ public interface TransportProvider {
    * Opens a transport for one member. When this method returns, the address, such as a port or a
    * name, is bound, but requests of peers are not served yet. May block until the address is bound.
    *
+   * <p>Each election opens its own transport. The transports of one process may share ports and
+   * connections.
+   *
    * @param context the member; not null
    * @return a new transport, which the caller closes; never null
    * @throws IOException if the address cannot be bound; the message says what to do

@@ -12,8 +12,9 @@ import java.util.Optional;
  *
  * @param ballot the term and the vote in it
  * @param configuration the newest configuration installed
- * @param longestPromiseNanos the longest promise ever made, in nanoseconds. A restarted member has
- *     forgotten its promises and assumes that a promise of this length is still valid
+ * @param longestPromiseNanos at least the length of the longest promise that may still be valid, in
+ *     nanoseconds; a later record may have a lower value. A restarted member has forgotten its
+ *     promises and assumes that a promise of this length is still valid
  * @param incarnation at least the number of starts with this record
  * @param identity the random identity of this state directory; a wiped disk gets a new identity
  * @since 0.1

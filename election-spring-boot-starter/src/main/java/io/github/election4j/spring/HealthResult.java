@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** The result of a health indicator, without the types that differ between versions of Boot. */
+/**
+ * The result of a health indicator, without the types that differ between versions of Boot.
+ * Actuator shows the details only if {@code management.endpoint.health.show-details} allows it.
+ */
 record HealthResult(boolean isUp, Map<String, Object> details) {
 
   /** Down only if the member must be restarted. A missing leader is no reason for that. */

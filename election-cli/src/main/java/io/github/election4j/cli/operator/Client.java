@@ -98,6 +98,8 @@ record Client(
       throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     // A leader's program inherits the group of its leader, but may query members of other clusters.
+    // So if ELECTION_GROUP is set, and the command line names members but no group, members of the
+    // group "default" are accepted too.
     boolean guessed =
         arguments.source("group").name().equals("ELECTION_GROUP")
             && arguments

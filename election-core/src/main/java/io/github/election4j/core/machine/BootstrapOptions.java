@@ -14,7 +14,8 @@ import io.github.election4j.wire.ConfigurationMember;
  * <p>A member warns while its list has a quorum that includes the member, but that contains no
  * majority of the current voters. Another founder counts as a voter only at its listed address.
  * With discovered founders, a member warns while their number is less than a majority of the
- * current voters.
+ * current voters. The member cannot foresee discovered founders that are not voters, so the absence
+ * of this warning proves nothing.
  */
 public sealed interface BootstrapOptions {
 

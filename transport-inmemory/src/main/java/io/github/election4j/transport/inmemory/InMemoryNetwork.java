@@ -26,7 +26,8 @@ import java.util.function.Supplier;
 
 /**
  * A network inside this JVM on which a test can inject faults. Members are identified by their
- * addresses, which may be any text; {@link InMemoryCluster} uses the member ids.
+ * addresses, which may be any text; {@link InMemoryCluster} uses the member ids. One network serves
+ * one group.
  *
  * <p>Calls really block, each message is really encoded and decoded, and each request is handled on
  * a virtual thread of its own, as over TCP. A message that is lost, or sent over a cut link, leaves

@@ -205,7 +205,8 @@ public final class SocketTls {
      * case-sensitive, so this works only for ids in lower case without a dot.
      *
      * @param pattern the form of the name, with {@code {id}} and optionally {@code {group}}, for
-     *     example {@code {id}.{group}.example.org}; not null
+     *     example {@code {id}.{group}.example.org}; not null. Without {@code {group}}, one name is
+     *     valid in all groups
      * @return this builder
      * @throws IllegalArgumentException if the pattern does not contain {@code {id}} once
      */
@@ -222,7 +223,8 @@ public final class SocketTls {
     /**
      * Also accepts a DNS name in a certificate as the identity of an operator.
      *
-     * @param pattern the name, optionally with {@code {group}}; not null
+     * @param pattern the name, optionally with {@code {group}}; not null. Without {@code {group}},
+     *     one name is valid in all groups
      * @return this builder
      */
     public Builder operatorDnsName(String pattern) {

@@ -11,7 +11,10 @@ import jakarta.inject.Singleton;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 
-/** The transaction of the job. */
+/**
+ * The transaction of the job. An interrupt causes a checked exception, so the method that the job
+ * calls must roll back after every exception.
+ */
 @Singleton
 class MicronautReports {
 

@@ -56,6 +56,8 @@ class QuarkusElection {
     election.eligible(config.getOptionalValue("election.eligible", Boolean.class).orElse(true));
   }
 
+  // Quarkus fires this event only with quarkus.shutdown.delay-enabled. The member then hands over
+  // before the requests are drained, for which Quarkus waits only with quarkus.shutdown.timeout.
   void handOver(@Observes ShutdownDelayInitiatedEvent event, Election election) {
     election.eligible(false);
   }

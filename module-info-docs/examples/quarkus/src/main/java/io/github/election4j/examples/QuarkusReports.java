@@ -8,7 +8,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import javax.sql.DataSource;
 
-/** The transaction of the job. */
+/**
+ * The transaction of the job. An interrupt causes a checked exception, after which Jakarta's plain
+ * {@code @Transactional} would commit half of the work. So the method that the job calls rolls back
+ * after every exception.
+ */
 @ApplicationScoped
 class QuarkusReports {
 
