@@ -369,7 +369,7 @@ public final class OperatorMessages {
       case TIMER -> "a timer woke up %s ms late".formatted(millis);
       case QUORUM -> "a quorum replied %s ms late".formatted(millis);
       case EXPIRY -> "a lease expired after a delay of more than %s ms".formatted(millis);
-      case LEADER -> "the previous leader paused for %s ms".formatted(millis);
+      case LEADER -> "no heartbeat arrived from the previous leader for %s ms".formatted(millis);
       case ELECTIONS -> "this process runs many elections";
       case NONE -> "no delay was measured";
     };
