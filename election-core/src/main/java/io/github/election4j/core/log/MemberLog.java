@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 /**
  * The log of one member of one group: INFO for a change of leader and for a recovery, WARNING for
  * problems that an operator must see, DEBUG for details. Each line begins with group, member and
- * term: {@code group=web member=a term=7 This member no longer leads: it hands over.} An unknown
- * value is a dash. Repeated lines are counted by their topic: see {@link RepeatFilter}. A topic is
- * a few words that the lines of all groups on one problem have in common, so it may name a peer,
- * but no term or measured time. A line without a topic is its own, which suits a constant text.
+ * term: {@code group=web member=a term=7 This member is the active leader.} An unknown value is a
+ * dash. Repeated lines are counted by their topic: see {@link RepeatFilter}. A topic is a few words
+ * that the lines of all groups on one problem have in common, so it may name a peer, but no term or
+ * measured time. A line without a topic is its own, which suits a constant text.
  *
  * <p>Thread-safe. No method except {@link #flush} blocks, because a dedicated thread writes the
  * lines; see {@link LogQueue}.

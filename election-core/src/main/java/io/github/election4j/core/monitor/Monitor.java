@@ -326,7 +326,7 @@ public final class Monitor implements GroupListener {
     }
     MemberLog inTerm = log.inTerm(event.term());
     leaderChanges.onEvent(event, cause, clock.nanoTime()).ifPresent(line -> line.writeTo(inTerm));
-    OperatorMessages.write(inTerm, event);
+    OperatorMessages.write(inTerm, event, cause);
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.TimesInForce;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.BootstrapOptions;
+import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.NodeView.OtherFounders;
@@ -298,12 +299,16 @@ public final class OperatorMessages {
   // ---- events
 
   /** Logs an event, except new leaders ({@link LeaderChanges}) and warnings, which have a topic. */
-  static void write(MemberLog log, ElectionEvent event) {
+  static void write(MemberLog log, ElectionEvent event, Cause cause) {
     switch (event) {
       case ElectionEvent.LeaderElected elected when elected.leader().isEmpty() ->
           log.event("no leader", "No leader is known.");
       case ElectionEvent.LeadershipGained ignored ->
           log.event("active", "This member is the active leader.");
+      // Jobs still run during a hand-over, so "no longer leads" would look like a violation.
+      case ElectionEvent.LeadershipLost lost when cause == Cause.RESIGNED ->
+          log.event(
+              "no longer active", "This member is ending its leadership: " + lost.reason() + ".");
       case ElectionEvent.LeadershipLost lost ->
           log.event("no longer active", "This member no longer leads: " + lost.reason() + ".");
       case ElectionEvent.TaskOverrun overrun ->

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs SIGTERM")
 class ShutdownLogTest {
 
-  private static final String HAND_OVER = "This member no longer leads";
+  private static final String HAND_OVER = "This member is ending its leadership";
   private static final String OVERRUN = "A task is still running";
 
   /** The last line of the close, which is logged only when the close timeout has passed. */

@@ -271,7 +271,8 @@ class LifecycleTest {
     assertFalse(leader.log().contains("was interrupted in term"), leader.log());
     // The JDK removes Spring's bridge from java.util.logging as soon as the signal arrives.
     String shutdown = leader.log().substring(loggedBefore);
-    String handOver = ".* INFO .* term=%d This member no longer leads.*".formatted(run.term());
+    String handOver =
+        ".* INFO .* term=%d This member is ending its leadership.*".formatted(run.term());
     assertEquals(1, shutdown.lines().filter(line -> line.matches(handOver)).count(), shutdown);
   }
 
