@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
+import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,11 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs sh, and several loopback addresses")
 class ComposeProcessTest {
 
-  private static final Path BOOK = Path.of("..", "module-info-docs");
   private static final Path TOOLS = Path.of(System.getProperty("java.home"), "bin");
   private static final List<String> HOSTS = List.of("127.0.0.2", "127.0.0.3", "127.0.0.4");
 
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```\\w+[^\\n]*\\n(.*?)^```$");
   private static final Pattern COMMAND = Pattern.compile("(?:command|entrypoint): \\[(.*)]");
   private static final Pattern VARIABLE = Pattern.compile("- (ELECTION_\\w+)=(.*)");
 
@@ -79,10 +78,10 @@ class ComposeProcessTest {
             .map(module -> Path.of("..", module, "target", "classes").toAbsolutePath().toString())
             .collect(joining(":", "", ":" + folder));
     Path source = folder.resolve("Report.java");
-    Files.writeString(source, block("guide/getting-started.md", "public class Report {"));
+    Files.writeString(source, Manual.block("guide/getting-started.md", "public class Report {"));
     run(new ProcessBuilder(TOOLS.resolve("javac").toString(), "-cp", classPath, "" + source));
 
-    List<String> words = readService(block("guide/platforms.md", "eclipse-temurin:21-jre"));
+    List<String> words = readService(Manual.block("guide/platforms.md", "eclipse-temurin:21-jre"));
     // Not the image's java, whose cache is short without the file's option.
     words.set(0, TOOLS.resolve("java").toString());
     words.set(words.indexOf("-cp") + 1, classPath);
@@ -103,8 +102,7 @@ class ComposeProcessTest {
     String script = "#!/bin/sh\necho begins a report\nexec tail -f /dev/null\n";
     Path report = Files.writeString(folder.resolve("report"), script);
     assertTrue(report.toFile().setExecutable(true));
-    List<String> words =
-        readService(Files.readString(BOOK.resolve("examples/docker/replicas.yaml")));
+    List<String> words = readService(Manual.read("examples/docker/replicas.yaml"));
     words.set(0, ElectionImage.image().resolve("bin/election").toString());
     words.set(words.lastIndexOf("report"), report.toString());
 
@@ -183,15 +181,5 @@ class ComposeProcessTest {
       assertEquals(0, result.status(), result::toString);
       return result;
     }
-  }
-
-  private static String block(String page, String text) throws IOException {
-    return BLOCK
-        .matcher(Files.readString(BOOK.resolve(page)))
-        .results()
-        .map(block -> block.group(1))
-        .filter(block -> block.contains(text))
-        .findFirst()
-        .orElseThrow();
   }
 }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,9 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class RecipesProcessTest {
 
-  private static final Path BOOK = Path.of("..", "module-info-docs");
-
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh$\\n(.*?)^```$");
+  private static final String OPERATIONS = "guide/operations.md";
+  private static final String MEMBERS = "guide/persistent-members.md";
 
   /** What Kubernetes runs in a pod, by a shell. */
   private static final Pattern HOOK = Pattern.compile("\"/bin/sh\", \"-c\", \"([^\"]*)\"");
@@ -70,23 +70,19 @@ class RecipesProcessTest {
   @DisplayName(
       "start three members, ask them, hand over, replace one, and recover a survivor of them all")
   void work() throws Exception {
-    String deployment = Files.readString(BOOK.resolve("guide/operations.md"));
-    String changes = Files.readString(BOOK.resolve("guide/persistent-members.md"));
-
-    follow(block(deployment, "--priority 0"));
-    follow(block(deployment, "until election status"));
-    List<String> hooks =
-        all(HOOK, Files.readString(BOOK.resolve("examples/kubernetes/persistent-command.yaml")));
+    follow(Manual.block(OPERATIONS, "--priority 0"));
+    follow(Manual.block(OPERATIONS, "until election status"));
+    List<String> hooks = all(HOOK, Manual.read("examples/kubernetes/persistent-command.yaml"));
     assertFalse(hooks.isEmpty(), "no manifest has a command");
     String leader = leader();
     for (String hook : hooks) {
       follow("POD_NAME=a; " + hook.replace("/opt/election/bin/", ""));
     }
     assertEquals(leader, leader(), "what Kubernetes runs in one pod concerns that pod alone");
-    follow(block(changes, "--joining"));
+    follow(Manual.block(MEMBERS, "--joining"));
 
     endMembers();
-    List<String> recoveries = all(RECOVERY, changes);
+    List<String> recoveries = all(RECOVERY, Manual.read(MEMBERS));
     assertEquals(1, recoveries.size());
     follow(recoveries.getFirst());
   }
@@ -94,9 +90,8 @@ class RecipesProcessTest {
   @Test
   @DisplayName("restart each member in turn, and stop at one that is down or has lost its disk")
   void restart() throws Exception {
-    String deployment = Files.readString(BOOK.resolve("guide/operations.md"));
-    List<String> starts = block(deployment, "--priority 0").lines().toList();
-    String gate = block(deployment, "until election status --all");
+    List<String> starts = Manual.block(OPERATIONS, "--priority 0").lines().toList();
+    String gate = Manual.block(OPERATIONS, "until election status --all");
     String once = here(gate.strip().replaceFirst("^until ([^;]*);.*", "$1")) + " || echo closed";
     follow(String.join("\n", starts));
     follow(gate);
@@ -129,13 +124,6 @@ class RecipesProcessTest {
     Matcher leader = LEADER.matcher(status);
     assertTrue(leader.find(), status);
     return leader.group();
-  }
-
-  private static String block(String page, String text) {
-    return all(BLOCK, page).stream()
-        .filter(block -> block.contains(text))
-        .findFirst()
-        .orElseThrow(() -> new AssertionError("no block has " + text));
   }
 
   private static List<String> all(Pattern pattern, String page) {

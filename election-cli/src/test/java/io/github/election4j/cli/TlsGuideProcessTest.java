@@ -4,19 +4,17 @@
  */
 package io.github.election4j.cli;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.cli.testkit.Shell;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,11 +35,9 @@ class TlsGuideProcessTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
 
-  private static final Pattern BLOCK = Pattern.compile("(?sm)^```\\w+\\n(.*?)^```$");
+  private static final String PAGE = "guide/tls.md";
   private static final Pattern VARIABLE =
       Pattern.compile("\\{name: (ELECTION_(?:GROUP|TLS_\\w+)), value: \"?(.+?)\"?}");
-
-  private static final Path MANUAL = Path.of("..", "module-info-docs");
 
   /** Puts the files of a Secret into the folder NAMESPACE/NAME, as a pod would see them. */
   private static final String KUBECTL =
@@ -65,11 +61,11 @@ class TlsGuideProcessTest {
   @DisplayName("makes certificates with which an operator commands a member")
   void operatorCommandsMember() throws Exception {
     Shell shell = new Shell(folder);
-    String printed = shell.run(Files.readString(MANUAL.resolve("examples/tls/certificates.sh")));
+    String printed = shell.run(Manual.read("examples/tls/certificates.sh"));
     assertTrue(printed.matches("(?s).*=([0-9A-F]{2}:){31}[0-9A-F]{2}\\n"), printed);
 
     String port = Integer.toString(LoopbackPorts.find(1).getFirst());
-    String output = shell.run(inOneGo(block("election resign").replace("7400", port)));
+    String output = shell.run(inOneGo(Manual.block(PAGE, "election resign").replace("7400", port)));
     assertTrue(output.matches("'a' leads term \\d+\\n"), output);
   }
 
@@ -77,7 +73,7 @@ class TlsGuideProcessTest {
   @CsvSource({"spring.yaml, default", "java.yaml, shop", "replicas.yaml, default"})
   @DisplayName("makes a Secret with which the replicas of a manifest elect and replace a leader")
   void secretServesAllReplicas(String manifest, String namespace) throws Exception {
-    String commands = block("kubectl create secret");
+    String commands = Manual.block(PAGE, "kubectl create secret");
     new Shell(folder).run(KUBECTL + commands.replace("=default\n", "=" + namespace + "\n"));
     Map<String, String> variables = variables(manifest, namespace);
     String group = variables.get("ELECTION_GROUP");
@@ -101,27 +97,14 @@ class TlsGuideProcessTest {
 
   /** The manifest's group and the page's TLS files, as a pod of that namespace gets them. */
   private Map<String, String> variables(String manifest, String namespace) throws IOException {
-    String fields = block("secretName");
+    String fields = Manual.block(PAGE, "secretName");
     String mount = find("mountPath: ([^,}]+)", fields);
     Path secret = folder.resolve(namespace).resolve(find("secretName: ([^,}]+)", fields));
-    String pod = Files.readString(MANUAL.resolve("examples/kubernetes/" + manifest)) + fields;
+    String pod = Manual.read("examples/kubernetes/" + manifest) + fields;
     return VARIABLE
         .matcher(pod.replace("$(POD_NAMESPACE)", namespace).replace(mount, secret.toString()))
         .results()
         .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2)));
-  }
-
-  /** The only block of the page that contains this text. */
-  private static String block(String text) throws IOException {
-    List<String> blocks =
-        BLOCK
-            .matcher(Files.readString(MANUAL.resolve("guide/tls.md")))
-            .results()
-            .map(block -> block.group(1))
-            .filter(block -> block.contains(text))
-            .toList();
-    assertEquals(1, blocks.size(), text);
-    return blocks.getFirst();
   }
 
   private static String find(String pattern, String text) {
