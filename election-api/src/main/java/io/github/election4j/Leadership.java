@@ -45,7 +45,7 @@ public interface Leadership {
   /**
    * Returns whether this leadership is ending in a hand-over, that is, whether this member is
    * resigning, transferring the leadership or closing, and is waiting for its tasks. During a
-   * hand-over the leadership is no longer valid, but no other member can become active until the
+   * hand-over {@link #isValid()} returns false, but no other member can become active until the
    * tasks have ended. This state lasts for at most the task grace period, after which the lease
    * expires. While this method returns true, an interrupted task may finish its current work, for
    * example by flushing or committing, and a {@linkplain Election#runJobIfLeader job} should finish

@@ -72,10 +72,10 @@ public interface ReplyReceiver {
   default void repliedAgain(long sentNanos) {}
 
   /**
-   * Reports that the repetition has ended, because the other member has ended it or no longer
-   * confirms it, or because the connection was lost. Until this call, a leader sends no heartbeats
-   * of its own to that member. This method is not called if the receiver itself has ended the
-   * repetition.
+   * Reports that the repetition has ended, because the other member has ended the repetition or has
+   * stopped confirming it, or because the connection was lost. Until this call, a leader sends no
+   * heartbeats of its own to that member. This method is not called if the receiver itself has
+   * ended the repetition.
    */
   default void repliesNoMore() {}
 }

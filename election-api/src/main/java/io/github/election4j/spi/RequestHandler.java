@@ -93,7 +93,7 @@ public interface RequestHandler {
    * <ul>
    *   <li>Every address of the peer's host name has refused the connection.
    *   <li>This transport had itself connected to the given incarnation at one of those addresses.
-   *   <li>This transport has seen no later incarnation since then.
+   *   <li>This transport has seen no later incarnation of the peer since that connection.
    * </ul>
    *
    * <p>A timeout, a reset or an unreachable host is not a refusal. A transport that cannot check

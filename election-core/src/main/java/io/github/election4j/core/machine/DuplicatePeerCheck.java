@@ -18,8 +18,8 @@ import java.util.Optional;
  *
  * <p>A restarted process waits for the shortest election timeout before it campaigns. The earlier
  * process counts as alive only if it sends a message after the later process has asked. The refused
- * incarnation is not recorded, because the original process could then no longer vote. However, a
- * voter that knows only the copy refuses the original until that voter restarts.
+ * incarnation is not recorded, because recording it would prevent the original process from voting.
+ * However, a voter that knows only the copy refuses the original until that voter restarts.
  *
  * <p>A vote record holds the candidate's id but not its incarnation. So a voter that restarts
  * between the requests of two copies can vote for both in one term.

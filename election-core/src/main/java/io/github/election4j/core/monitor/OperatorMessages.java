@@ -305,7 +305,7 @@ public final class OperatorMessages {
           log.event("no leader", "No leader is known.");
       case ElectionEvent.LeadershipGained ignored ->
           log.event("active", "This member is the active leader.");
-      // Jobs still run during a hand-over, so "no longer leads" would look like a violation.
+      // A resigning leader runs jobs until its hand-over ends, so its message says "is ending".
       case ElectionEvent.LeadershipLost lost when cause == Cause.RESIGNED ->
           log.event(
               "no longer active", "This member is ending its leadership: " + lost.reason() + ".");

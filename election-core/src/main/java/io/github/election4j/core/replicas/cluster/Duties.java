@@ -16,10 +16,10 @@ import java.util.List;
  * What a replica that is ineligible or closing still owes its cluster (design, section 8 rules 2
  * and 3).
  *
- * <p>A closing replica votes until it is removed or nobody calls it any more. It waits for at most
- * the leave wait ({@code MachineSettings.longestFailoverNanos}) beyond its close timeout. After a
- * task has overrun its grace period, the other members need that time and this replica's vote to
- * elect a leader.
+ * <p>A closing replica votes until it is removed or the other members stop calling it. It waits for
+ * at most the leave wait ({@code MachineSettings.longestFailoverNanos}) beyond its close timeout.
+ * After a task has overrun its grace period, the other members need that time and this replica's
+ * vote to elect a leader.
  */
 public final class Duties {
 
