@@ -153,6 +153,8 @@ class ManualElectionTest {
     Await.until("both have failed", () -> election.tasks().failures() == 2);
     assertTrue(election.tasks().failing());
     election.grant();
+    // The resignation would turn the exception of a retry that is still running into no failure.
+    Await.until("the retry has failed", () -> election.tasks().failures() == 3);
     election.whileLeader(ManualElectionTest::fail, OnFailure.resign());
     Await.until("it has resigned", () -> election.status().term() == 2);
     assertTrue(election.tasks().failing());
