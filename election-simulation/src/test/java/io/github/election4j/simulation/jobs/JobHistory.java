@@ -75,6 +75,7 @@ public final class JobHistory {
 
   private long clockSetAt = -POLL_NANOS;
   private long inactiveLeaderAt = -SECOND;
+  private long digest;
 
   JobHistory(JobPlan plan, Timeline timeline, SplittableRandom random) {
     this.plan = plan;
@@ -185,6 +186,13 @@ public final class JobHistory {
 
   void note(String process, String text) {
     lines.add(new Line(timeline.now(), process, text));
+    long event = (long) process.hashCode() << 32 ^ text.hashCode();
+    digest = (Long.rotateLeft(digest, 23) ^ timeline.now() ^ event) * 0x9E3779B97F4A7C15L;
+  }
+
+  /** Covers the time of each start, interrupt and end of a run or a leadership. */
+  long digest() {
+    return digest;
   }
 
   /** A tick as the report shows times. */

@@ -5,6 +5,7 @@
 package io.github.election4j.simulation.jobs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.testkit.Violation;
@@ -35,5 +36,14 @@ class JobSimulationTest {
     }
     Summary.print("%d seeds of scheduled jobs, %d ticks".formatted(RUNS, ticks));
     assertTrue(ticks > 0, "no tick ran");
+  }
+
+  @Test
+  @DisplayName("have a digest that the seed determines")
+  void digest() {
+    long first = new JobStory(1).runForDigest();
+
+    assertEquals(first, new JobStory(1).runForDigest());
+    assertNotEquals(first, new JobStory(2).runForDigest());
   }
 }

@@ -54,6 +54,12 @@ public final class JobStory implements Run {
     }
   }
 
+  /** Runs to the end. The result most probably differs between stories that differ. */
+  public long runForDigest() {
+    run();
+    return history.digest();
+  }
+
   private ReplicaPlan replicaPlan() {
     ElectionSettings.HandOver handOver =
         new ElectionSettings.HandOver(

@@ -97,6 +97,11 @@ public final class SimulatedRun implements Run {
     complete();
   }
 
+  /** Runs to the end. The result most probably differs between runs that differ. */
+  public long runForDigest() {
+    return complete().digest();
+  }
+
   RunResult complete() {
     injector.beforeFirstStart();
     cluster.startAll();
