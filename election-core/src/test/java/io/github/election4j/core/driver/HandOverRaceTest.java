@@ -1,0 +1,21 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.Optional;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A run that starts on one thread while another thread hands over")
+class HandOverRaceTest {
+
+  @Test
+  @DisplayName("is found by the hand-over, or does not start (design, section 4 rule 17, Grace)")
+  void isFoundOrDoesNotStart() {
+    assertEquals(Optional.empty(), new HandOverRace().apply(1_000));
+  }
+}
