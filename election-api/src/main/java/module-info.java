@@ -64,21 +64,21 @@ module io.github.election4j {
   exports io.github.election4j;
   exports io.github.election4j.spi;
   exports io.github.election4j.wire;
-  exports io.github.election4j.address to
+  exports io.github.election4j.internal.address to
       io.github.election4j.cli,
       io.github.election4j.core,
       io.github.election4j.kubernetes,
       io.github.election4j.transport.socket;
-  exports io.github.election4j.log to
+  exports io.github.election4j.internal.log to
       io.github.election4j.core,
       io.github.election4j.transport.socket;
-  exports io.github.election4j.report to
+  exports io.github.election4j.internal.report to
       io.github.election4j.cli,
       io.github.election4j.core;
-  exports io.github.election4j.schedule to
+  exports io.github.election4j.internal.schedule to
       io.github.election4j.core,
       io.github.election4j.transport.inmemory;
-  exports io.github.election4j.settings to
+  exports io.github.election4j.internal.settings to
       io.github.election4j.cli,
       io.github.election4j.core,
       io.github.election4j.spring;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j;
 
-import io.github.election4j.settings.Spellings;
+import io.github.election4j.internal.settings.Spellings;
 import io.github.election4j.wire.WireLimits;
 import java.util.ArrayList;
 import java.util.List;

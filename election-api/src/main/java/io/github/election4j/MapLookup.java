@@ -4,8 +4,8 @@
  */
 package io.github.election4j;
 
-import io.github.election4j.settings.Spellings;
-import io.github.election4j.settings.WrittenText;
+import io.github.election4j.internal.settings.Spellings;
+import io.github.election4j.internal.settings.WrittenText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

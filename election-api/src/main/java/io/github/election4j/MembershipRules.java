@@ -7,7 +7,7 @@ package io.github.election4j;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.ConfigurationException.Fault;
-import io.github.election4j.settings.SettingPart;
+import io.github.election4j.internal.settings.SettingPart;
 import io.github.election4j.wire.PlainText;
 import io.github.election4j.wire.WireLimits;
 import java.nio.charset.StandardCharsets;

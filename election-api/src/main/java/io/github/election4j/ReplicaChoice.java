@@ -4,11 +4,11 @@
  */
 package io.github.election4j;
 
-import io.github.election4j.settings.AddressCache;
-import io.github.election4j.settings.HostLookups;
-import io.github.election4j.settings.OwnAddresses;
-import io.github.election4j.settings.ReplicaListRules;
-import io.github.election4j.settings.Settings;
+import io.github.election4j.internal.settings.AddressCache;
+import io.github.election4j.internal.settings.HostLookups;
+import io.github.election4j.internal.settings.OwnAddresses;
+import io.github.election4j.internal.settings.ReplicaListRules;
+import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.ReplicaList;
 import java.io.IOException;

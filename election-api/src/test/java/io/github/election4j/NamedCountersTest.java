@@ -21,7 +21,7 @@ import io.github.election4j.ElectionCounters.Messages;
 import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionCounters.Writes;
 import io.github.election4j.ElectionSettings.Timing;
-import io.github.election4j.report.MemberReport;
+import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.Verdict;
 import io.github.election4j.wire.WireLimits;

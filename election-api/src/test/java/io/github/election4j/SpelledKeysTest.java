@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.settings.Setting;
-import io.github.election4j.settings.Settings;
+import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.spi.ElectionEngine;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.RecoveryPlan;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.spi;
 
-import io.github.election4j.settings.Settings;
+import io.github.election4j.internal.settings.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -5,8 +5,8 @@
 package io.github.election4j.spi;
 
 import io.github.election4j.Member;
-import io.github.election4j.settings.SettingValues;
-import io.github.election4j.settings.WrittenList;
+import io.github.election4j.internal.settings.SettingValues;
+import io.github.election4j.internal.settings.WrittenList;
 import io.github.election4j.wire.WireLimits;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -7,12 +7,12 @@ package io.github.election4j.spi;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Member;
-import io.github.election4j.address.HostPort;
-import io.github.election4j.settings.OwnAddresses;
-import io.github.election4j.settings.ReplicaIds;
-import io.github.election4j.settings.ReplicaListRules;
-import io.github.election4j.settings.WrittenList;
-import io.github.election4j.settings.WrittenText;
+import io.github.election4j.internal.address.HostPort;
+import io.github.election4j.internal.settings.OwnAddresses;
+import io.github.election4j.internal.settings.ReplicaIds;
+import io.github.election4j.internal.settings.ReplicaListRules;
+import io.github.election4j.internal.settings.WrittenList;
+import io.github.election4j.internal.settings.WrittenText;
 import io.github.election4j.spi.ReplicaSource.DnsName;
 import io.github.election4j.spi.ReplicaSource.Fixed;
 import io.github.election4j.spi.ReplicaSource.Supplied;

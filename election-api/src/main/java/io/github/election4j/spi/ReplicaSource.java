@@ -6,9 +6,9 @@ package io.github.election4j.spi;
 
 import static java.util.Objects.requireNonNull;
 
-import io.github.election4j.address.HostPort;
-import io.github.election4j.settings.AddressCache;
-import io.github.election4j.settings.ReplicaListRules;
+import io.github.election4j.internal.address.HostPort;
+import io.github.election4j.internal.settings.AddressCache;
+import io.github.election4j.internal.settings.ReplicaListRules;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;

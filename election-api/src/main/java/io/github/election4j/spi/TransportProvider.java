@@ -4,8 +4,8 @@
  */
 package io.github.election4j.spi;
 
-import io.github.election4j.settings.Setting;
-import io.github.election4j.settings.Settings;
+import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.Settings;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.wire;
 
-import io.github.election4j.address.HostPort;
+import io.github.election4j.internal.address.HostPort;
 
 /**
  * A member in a configuration.

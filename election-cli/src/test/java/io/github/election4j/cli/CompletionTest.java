@@ -13,7 +13,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.member.RunSubcommand;
 import io.github.election4j.cli.operator.StatusSubcommand;
 import io.github.election4j.cli.testkit.ElectionImage;
-import io.github.election4j.settings.Settings;
+import io.github.election4j.internal.settings.Settings;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.kubernetes;
 
-import io.github.election4j.address.HostPort;
+import io.github.election4j.internal.address.HostPort;
 import java.net.ProtocolException;
 import java.util.regex.Pattern;
 

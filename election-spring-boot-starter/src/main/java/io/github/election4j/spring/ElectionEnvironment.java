@@ -11,7 +11,7 @@ import io.github.election4j.ConfigurationException;
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.settings.SettingValues;
+import io.github.election4j.internal.settings.SettingValues;
 import io.github.election4j.spring.EnvironmentProperties.Given;
 import java.time.Duration;
 import java.util.HashMap;

@@ -4,9 +4,9 @@
  */
 package io.github.election4j.spring;
 
-import io.github.election4j.settings.Setting;
-import io.github.election4j.settings.Settings;
-import io.github.election4j.settings.Spellings;
+import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.Settings;
+import io.github.election4j.internal.settings.Spellings;
 import io.github.election4j.wire.WireLimits;
 import java.util.HashMap;
 import java.util.Iterator;

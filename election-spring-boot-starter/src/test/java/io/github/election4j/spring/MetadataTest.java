@@ -7,8 +7,8 @@ package io.github.election4j.spring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Election;
-import io.github.election4j.settings.Setting;
-import io.github.election4j.settings.Settings;
+import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -49,9 +49,9 @@ class ArchitectureTest {
   /** Values, collections and functions: no thread, clock, lock, I/O or random of its own. */
   private static final Pattern PURE =
       Pattern.compile(
-          "io\\.github\\.election4j\\.(core\\.machine|core\\.replicas|wire|address)\\..*"
+          "io\\.github\\.election4j\\.(core\\.machine|core\\.replicas|wire|internal\\.address)\\..*"
               + "|io\\.github\\.election4j\\.(Activation|ConfigurationException|Leader|Member"
-              + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence|settings\\.SettingPart"
+              + "|MembershipRules|SettingsRules|Faults|Role|spi\\.Evidence|internal\\.settings\\.SettingPart"
               + "|Election(Counters|Event|Exception|Settings))(\\$.*)?"
               + "|java\\.lang\\.(invoke\\.|runtime\\.)?(?!Thread|Inheritable|Scoped|System|Runtime\\b"
               + "|Process|Stack|Class\\w|Module)\\w+(\\$.*)?"
@@ -129,20 +129,24 @@ class ArchitectureTest {
   @DisplayName("no packages form a cycle, except for the API, its SPI and its settings")
   void noPackageCycle() {
     assertAcyclic(
-        graph(type -> packageOf(type).replaceFirst("election4j\\.(spi|settings)", "election4j")));
+        graph(
+            type ->
+                packageOf(type)
+                    .replaceFirst("election4j\\.(spi|internal\\.settings)", "election4j")));
   }
 
   @Test
   @DisplayName("the settings use nothing of the SPI, and only their table leads back to it")
   void settingsBelowSpi() {
     assertFalse(
-        requireNonNull(graph(ArchitectureTest::packageOf).get(API + "settings"))
+        requireNonNull(graph(ArchitectureTest::packageOf).get(API + "internal.settings"))
             .contains(API + "spi"));
 
     Map<String, Set<String>> graph = graph(ArchitectureTest::topLevel);
     Set<String> reached = new TreeSet<>(graph.keySet());
-    reached.removeIf(type -> !type.startsWith(API + "settings."));
-    reached.removeAll(Set.of(API + "settings.Setting", API + "settings.Settings"));
+    reached.removeIf(type -> !type.startsWith(API + "internal.settings."));
+    reached.removeAll(
+        Set.of(API + "internal.settings.Setting", API + "internal.settings.Settings"));
     assertTrue(reached.size() > 5, reached::toString);
     Deque<String> open = new ArrayDeque<>(reached);
     for (String user = open.poll(); user != null; user = open.poll()) {

@@ -5,7 +5,7 @@
 package io.github.election4j.cli.console;
 
 import io.github.election4j.cli.console.Arguments.Source;
-import io.github.election4j.settings.WrittenText;
+import io.github.election4j.internal.settings.WrittenText;
 import io.github.election4j.spi.PropertyValues;
 import java.nio.file.Path;
 import java.util.ArrayList;

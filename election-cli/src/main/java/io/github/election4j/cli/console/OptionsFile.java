@@ -6,8 +6,8 @@ package io.github.election4j.cli.console;
 
 import io.github.election4j.cli.console.Arguments.Source;
 import io.github.election4j.cli.console.Options.Option;
-import io.github.election4j.settings.Settings;
-import io.github.election4j.settings.WrittenText;
+import io.github.election4j.internal.settings.Settings;
+import io.github.election4j.internal.settings.WrittenText;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
-import io.github.election4j.settings.WrittenText;
+import io.github.election4j.internal.settings.WrittenText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;

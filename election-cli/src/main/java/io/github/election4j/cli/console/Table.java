@@ -4,7 +4,7 @@
  */
 package io.github.election4j.cli.console;
 
-import io.github.election4j.settings.ReplicaIds;
+import io.github.election4j.internal.settings.ReplicaIds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

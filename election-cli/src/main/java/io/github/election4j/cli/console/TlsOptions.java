@@ -4,8 +4,8 @@
  */
 package io.github.election4j.cli.console;
 
-import io.github.election4j.settings.Setting;
-import io.github.election4j.settings.Settings;
+import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.util.Optional;

@@ -5,13 +5,13 @@
 package io.github.election4j.cli.operator;
 
 import io.github.election4j.Member;
-import io.github.election4j.address.HostPort;
 import io.github.election4j.cli.console.Arguments;
 import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.UsageException;
-import io.github.election4j.settings.ReplicaIds;
-import io.github.election4j.settings.ReplicaListRules;
+import io.github.election4j.internal.address.HostPort;
+import io.github.election4j.internal.settings.ReplicaIds;
+import io.github.election4j.internal.settings.ReplicaListRules;
 import io.github.election4j.spi.PodSource;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.transport.socket.SocketTransport;

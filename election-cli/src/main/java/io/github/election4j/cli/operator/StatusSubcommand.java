@@ -14,7 +14,7 @@ import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.Timestamps;
 import io.github.election4j.cli.console.TlsOptions;
 import io.github.election4j.cli.console.UsageException;
-import io.github.election4j.settings.ReplicaIds;
+import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.spi.PropertyValues;
 import java.time.Duration;
 import java.time.Instant;

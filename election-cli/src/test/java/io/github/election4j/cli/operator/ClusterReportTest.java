@@ -8,8 +8,8 @@ import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.report.MemberReport;
-import io.github.election4j.report.StatusFlags;
+import io.github.election4j.internal.report.MemberReport;
+import io.github.election4j.internal.report.StatusFlags;
 import io.github.election4j.wire.ControlReply.PeersReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
 import io.github.election4j.wire.MemberRole;

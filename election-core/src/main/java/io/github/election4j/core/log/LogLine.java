@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.log;
 
-import io.github.election4j.settings.ReplicaIds;
+import io.github.election4j.internal.settings.ReplicaIds;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -5,8 +5,8 @@
 package io.github.election4j.core.log;
 
 import io.github.election4j.core.log.LogLine.Source;
-import io.github.election4j.log.Loggers;
-import io.github.election4j.settings.ReplicaIds;
+import io.github.election4j.internal.log.Loggers;
+import io.github.election4j.internal.settings.ReplicaIds;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.replicas.ReplicaPolicy;
-import io.github.election4j.settings.OwnAddresses;
+import io.github.election4j.internal.settings.OwnAddresses;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;

@@ -10,7 +10,7 @@ import io.github.election4j.core.driver.CloseSequence;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.Deadline;
-import io.github.election4j.log.Loggers;
+import io.github.election4j.internal.log.Loggers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.log.Loggers;
+import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.testkit.Await;
 import java.io.BufferedReader;
 import java.io.IOException;

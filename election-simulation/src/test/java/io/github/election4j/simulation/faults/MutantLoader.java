@@ -8,7 +8,7 @@ import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
-import io.github.election4j.schedule.Timetable;
+import io.github.election4j.internal.schedule.Timetable;
 import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.wire.Message;
 import java.io.File;

@@ -4,11 +4,11 @@
  */
 package io.github.election4j.core.replicas.members;
 
-import io.github.election4j.address.HostPort;
-import io.github.election4j.address.IpAddress;
 import io.github.election4j.core.replicas.facts.Contact;
 import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.ReportDetails;
+import io.github.election4j.internal.address.HostPort;
+import io.github.election4j.internal.address.IpAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

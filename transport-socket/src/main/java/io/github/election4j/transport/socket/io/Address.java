@@ -4,8 +4,8 @@
  */
 package io.github.election4j.transport.socket.io;
 
-import io.github.election4j.address.HostPort;
-import io.github.election4j.address.IpAddress;
+import io.github.election4j.internal.address.HostPort;
+import io.github.election4j.internal.address.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.address;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads and writes IP addresses as {@code InetAddress} does, but without that class, because the
+ * rules of the election use them and must reach no I/O.
+ *
+ * @param bytes 4 or 16 numbers of 0 to 255; 4 also for an IPv4 address that is mapped to IPv6
+ */
+public record IpAddress(List<Integer> bytes) {
+
+  private static final Pattern FOUR_NUMBERS = Pattern.compile("\\d+(?:\\.\\d+){3}");
+  private static final Pattern GROUP = Pattern.compile("0*\\p{XDigit}{1,4}");
+  private static final int MAX_IPV4_LENGTH = 15;
+  private static final int IPV6_BYTES = 16;
+
+  /** The bytes before an IPv4 address that is mapped to IPv6 (RFC 4291, section 2.5.5.2). */
+  private static final List<Integer> MAPPED = List.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xff, 0xff);
+
+  public IpAddress {
+    bytes = List.copyOf(bytes);
+  }
+
+  /** Whether a text has the form of an IPv4 address, even if a number is too large. */
+  public static boolean isFourNumbers(String text) {
+    return FOUR_NUMBERS.matcher(text).matches();
+  }
+
+  static Optional<IpAddress> parseIpv4(String text) {
+    if (text.length() > MAX_IPV4_LENGTH || !isFourNumbers(text)) {
+      return Optional.empty();
+    }
+    return Optional.of(Stream.of(text.split("\\.", -1)).map(Integer::valueOf).toList())
+        .filter(numbers -> Collections.max(numbers) <= 0xff)
+        .map(IpAddress::new);
+  }
+
+  /** The text has no brackets and no zone. */
+  static Optional<IpAddress> parseIpv6(String text) {
+    List<Integer> bytes = new ArrayList<>();
+    List<Integer> tail = new ArrayList<>();
+    int gap = text.indexOf("::");
+    boolean valid =
+        gap < 0
+            ? addGroups(text, true, bytes) && bytes.size() == IPV6_BYTES
+            : addGroups(text.substring(0, gap), false, bytes)
+                && addGroups(text.substring(gap + 2), true, tail)
+                && bytes.size() + tail.size() < IPV6_BYTES;
+    if (!valid) {
+      return Optional.empty();
+    }
+    bytes.addAll(Collections.nCopies(IPV6_BYTES - bytes.size() - tail.size(), 0));
+    bytes.addAll(tail);
+    boolean mapped = bytes.subList(0, MAPPED.size()).equals(MAPPED);
+    return Optional.of(new IpAddress(bytes.subList(mapped ? MAPPED.size() : 0, IPV6_BYTES)));
+  }
+
+  /** Adds the bytes of a text without {@code ::}, and returns false if it is malformed. */
+  private static boolean addGroups(String text, boolean mayEndInIpv4, List<Integer> bytes) {
+    String[] words = text.isEmpty() ? new String[0] : text.split(":", -1);
+    for (int i = 0; i < words.length; i++) {
+      if (!GROUP.matcher(words[i]).matches()) {
+        Optional<IpAddress> ipv4 = parseIpv4(words[i]);
+        ipv4.ifPresent(end -> bytes.addAll(end.bytes));
+        return ipv4.isPresent() && mayEndInIpv4 && i == words.length - 1;
+      }
+      int group = Integer.parseInt(words[i], 16);
+      bytes.addAll(List.of(group >> 8, group & 0xff));
+    }
+    return true;
+  }
+
+  public boolean isIpv6() {
+    return bytes.size() == IPV6_BYTES;
+  }
+
+  /** The spelling of {@code InetAddress.getHostAddress()}. */
+  @Override
+  public String toString() {
+    return isIpv6()
+        ? IntStream.range(0, IPV6_BYTES / 2)
+            .mapToObj(i -> Integer.toHexString((bytes.get(2 * i) << 8) | bytes.get(2 * i + 1)))
+            .collect(Collectors.joining(":"))
+        : bytes.stream().map(String::valueOf).collect(Collectors.joining("."));
+  }
+}

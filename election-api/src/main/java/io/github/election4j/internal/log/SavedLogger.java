@@ -1,0 +1,122 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.log;
+
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ResourceBundle;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.FileHandler;
+import java.util.logging.Filter;
+import java.util.logging.Handler;
+import java.util.logging.LogManager;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.SocketHandler;
+import java.util.logging.StreamHandler;
+
+/**
+ * Writes to the handlers that a logger of {@code java.util.logging} had before the shutdown. The
+ * JDK closes them, but the console's handler and the bridges to other frameworks still work then. A
+ * line for a handler that no longer works goes to standard error.
+ *
+ * <p>This is the only class of the library that needs the module {@code java.logging}.
+ */
+record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Handler> handlers)
+    implements System.Logger {
+
+  /** Other log managers, such as those of Tomcat and Quarkus, have their own shutdown. */
+  static boolean isNeeded() {
+    return LogManager.getLogManager().getClass() == LogManager.class;
+  }
+
+  /** Copies the level and the handlers of a logger, including those that it inherits. */
+  static SavedLogger of(String name) {
+    Logger logger = Logger.getLogger(name);
+    List<Handler> handlers = new ArrayList<>();
+    for (Logger each = logger; each != null; each = each.getParent()) {
+      handlers.addAll(List.of(each.getHandlers()));
+      if (!each.getUseParentHandlers()) {
+        break;
+      }
+    }
+    return new SavedLogger(
+        name, thresholdOf(logger), Optional.ofNullable(logger.getFilter()), handlers);
+  }
+
+  private static int thresholdOf(Logger logger) {
+    for (Logger each = logger; each != null; each = each.getParent()) {
+      java.util.logging.Level level = each.getLevel();
+      if (level != null) {
+        return level.intValue();
+      }
+    }
+    return Level.INFO.getSeverity();
+  }
+
+  @Override
+  public String getName() {
+    return name;
+  }
+
+  /** The severities of {@link System.Logger} are the values of {@code java.util.logging}. */
+  @Override
+  public boolean isLoggable(Level level) {
+    return level.getSeverity() >= threshold;
+  }
+
+  @Override
+  public void log(Level level, ResourceBundle bundle, String message, Throwable thrown) {
+    LogRecord line = recordOf(level, message);
+    line.setThrown(thrown);
+    publish(line);
+  }
+
+  @Override
+  public void log(Level level, ResourceBundle bundle, String format, Object... parameters) {
+    LogRecord line = recordOf(level, format);
+    line.setParameters(parameters);
+    publish(line);
+  }
+
+  private LogRecord recordOf(Level level, String message) {
+    LogRecord line =
+        new LogRecord(java.util.logging.Level.parse(String.valueOf(level.getSeverity())), message);
+    line.setLoggerName(name);
+    return line;
+  }
+
+  private void publish(LogRecord line) {
+    int severity = line.getLevel().intValue();
+    if (severity < threshold || (filter.isPresent() && !filter.get().isLoggable(line))) {
+      return;
+    }
+    boolean missed = false;
+    boolean onConsole = false;
+    for (Handler handler : handlers) {
+      if (stopsWhenClosed(handler)) {
+        missed |= severity >= handler.getLevel().intValue();
+      } else {
+        onConsole |= handler instanceof ConsoleHandler && handler.isLoggable(line);
+        handler.publish(line);
+        // The handler is closed already, so nothing else would empty its buffer.
+        handler.flush();
+      }
+    }
+    if (missed && !onConsole) {
+      System.err.print(new SimpleFormatter().format(line));
+    }
+  }
+
+  /** Decided by type, because a handler that is open now may be closed before it has written. */
+  private static boolean stopsWhenClosed(Handler handler) {
+    return handler instanceof FileHandler
+        || handler instanceof SocketHandler
+        || handler.getClass() == StreamHandler.class;
+  }
+}

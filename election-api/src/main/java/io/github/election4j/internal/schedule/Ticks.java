@@ -1,0 +1,123 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import io.github.election4j.Schedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The ticks of one job in one process: which tick comes next, and which ticks must not run again.
+ *
+ * <p>Remembering only the latest tick would be simpler. But a job would then stop for a year after
+ * its clock had once been a year ahead. So each setting of the clock begins a new {@link Span}.
+ */
+final class Ticks {
+
+  /** A greater change of the offset between the two clocks counts as a setting of the clock. */
+  private static final Duration MAX_SLEW = Duration.ofMinutes(1);
+
+  private static final int MAX_SPANS = 64;
+
+  /** The ticks from {@code first} to {@code last} are done. {@code last} ran at {@code ranAt}. */
+  private record Span(Instant first, Instant last, Now ranAt) {
+
+    boolean contains(Instant tick) {
+      return !tick.isBefore(first) && !tick.isAfter(last);
+    }
+
+    boolean isContinuedBy(Instant tick, Now now) {
+      Duration jump = Duration.between(ranAt.wall(), now.wallAt(ranAt.nanos())).abs();
+      return tick.isAfter(last) && jump.compareTo(MAX_SLEW) <= 0;
+    }
+  }
+
+  private final Schedule schedule;
+
+  /** In the order in which they ran. */
+  private final List<Span> done = new ArrayList<>();
+
+  private Optional<Instant> next = Optional.empty();
+
+  Ticks(Schedule schedule) {
+    this.schedule = schedule;
+  }
+
+  /** The tick that runs next, which may be overdue. */
+  Optional<Instant> next() {
+    return next;
+  }
+
+  /** The tick that ran last in this process. */
+  Optional<Instant> last() {
+    return done.isEmpty() ? Optional.empty() : Optional.of(done.getLast().last());
+  }
+
+  /** Treats the ticks up to {@code covered} as done, because another process was responsible. */
+  void planAfter(Instant covered, Now now) {
+    // Empty first, so that a function that throws leaves no tick that would be tried for ever.
+    next = Optional.empty();
+    Instant own = covered;
+    if (!done.isEmpty()) {
+      // A last tick in the future means that the clock was set back since its run.
+      Span span = done.getLast();
+      own = span.last().isAfter(now.wall()) ? now.wallAt(span.ranAt().nanos()) : span.last();
+    }
+    next = firstAfter(own.isAfter(covered) ? own : covered);
+  }
+
+  /** Returns the latest tick that is due, and skips the earlier ones. {@link #next} must be due. */
+  Instant take(Now now) {
+    Instant first = next.orElseThrow();
+    next = Optional.empty();
+    Instant tick = recentTick(first, now.wall());
+    Optional<Instant> following = firstAfter(tick);
+    while (following.filter(time -> !time.isAfter(now.wall())).isPresent()) {
+      tick = following.orElseThrow();
+      following = firstAfter(tick);
+    }
+    next = following;
+    markDone(tick, now);
+    return tick;
+  }
+
+  /**
+   * Searches backwards from {@code wall} in doubling steps. Going forwards from {@code first} would
+   * take millions of calls after the clock was set ahead by a year.
+   */
+  private Instant recentTick(Instant first, Instant wall) {
+    for (long millis = 1; wall.minusMillis(millis).isAfter(first); millis *= 2) {
+      Optional<Instant> tick = firstAfter(wall.minusMillis(millis));
+      if (tick.isPresent() && !tick.get().isAfter(wall)) {
+        return tick.get();
+      }
+    }
+    return first;
+  }
+
+  private Optional<Instant> firstAfter(Instant after) {
+    return schedule.next(after).flatMap(this::unlessDone);
+  }
+
+  private Optional<Instant> unlessDone(Instant tick) {
+    for (Span span : done) {
+      if (span.contains(tick)) {
+        return firstAfter(span.last());
+      }
+    }
+    return Optional.of(tick);
+  }
+
+  private void markDone(Instant tick, Now now) {
+    boolean continues = !done.isEmpty() && done.getLast().isContinuedBy(tick, now);
+    done.add(new Span(continues ? done.removeLast().first() : tick, tick, now));
+    if (done.size() > MAX_SPANS) {
+      done.removeFirst();
+    }
+  }
+}

@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.settings;
+
+import io.github.election4j.Member;
+import io.github.election4j.internal.address.HostPort;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Which listed addresses a replica of this process may take, and in which order. Thread-safe. */
+public final class OwnAddresses {
+
+  /**
+   * The addresses that this process has bound, each with the number of its latest use. Its other
+   * elections try the latest first, to share it: a process must not take the address of another.
+   */
+  private static final Map<String, Long> BOUND = new ConcurrentHashMap<>();
+
+  private static final AtomicLong USES = new AtomicLong();
+  private static final int MAX_REMEMBERED = 64;
+
+  private OwnAddresses() {}
+
+  /** The candidates that this process has bound come first. The others keep their order. */
+  public static List<Member> boundFirst(List<Member> candidates) {
+    Map<String, Long> bound = Map.copyOf(BOUND);
+    return candidates.stream()
+        .sorted(Comparator.comparingLong(each -> -bound.getOrDefault(each.address(), 0L)))
+        .toList();
+  }
+
+  public static void onBound(Member self) {
+    long use = USES.incrementAndGet();
+    BOUND.put(self.address(), use);
+    if (BOUND.size() > MAX_REMEMBERED) {
+      BOUND.values().removeIf(earlier -> earlier <= use - MAX_REMEMBERED);
+    }
+  }
+
+  /**
+   * The listed addresses to which a replica may move. Blocks for lookups of host names. Safety:
+   * every machine has the loopback addresses, so all replicas could move there, and each lead.
+   */
+  public static List<Member> alternatives(Member self, List<Member> listed) {
+    boolean onLoopback = ReplicaListRules.isLoopback(self.address());
+    return listed.stream()
+        .filter(each -> onLoopback || !ReplicaListRules.isLoopback(each.address()))
+        .filter(each -> isLocal(each.address()))
+        .toList();
+  }
+
+  /**
+   * Whether the interfaces that are up have more than one address that is neither loopback nor
+   * link-local. True if the interfaces cannot be listed.
+   */
+  public static boolean hasSeveral() {
+    try {
+      List<InetAddress> addresses = new ArrayList<>();
+      for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
+        if (each.isUp()) {
+          each.inetAddresses().forEach(addresses::add);
+        }
+      }
+      return hasSeveral(addresses);
+    } catch (SocketException unknown) {
+      return true;
+    }
+  }
+
+  static boolean hasSeveral(List<InetAddress> addresses) {
+    return addresses.stream()
+            .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  /** Whether a {@code HOST:PORT} belongs to this machine. Blocks for the lookup of a host name. */
+  public static boolean isLocal(String address) {
+    return HostPort.split(address).filter(OwnAddresses::isLocal).isPresent();
+  }
+
+  private static boolean isLocal(HostPort address) {
+    try {
+      InetAddress host = InetAddress.getByName(address.host());
+      return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
+    } catch (IOException unresolved) {
+      return false;
+    }
+  }
+}

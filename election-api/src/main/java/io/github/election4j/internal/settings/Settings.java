@@ -1,0 +1,291 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.settings;
+
+import static io.github.election4j.internal.settings.Setting.Kind.BEHAVIOUR;
+import static io.github.election4j.internal.settings.Setting.Kind.IDENTITY;
+import static io.github.election4j.internal.settings.Setting.Kind.LIBRARY;
+import static io.github.election4j.internal.settings.Setting.Kind.TIMING;
+import static io.github.election4j.internal.settings.Setting.Kind.TLS;
+import static io.github.election4j.internal.settings.Setting.Kind.TRANSPORT;
+
+import io.github.election4j.ElectionBuilder;
+import io.github.election4j.Member;
+import io.github.election4j.wire.WireLimits;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The table of all settings that can be given as text. The properties, the options of the command,
+ * its {@code --help} and {@code --check}, and the test of {@code settings.md} derive from it, in
+ * this order of rows.
+ */
+public final class Settings {
+
+  /** A cluster of replicas has no more members than this. */
+  public static final int MAX_FOUNDERS = 100;
+
+  public static final List<Setting> ALL =
+      List.of(
+          new Setting(IDENTITY, "id ID", "the id of this member").alsoNamed("memberId"),
+          new Setting(
+                  IDENTITY, "member ID=HOST:PORT", "a member; repeat for each, including this one")
+              .alsoNamed("members")
+              .list()
+              .variable("ELECTION_MEMBERS"),
+          new Setting(IDENTITY, "group NAME", "the group (the name of the election)")
+              .shows(builder -> builder.settings().group())
+              .variable("ELECTION_GROUP"),
+          new Setting(
+              IDENTITY, "joining", "join a running cluster; give only this member in --member"),
+          new Setting(
+                  IDENTITY,
+                  "state DIR",
+                  "state directory, which stores the term and the vote; never share or delete it")
+              .alsoNamed("stateDirectory", "stateDir"),
+          new Setting(
+                  TRANSPORT,
+                  "bind HOST:PORT",
+                  "address to listen on, such as 0.0.0.0:7400 in a container or behind NAT")
+              .byDefault("the member's address"),
+          new Setting(
+                  IDENTITY, "expect N", "bootstrap a cluster of N members, found with --discover")
+              .alsoNamed("expectMembers"),
+          new Setting(
+              IDENTITY,
+              "discover NAME:PORT",
+              "a DNS name that resolves to all members, and their port"),
+          new Setting(
+                  IDENTITY,
+                  "replicas NAME:PORT",
+                  "run a replica, without --id, --member and --state; a DNS name, a"
+                      + " comma-separated list of HOST:PORT, or kubernetes:SELECTOR:PORT")
+              .variable("ELECTION_REPLICAS"),
+          new Setting(BEHAVIOUR, "replica-address HOST:PORT", "the address of this replica")
+              .reads(text -> text, ElectionBuilder::replicaAddress)
+              .byDefault(
+                  "the first free address of this machine in the replica list, or the address of"
+                      + " the machine's host name")
+              .variable("ELECTION_REPLICA_ADDRESS"),
+          new Setting(
+                  BEHAVIOUR,
+                  "replica-staleness TIME",
+                  "the longest time by which the replica list may lag behind the running processes;"
+                      + " too low a value can result in two active leaders")
+              .reads(SettingValues::durationOrZero, ElectionBuilder::replicaStaleness)
+              .byDefault(
+                  "0ms for a fixed list, pods or localhost; for a DNS name, the JVM's DNS cache"
+                      + " time plus 40s, usually 70s in a Java program and 41s with election run"),
+          new Setting(
+                  BEHAVIOUR,
+                  "minimum-founders N",
+                  "minimum number of replicas (initial members) needed to bootstrap a cluster")
+              .reads(SettingValues.wholeNumber(1, MAX_FOUNDERS), ElectionBuilder::minimumFounders)
+              .byDefault("1")
+              .variable("ELECTION_MINIMUM_FOUNDERS"),
+          new Setting(
+                  BEHAVIOUR,
+                  "replica-zone NAME",
+                  "the zone or node of this replica; voters are spread over zones")
+              .reads(text -> text, ElectionBuilder::replicaZone)
+              .variable("ELECTION_REPLICA_ZONE"),
+          new Setting(TLS, "tls-cert FILE", "use TLS with this certificate, PEM or PKCS12")
+              .alsoNamed(
+                  "tlsCertificate", "tlsKeyStore", "tlsKeystore", "sslCert", "sslCertificate")
+              .variable("ELECTION_TLS_CERT"),
+          new Setting(TLS, "tls-key FILE", "the certificate's private key, PEM")
+              .byDefault("read from the --tls-cert file")
+              .variable("ELECTION_TLS_KEY"),
+          new Setting(TLS, "tls-password FILE", "a file with the password of a PKCS12 --tls-cert")
+              .variable("ELECTION_TLS_PASSWORD"),
+          new Setting(TLS, "tls-ca FILE", "trust certificates issued by these CAs, PEM")
+              .alsoNamed("tlsAuthority")
+              .variable("ELECTION_TLS_CA"),
+          new Setting(
+                  TLS,
+                  "tls-pin SHA256",
+                  "trust the certificate with this fingerprint, instead of --tls-ca; repeat for"
+                      + " each")
+              .alsoNamed("tlsPins")
+              .list()
+              .variable("ELECTION_TLS_PIN"),
+          new Setting(
+                  TIMING,
+                  "timing PRESET",
+                  "heartbeat and election timeout: local (50ms, 150ms..300ms), shared (150ms,"
+                      + " 500ms..1s) or wide (500ms, 2s..4s); the options below override individual"
+                      + " values; setting a preset, interval, timeout or lease turns off the"
+                      + " automatic lengthening of all timeouts")
+              .reads(SettingValues::preset, ElectionBuilder::timing)
+              .byDefault("a lease of 1s, lengthened automatically after delays"),
+          new Setting(
+                  TIMING,
+                  "stretch-up-to TIME",
+                  "maximum timeout, as a duration or a preset: after delays, the lease and the"
+                      + " minimum election timeout are lengthened (stretched) until that timeout"
+                      + " reaches this value; off by default if a preset, interval, timeout or"
+                      + " lease is set")
+              .reads(SettingValues::ceiling, ElectionBuilder::stretchUpTo)
+              .shows(builder -> SettingValues.text(builder.stretchUpTo())),
+          new Setting(TIMING, "heartbeat TIME", "interval between the leader's heartbeats")
+              .reads(SettingValues::duration, ElectionBuilder::heartbeatInterval)
+              .shows(builder -> SettingValues.text(builder.settings().timing().heartbeatInterval()))
+              .alsoNamed("heartbeatInterval"),
+          new Setting(
+                  TIMING,
+                  "election-timeout MIN..MAX",
+                  "time without a heartbeat before an election starts")
+              .reads(
+                  SettingValues::durationRange,
+                  (builder, range) -> builder.electionTimeout(range.getFirst(), range.getLast()))
+              .shows(builder -> SettingValues.electionTimeouts(builder.settings().timing())),
+          new Setting(
+                  TIMING,
+                  "lease TIME",
+                  "lease duration: for this long after a heartbeat, no other member can become the"
+                      + " active leader")
+              .reads(SettingValues::duration, ElectionBuilder::lease)
+              .shows(builder -> SettingValues.text(builder.settings().lease().promise())),
+          new Setting(
+                  TIMING, "drift FRACTION", "maximum clock drift, as a fraction of the clock rate")
+              .reads(SettingValues::fraction, ElectionBuilder::maxClockDrift)
+              .shows(builder -> Double.toString(builder.settings().lease().maxClockDrift()))
+              .alsoNamed("maxClockDrift"),
+          new Setting(TIMING, "rpc-timeout TIME", "timeout of one request")
+              .reads(SettingValues::duration, ElectionBuilder::rpcTimeout)
+              .shows(builder -> SettingValues.text(builder.settings().timing().rpcTimeout())),
+          new Setting(
+                  BEHAVIOUR,
+                  "priority N",
+                  "election priority: higher values are preferred, and a member with 0 never leads")
+              .reads(
+                  SettingValues.wholeNumber(0, WireLimits.MAX_PRIORITY), ElectionBuilder::priority)
+              .shows(builder -> Integer.toString(Member.DEFAULT_PRIORITY)),
+          new Setting(BEHAVIOUR, "minimum-quorum N", "fewest voters that can elect a leader")
+              .reads(
+                  SettingValues.wholeNumber(1, WireLimits.MAX_MEMBERS),
+                  ElectionBuilder::minimumQuorum)
+              .shows(builder -> Integer.toString(builder.settings().minimumQuorum())),
+          new Setting(
+                  BEHAVIOUR,
+                  "activation WHEN",
+                  "when a new leader becomes active: exclusive (after the previous lease has"
+                      + " expired) or elected (immediately; safe only if your resources check the"
+                      + " fencing token)")
+              .reads(SettingValues::activation, ElectionBuilder::activation)
+              .shows(builder -> SettingValues.word(builder.settings().lease().activation())),
+          new Setting(
+                  BEHAVIOUR,
+                  "refused-means-dead",
+                  "treat a refused connection as proof that a member is dead, and do not wait for"
+                      + " its lease; safe only if no proxy, load balancer, port mapping, NAT or"
+                      + " rejecting firewall is between the members")
+              .reads(SettingValues::flag, ElectionBuilder::refusedMeansDead),
+          new Setting(
+                  BEHAVIOUR,
+                  "allow-admin FROM",
+                  "who may send admin commands (resign, transfer, reset, members): loopback, none"
+                      + " or tls")
+              .reads(SettingValues::allowAdmin, ElectionBuilder::allowAdmin)
+              .shows(builder -> SettingValues.word(builder.settings().handOver().allowAdmin())),
+          new Setting(
+                  BEHAVIOUR,
+                  "yield-after TIME",
+                  "hand over to a member of higher priority once it has been reachable for this"
+                      + " long, or never")
+              .reads(SettingValues::durationOrNever, ElectionBuilder::yieldAfter)
+              .byDefault("never"),
+          new Setting(
+                  BEHAVIOUR,
+                  "first-term-from-clock",
+                  "take the first term of a new cluster from the wall clock instead of starting at"
+                      + " 1, so that fencing tokens keep increasing even if the cluster is"
+                      + " recreated; always on for replicas")
+              .reads(SettingValues::flag, ElectionBuilder::firstTermFromClock),
+          new Setting(
+                  LIBRARY,
+                  "rehearse",
+                  "warm up the JVM for the first failover with an in-memory election")
+              .reads(SettingValues::flag, ElectionBuilder::rehearse)
+              .byDefault("true"),
+          new Setting(
+                  BEHAVIOUR,
+                  "no-rehearsal",
+                  "skip the in-memory election that warms up the JVM for the first failover")
+              .reads(SettingValues::flag, (builder, without) -> builder.rehearse(!without)),
+          new Setting(
+                  LIBRARY,
+                  "eligible",
+                  "whether the member is eligible to lead as soon as it starts")
+              .reads(SettingValues::flag, ElectionBuilder::eligible)
+              .byDefault("true"),
+          new Setting(
+                  LIBRARY,
+                  "task-grace TIME",
+                  "grace period: how long a hand-over waits for tasks and jobs to finish")
+              .reads(SettingValues::durationOrZero, ElectionBuilder::taskGrace)
+              .shows(builder -> SettingValues.text(builder.settings().handOver().taskGrace()))
+              .alsoNamed("grace"),
+          new Setting(LIBRARY, "close-timeout TIME", "how long close() may take")
+              .reads(SettingValues::closeTimeout, ElectionBuilder::closeTimeout)
+              .shows(builder -> SettingValues.text(builder.settings().handOver().closeTimeout())),
+          new Setting(LIBRARY, "hand-over-on-shutdown", "close the member in a shutdown hook")
+              .reads(SettingValues::flag, ElectionBuilder::handOverOnShutdown)
+              .alsoNamed("handoverOnShutdown"),
+          new Setting(LIBRARY, "platform-threads", "run tasks and listeners on platform threads")
+              .reads(SettingValues::flag, Settings::usePlatformThreads),
+          new Setting(LIBRARY, "transport NAME", "the transport, if several are installed")
+              .reads(name -> name, ElectionBuilder::transport));
+
+  private Settings() {}
+
+  private static void usePlatformThreads(ElectionBuilder builder, boolean wanted) {
+    if (wanted) {
+      builder.platformThreads();
+    }
+  }
+
+  public static List<Setting> of(Setting.Kind kind) {
+    return ALL.stream().filter(setting -> setting.kind() == kind).toList();
+  }
+
+  /** Whether a key has a {@link WrittenList}, as replicas does although it is not repeatable. */
+  public static boolean hasList(String key) {
+    return key.equals("replicas") || named(key).filter(Setting::isList).isPresent();
+  }
+
+  /** Only commas separate the values of other keys, such as groups or those of a transport. */
+  public static List<String> valuesOf(String key, String text) {
+    return hasList(key) ? WrittenList.entries(text) : WrittenList.splitAtCommas(text);
+  }
+
+  /** The known name that was probably meant: another name of a setting, or a typo. */
+  public static Optional<String> suggest(String name, Collection<String> known) {
+    return named(name)
+        .map(Setting::key)
+        .filter(known::contains)
+        .or(() -> Spellings.nearest(name, known));
+  }
+
+  /** The key for the subject of a fault; empty if only the builder has that setting. */
+  public static Optional<String> keyOf(String subject) {
+    return SettingPart.named(subject)
+        .map(SettingPart::key)
+        .or(() -> named(subject).map(Setting::key));
+  }
+
+  /** The setting that has this key or other name, in any of its {@link Spellings}. */
+  public static Optional<Setting> named(String name) {
+    String wanted = Spellings.normalize(name);
+    for (Setting setting : ALL) {
+      if (Spellings.normalize(setting.key()).equals(wanted)
+          || setting.otherNames().stream().map(Spellings::normalize).anyMatch(wanted::equals)) {
+        return Optional.of(setting);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,89 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Schedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("A new scheduled job")
+class JobNamesTest {
+
+  private static final Schedule VALID = Schedule.every(Duration.ofSeconds(1));
+
+  private final JobNames names = new JobNames();
+
+  private String refusal(String name, Schedule schedule) {
+    return assertThrows(
+            IllegalArgumentException.class, () -> names.add(name, schedule, Instant.EPOCH))
+        .getMessage();
+  }
+
+  static Stream<Schedule> invalid() {
+    return Stream.of(
+        Schedule.every(Duration.ZERO),
+        Schedule.every(Duration.ofSeconds(-1)),
+        Schedule.every(Duration.ofNanos(1_500_000)),
+        Schedule.every(Duration.ofSeconds(Long.MAX_VALUE)),
+        Schedule.fixedDelay(Duration.ofMillis(-1)),
+        Schedule.fixedDelay(Duration.ofSeconds(Long.MAX_VALUE)),
+        VALID.withInitialDelay(Duration.ofMillis(-1)),
+        Schedule.of(after -> null, ZoneOffset.UTC),
+        Schedule.of(after -> after, ZoneOffset.UTC),
+        Schedule.of(after -> after.withMonth(13), ZoneOffset.UTC));
+  }
+
+  @ParameterizedTest
+  @MethodSource("invalid")
+  @DisplayName("is refused by its name if its schedule is invalid, and the name stays free")
+  void invalidSchedule(Schedule schedule) {
+    String message = refusal("report", schedule);
+
+    assertTrue(message.startsWith("job 'report' cannot be scheduled: "), message);
+    assertTrue(names.isEmpty());
+  }
+
+  @Test
+  @DisplayName("is refused while another job has its name")
+  void repeatedName() {
+    names.add("report", VALID, Instant.EPOCH);
+    assertEquals(
+        "job 'report' cannot be scheduled: another job has that name; give each job a name of its"
+            + " own",
+        refusal("report", VALID));
+
+    names.remove("report");
+    names.add("report", VALID, Instant.EPOCH);
+    assertFalse(names.isEmpty());
+  }
+
+  @Test
+  @DisplayName("is refused with a short message if its name is blank or too long")
+  void invalidName() {
+    assertTrue(refusal(" ", VALID).contains("not blank"));
+    String message = refusal("a\n".repeat(1_000_000), VALID);
+    assertTrue(message.length() < 2_000 && !message.contains("\n"));
+  }
+
+  @Test
+  @DisplayName("is refused beyond the limit of jobs")
+  void tooMany() {
+    for (int job = 0; job < 10_000; job++) {
+      names.add("job-" + job, VALID, Instant.EPOCH);
+    }
+    assertTrue(refusal("more", VALID).contains("10000 jobs"));
+  }
+}

@@ -1,0 +1,42 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.settings;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.spi.ReplicaList;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("A text with the ids of replicas")
+class ReplicaIdsTest {
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[fd09:0:0:0:0:0:0:11]:7400",
+        "[2001:db8:aaaa:bbbb:cccc:dddd:eeee:ffff]:65535",
+        "[fd09::]:1",
+        "[::1]:7400",
+        "[::ffff:10.0.0.1]:7400",
+        "10.0.0.1:7400"
+      })
+  @DisplayName("shows each by its address")
+  void showsAddresses(String address) {
+    String text = "member=%1$s follows '%1$s'. Voters: %1$s,%1$s.";
+
+    assertEquals(
+        text.formatted(address),
+        ReplicaIds.asAddresses(text.formatted(ReplicaList.memberAt(address).id())));
+  }
+
+  @Test
+  @DisplayName("keeps an id that only looks like one of them")
+  void keepsOtherIds() {
+    assertEquals("fd09::11-:7400-00000000", ReplicaIds.asAddresses("fd09::11-:7400-00000000"));
+  }
+}
