@@ -201,6 +201,8 @@ class ListenersTest {
     long missed = missedBy(told);
     assertEquals(many + 1, missed + told.events(Warning.class).size());
     Await.until("the other has caught up", () -> recorder.events().contains(LAST));
+    // The mark of the end is still queued while a listener handles the last event.
+    Await.until("both listeners have ended", () -> threads.running().isEmpty());
     assertEquals(new Events(0, missed + missedBy(recorder)), listeners.counters());
     assertTrue(told.events(Warning.class).size() <= Subscriber.MAX_QUEUED + 1);
     assertEquals(LAST, told.events().getLast());
@@ -215,6 +217,9 @@ class ListenersTest {
   void caughtUp() {
     CountDownLatch release = new CountDownLatch(1);
     Recorder told = heldBackBy(release);
+    deliver(new Warning(0, "chatter"));
+    // If it took its first event from a full queue, a further event would follow the notice.
+    Await.until("it holds the first event", () -> listeners.counters().equals(new Events(0, 0)));
     for (int term = 1; term <= 2 * Subscriber.MAX_QUEUED; term++) {
       deliver(new Warning(term, "chatter"));
     }

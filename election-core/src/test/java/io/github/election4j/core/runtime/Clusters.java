@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
@@ -68,11 +69,12 @@ final class Clusters {
 
   /** Waits for an active leader that all members follow and have answered. */
   static Leader agreed(InMemoryCluster cluster) {
+    AtomicReference<Optional<Leader>> found = new AtomicReference<>(Optional.empty());
     Await.until(
         "all follow one that is active",
-        () -> leader(cluster).isPresent(),
+        () -> found.updateAndGet(last -> leader(cluster)).isPresent(),
         () -> cluster.members().stream().map(Election::status).toList());
-    return leader(cluster).orElseThrow();
+    return found.get().orElseThrow();
   }
 
   private static Optional<Leader> leader(InMemoryCluster cluster) {

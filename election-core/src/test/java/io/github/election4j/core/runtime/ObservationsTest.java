@@ -198,7 +198,10 @@ class ObservationsTest {
   void handOver() throws Exception {
     String leader = leader();
     Observed observed = observers.get(leader);
-    long term = members.get(leader).resign(BOUND).term();
+    Election leading = members.get(leader);
+    // Returns when the other member has confirmed the configuration, and so can take over.
+    leading.updateMembers(leading.status().members(), BOUND);
+    long term = leading.resign(BOUND).term();
     HandOverEnded ended = await(observed, HandOverEnded.class);
     assertTrue(ended.released(), ended::toString);
     assertTrue(ended.took().isPositive());

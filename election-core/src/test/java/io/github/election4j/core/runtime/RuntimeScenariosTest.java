@@ -60,6 +60,13 @@ class RuntimeScenariosTest {
               recorders.get(silent).events(RoleChanged.class).stream()
                   .anyMatch(change -> change.to() == Role.PRE_CANDIDATE));
       Election election = cluster.member(leader.id());
+      Await.until(
+          "the leader misses it, too",
+          () ->
+              election.status().peers().stream()
+                  .filter(peer -> peer.member().id().equals(silent))
+                  .flatMap(peer -> peer.sinceContact().stream())
+                  .anyMatch(since -> since.compareTo(election.timing().maxElectionTimeout()) > 0));
       ElectionException refused =
           assertThrows(ElectionException.class, () -> election.transferTo(silent, PATIENCE));
       assertTrue(refused.getMessage().contains("'%s'".formatted(silent)), refused.getMessage());
