@@ -78,6 +78,9 @@ module io.github.election4j {
   exports io.github.election4j.internal.schedule to
       io.github.election4j.core,
       io.github.election4j.transport.inmemory;
+  exports io.github.election4j.internal.work to
+      io.github.election4j.core,
+      io.github.election4j.transport.inmemory;
   exports io.github.election4j.internal.settings to
       io.github.election4j.cli,
       io.github.election4j.core,

@@ -10,11 +10,7 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The names of the scheduled jobs of one election, and the checks of a new job. Thread-safe.
- *
- * @since 0.1
- */
+/** The names of the scheduled jobs of one election, and the checks of a new job. Thread-safe. */
 public final class JobNames {
 
   /** {@link Timetable#poll} visits every job, so its cost grows with their number. */
@@ -24,17 +20,7 @@ public final class JobNames {
 
   private final Set<String> names = ConcurrentHashMap.newKeySet();
 
-  /** Creates an instance without names. */
-  public JobNames() {}
-
-  /**
-   * Checks a new job, and reserves its name.
-   *
-   * @param name the job's name
-   * @param schedule the job's schedule, whose function is called once
-   * @param now the time of the wall clock
-   * @throws IllegalArgumentException if the name or the schedule is invalid
-   */
+  /** Checks a new job, and reserves its name. Calls the function of its schedule once. */
   public void add(String name, Schedule schedule, Instant now) {
     if (name.isBlank() || name.length() > MAX_NAME_LENGTH) {
       String start = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
@@ -67,20 +53,10 @@ public final class JobNames {
     return PlainText.line("job '" + name + "' cannot be scheduled: " + reason);
   }
 
-  /**
-   * Makes a name available again.
-   *
-   * @param name the name of a job whose registration was closed
-   */
   public void remove(String name) {
     names.remove(name);
   }
 
-  /**
-   * Returns whether no job is registered.
-   *
-   * @return true if no name is reserved
-   */
   public boolean isEmpty() {
     return names.isEmpty();
   }

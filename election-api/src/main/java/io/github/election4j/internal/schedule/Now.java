@@ -8,13 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 
-/**
- * One reading of the monotonic clock and the wall clock.
- *
- * @param nanos the monotonic time, which may overflow, so compare differences only
- * @param wall the time of the wall clock, which may be set forwards and backwards
- * @since 0.1
- */
+/** One reading of the monotonic clock, which may overflow, and the wall clock, which may be set. */
 public record Now(long nanos, Instant wall) {
 
   /** Converts by the present offset between the clocks, even if the wall clock was set since. */

@@ -25,58 +25,24 @@ import java.util.Set;
  *
  * <p>The methods call the functions of the application's schedules, so they must not run on a
  * thread that a lease depends on.
- *
- * @param <J> the caller's value for a job, which is its key
- * @since 0.1
  */
 public final class Timetable<J> {
 
   /** A leader polls at least this often, so that it notices when the wall clock is set. */
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /**
-   * What the caller must do.
-   *
-   * @param <J> the caller's value for a job
-   * @since 0.1
-   */
   public sealed interface Action<J> {
 
-    /**
-     * Start a run, and report its end to {@link Timetable#onRunEnded}.
-     *
-     * @param <J> the caller's value for a job
-     * @param job the job
-     * @param scheduledTime when the run was due
-     * @since 0.1
-     */
+    /** Start a run, and report its end to {@link Timetable#onRunEnded}. */
     record Start<J>(J job, Instant scheduledTime) implements Action<J> {}
 
-    /**
-     * Log that a job does not run as scheduled.
-     *
-     * @param <J> the caller's value for a job
-     * @param job the job
-     * @param text the rest of a sentence that begins with the job's name
-     * @since 0.1
-     */
+    /** Log that a job does not run as scheduled. {@code text} follows the job's name. */
     record Warn<J>(J job, String text) implements Action<J> {}
 
-    /**
-     * Poll again after this time at the latest.
-     *
-     * @param <J> the caller's value for a job
-     * @param nanos the time from the poll; at least 0
-     * @since 0.1
-     */
+    /** Poll again after this time at the latest. */
     record Wait<J>(long nanos) implements Action<J> {}
 
-    /**
-     * Let the hand-over complete. No run is under way, and none starts in this leadership.
-     *
-     * @param <J> the caller's value for a job
-     * @since 0.1
-     */
+    /** Let the hand-over complete. No run is under way, and none starts in this leadership. */
     record Release<J>() implements Action<J> {}
   }
 
@@ -90,17 +56,7 @@ public final class Timetable<J> {
   private Optional<Drain> drain = Optional.empty();
   private Instant latestWall = Instant.MIN;
 
-  /** Creates a timetable without jobs, for a member that does not lead. */
-  public Timetable() {}
-
-  /**
-   * Adds a job.
-   *
-   * @param job not in this timetable
-   * @param schedule a schedule that {@link JobNames#add} has accepted
-   * @param addedNanos when the job was registered; earlier ticks are not caught up
-   * @param now the present time
-   */
+  /** Adds a job that was registered at {@code addedNanos}. Earlier ticks are not caught up. */
   public void add(J job, Schedule schedule, long addedNanos, Now now) {
     JobState state = new JobState(schedule, addedNanos);
     jobs.put(job, state);
@@ -109,23 +65,13 @@ public final class Timetable<J> {
     }
   }
 
-  /**
-   * Removes a job. Its run, if any, needs no call of {@link #onRunEnded}.
-   *
-   * @param job any job
-   * @param nowNanos the present time
-   */
+  /** Removes a job. Its run, if any, needs no call of {@link #onRunEnded}. */
   public void remove(J job, long nowNanos) {
     onRunEnded(job, nowNanos);
     jobs.remove(job);
   }
 
-  /**
-   * Begins a leadership.
-   *
-   * @param predecessorNanos the last sign of life of another leader, if this member has seen any
-   * @param now the present time
-   */
+  /** Begins a leadership. {@code predecessorNanos} is the last sign of life of another leader. */
   public void lead(OptionalLong predecessorNanos, Now now) {
     stop();
     leading = true;
@@ -133,12 +79,7 @@ public final class Timetable<J> {
     jobs.forEach((job, state) -> callSchedule(job, () -> state.lead(predecessorNanos, now)));
   }
 
-  /**
-   * Begins a hand-over, which ends with {@link Action.Release}.
-   *
-   * @param nowNanos the present time
-   * @param deadlineNanos when the caller will interrupt the runs that have not ended
-   */
+  /** Begins a hand-over, which interrupts the remaining runs at {@code deadlineNanos}. */
   public void beginHandOver(long nowNanos, long deadlineNanos) {
     drain = Optional.of(new Drain(running, nowNanos, deadlineNanos));
   }
@@ -146,8 +87,6 @@ public final class Timetable<J> {
   /**
    * Notes that the hand-over waits for nothing but the runs of this leadership. Until then the jobs
    * continue, because the successor could not run their ticks.
-   *
-   * @param nowNanos the present time
    */
   public void onTasksEnded(long nowNanos) {
     drain.ifPresent(handOver -> handOver.onTasksEnded(nowNanos));
@@ -160,12 +99,6 @@ public final class Timetable<J> {
     running.clear();
   }
 
-  /**
-   * Notes the end of a run, whatever its outcome.
-   *
-   * @param job the job of an {@link Action.Start}
-   * @param nowNanos when the run ended
-   */
   public void onRunEnded(J job, long nowNanos) {
     JobState state = jobs.get(job);
     if (state != null) {
@@ -175,12 +108,7 @@ public final class Timetable<J> {
     }
   }
 
-  /**
-   * Decides what happens now.
-   *
-   * @param now the present time
-   * @return what the caller must do, in order
-   */
+  /** Returns what the caller must do now, in order. */
   public List<Action<J>> poll(Now now) {
     if (leading) {
       if (now.wall().isBefore(latestWall)) {

@@ -9,6 +9,7 @@ import io.github.election4j.core.platform.OnDemandExecutor;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.core.platform.ThreadLimiter;
+import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.spi.ElectionPlan.UserThreads;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
@@ -29,10 +29,7 @@ import java.util.function.BooleanSupplier;
  * <p>Nothing here takes a lock. A virtual thread that waited for one might find no free carrier
  * when its turn came, and steps would wait behind it.
  */
-public final class ElectionThreads {
-
-  /** The delay before work is tried again for which no thread could be started. */
-  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+public final class ElectionThreads implements ThreadTaskLauncher.Threads {
 
   private final Platform platform;
   private final Scheduler scheduler;
@@ -79,11 +76,8 @@ public final class ElectionThreads {
     this.userThreads = userThreads;
   }
 
-  /**
-   * An unstarted thread of the kind that the application has chosen for its code, with the context
-   * of the calling thread.
-   */
-  Thread newUserThread(String purpose, Runnable body) {
+  @Override
+  public Thread newUserThread(String purpose, Runnable body) {
     return newUserThread(userThreads, purpose, body);
   }
 
@@ -98,7 +92,7 @@ public final class ElectionThreads {
     return withLoader(platform.newVirtualThread(name(purpose), () -> runThenUntrack(body)));
   }
 
-  /** An unstarted daemon thread that inherits nothing from the calling thread. */
+  @Override
   public Thread newPlatformThread(String purpose, Runnable body) {
     return withLoader(platform.newPlatformThread(name(purpose), () -> runThenUntrack(body)));
   }
@@ -117,11 +111,13 @@ public final class ElectionThreads {
     }
   }
 
-  String name(String purpose) {
+  @Override
+  public String name(String purpose) {
     return "election-" + log.member() + "-" + purpose;
   }
 
   /** Starts and tracks a thread that was made here. */
+  @Override
   public void start(Thread thread) {
     running.add(new Running(thread.getName(), Optional.of(thread)));
     try {
@@ -147,8 +143,8 @@ public final class ElectionThreads {
     work.whenComplete((result, failure) -> untrack.run());
   }
 
-  /** Tracks work until the result is run. */
-  Runnable track(String purpose) {
+  @Override
+  public Runnable track(String purpose) {
     return track(new Running(name(purpose), Optional.empty()));
   }
 
@@ -161,10 +157,13 @@ public final class ElectionThreads {
   }
 
   /** Runs tracked work on a worker, and retries as long as no thread can be started. */
+  @Override
   public void executeBlocking(String purpose, Runnable body) {
     Runnable untrack = track(purpose);
-    submit(
+    scheduler.submitBlocking(
         name(purpose),
+        loader,
+        log,
         () -> {
           try {
             body.run();
@@ -172,22 +171,6 @@ public final class ElectionThreads {
             untrack.run();
           }
         });
-  }
-
-  private void submit(String name, Runnable body) {
-    if (Thread.currentThread().isVirtual()) {
-      scheduler.execute(() -> submit(name, body));
-      return;
-    }
-    try {
-      scheduler.executeBlocking(name, loader, body);
-    } catch (RuntimeException | Error noThread) {
-      log.tryWarning(
-          "no thread",
-          "Could not start thread " + name + "; retrying. Check the limits on threads and memory",
-          noThread);
-      scheduler.schedule(RETRY_NANOS, () -> submit(name, body));
-    }
   }
 
   /**

@@ -4,17 +4,21 @@
  */
 package io.github.election4j.core.driver;
 
+import static java.util.Objects.requireNonNull;
+
 import io.github.election4j.ElectionSettings;
+import io.github.election4j.Registration;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Scheduler;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
  * What every part of one driver may use, in place of the driver itself.
  *
- * @param jobGraceNanos how long a hand-over waits for scheduled jobs
  * @param inputs steps the machine at once. The caller must be a task of {@code executor}, and must
  *     not be executing an effect: that one would be overtaken by the effects of the new step
  */
@@ -23,7 +27,6 @@ record DriverContext(
     Scheduler scheduler,
     SerialExecutor executor,
     ElectionSettings settings,
-    long jobGraceNanos,
     MemberLog log,
     GroupListener listener,
     Consumer<Input> inputs) {
@@ -31,5 +34,18 @@ record DriverContext(
   /** Steps the machine after the present task, or at once if there is none. For any thread. */
   void submit(Input input) {
     executor.execute(() -> inputs.accept(input));
+  }
+
+  /** Runs a task in the executor after a delay, unless the executor closes the result first. */
+  Registration executeAfter(long delayNanos, Runnable task) {
+    // The scheduler cannot remove a task, so a cancelled one must not keep the election alive.
+    AtomicReference<Optional<Runnable>> due = new AtomicReference<>(Optional.empty());
+    due.set(
+        Optional.of(
+            () ->
+                executor.execute(
+                    () -> requireNonNull(due.get()).ifPresent(pending -> task.run()))));
+    scheduler.schedule(delayNanos, () -> requireNonNull(due.get()).ifPresent(Runnable::run));
+    return () -> due.set(Optional.empty());
   }
 }

@@ -6,13 +6,7 @@ package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.LeadershipTask;
-import io.github.election4j.OnFailure;
-import io.github.election4j.Registration;
 import io.github.election4j.Role;
-import io.github.election4j.Schedule;
-import io.github.election4j.ScheduledJob;
-import io.github.election4j.TaskStatus;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
@@ -26,6 +20,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.machine.RepetitionRules;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.StartOptions;
 import io.github.election4j.wire.PeerRequest;
@@ -102,7 +97,8 @@ public final class GroupDriver {
   private final PendingRequests requests;
   private final PendingCommands commands = new PendingCommands();
   private final Eligibility eligibility;
-  private final TaskTracker tasks;
+  private final DriverWorkHost workHost;
+  private final LeaderWork work;
   private final LeadershipLifecycle lifecycle;
 
   private final CompletableFuture<Void> started = new CompletableFuture<>();
@@ -135,10 +131,8 @@ public final class GroupDriver {
     GroupListener listener = outputs.listener();
     RepetitionRules rules = machine.repetition();
     executor = new SerialExecutor(scheduler, log);
-    long grace = machineSettings.longestGraceNanos();
     context =
-        new DriverContext(
-            platform, scheduler, executor, settings, grace, log, listener, this::process);
+        new DriverContext(platform, scheduler, executor, settings, log, listener, this::process);
     // A shorter suspension ends within the lease.
     suspensions = new SuspensionDetector(platform, machineSettings.leaseNanos() / 2);
 
@@ -165,15 +159,12 @@ public final class GroupDriver {
             new TimerSteps());
     requests = new PendingRequests(rules, replies, peers, listener);
     eligibility = new Eligibility(context::submit, listener::onEligibilityChanged);
-    tasks =
-        new TaskTracker(
-            context,
-            this::hasEnded,
-            outputs.launcher(),
-            this::announce,
-            new TaskEligibility(context, eligibility, view::current, () -> times().timing()),
-            this::checkInactive);
-    lifecycle = new LeadershipLifecycle(view, tasks, outputs.events(), listener, platform);
+    TaskEligibility tasks =
+        new TaskEligibility(context, eligibility, view::current, () -> times().timing());
+    workHost = new DriverWorkHost(context, view, tasks, this::announce, this::checkInactive);
+    Duration jobGrace = Duration.ofNanos(machineSettings.longestGraceNanos());
+    work = new LeaderWork(workHost, outputs.launcher(), settings.handOver().taskGrace(), jobGrace);
+    lifecycle = new LeadershipLifecycle(view, work, outputs.events(), listener, platform);
   }
 
   /**
@@ -258,13 +249,9 @@ public final class GroupDriver {
     return machine.isReplica();
   }
 
-  public boolean isAnyTaskRunning() {
-    return tasks.isAnyRunning();
-  }
-
-  /** Whether a task or job runs, or a scheduled job may start. A run that hangs does not count. */
-  public boolean isWorking() {
-    return tasks.isWorking();
+  /** The tasks and jobs of this member. */
+  public LeaderWork work() {
+    return work;
   }
 
   /** Steps the machine, on the calling thread if possible. Not for threads of the application. */
@@ -314,7 +301,7 @@ public final class GroupDriver {
    * left its cluster.
    */
   CompletableFuture<?> beginClose() {
-    tasks.calls().onCloseBegun();
+    work.calls().onCloseBegun();
     stretcher.onBusy(platform.nanoTime());
     return CompletableFuture.allOf(steering.leave(), changeEligibility(eligibility::close));
   }
@@ -338,48 +325,11 @@ public final class GroupDriver {
     return eligibility.reasons();
   }
 
-  /** Runs a task whenever this member leads, or in its next leadership only. */
-  public Registration addTask(LeadershipTask task, boolean onlyOnce) {
-    return tasks.add(task, onlyOnce);
-  }
-
-  /** Runs a task whenever this member leads, with a policy for its failures. */
-  public Registration addTask(LeadershipTask task, OnFailure policy) {
-    return tasks.add(task, policy);
-  }
-
-  /** Implements {@code Election.schedule}. */
-  public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
-    return tasks.scheduled().add(name, schedule, job);
-  }
-
   /** The configured close timeout, or with scheduled jobs at least 1.5 times their grace. */
   public Duration closeTimeout() {
-    long leastNanos = tasks.scheduled().isEmpty() ? 0 : context.jobGraceNanos() * 3 / 2;
+    long leastNanos = work.hasScheduledJobs() ? machineSettings.longestGraceNanos() * 3 / 2 : 0;
     return Duration.ofNanos(
         Math.max(leastNanos, context.settings().handOver().closeTimeout().toNanos()));
-  }
-
-  /** Runs tasks and jobs on the threads of their callers. */
-  public TaskCalls calls() {
-    return tasks.calls();
-  }
-
-  public long runsCutShort() {
-    return tasks.runsCutShort();
-  }
-
-  public TaskStatus taskStatus() {
-    return tasks.status(view.current());
-  }
-
-  /** The runs that a hand-over is waiting for: the name of each job, or empty for a task. */
-  public List<Optional<String>> awaitedByHandOver() {
-    return tasks.awaitedByHandOver();
-  }
-
-  public boolean isCurrentThreadTask() {
-    return tasks.isCurrentThreadTask();
   }
 
   /** Announces a warning, in order with the other events. {@link MemberLog} explains topics. */
@@ -518,7 +468,7 @@ public final class GroupDriver {
   private void step(Input input) {
     long now = platform.nanoTime();
     Lease before = view.current().lease();
-    tasks.scheduled().onInput(input, view.current(), now);
+    workHost.onInput(input, now);
     List<Effect> effects = machine.step(input, now);
     if (effects.stream().anyMatch(GroupDriver::isExpiry)) {
       stretcher.onLeaseExpired(now);
@@ -537,7 +487,7 @@ public final class GroupDriver {
         case Effect.Publish publish -> publish(publish.view());
         case Effect.StopRepeating ignored -> heartbeats.endAll();
         case Effect.Announce announce -> lifecycle.announce(announce, before, now);
-        case Effect.EndTasks end -> tasks.reportEndOf(end.term());
+        case Effect.EndTasks end -> work.reportEndOf(end.term());
         case Effect.ReplyRefused ignored -> {}
         case Effect.HandOverEnded ignored -> {}
         case Effect.MembersProgress ignored -> {}
@@ -702,7 +652,7 @@ public final class GroupDriver {
   }
 
   private void checkInactive() {
-    if (hasEnded() && !tasks.isAnyRunning()) {
+    if (hasEnded() && !work.isAnyRunning()) {
       inactive.complete(null);
     }
   }

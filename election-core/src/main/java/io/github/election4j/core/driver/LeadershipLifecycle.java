@@ -10,6 +10,7 @@ import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
+import io.github.election4j.internal.work.LeaderWork;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -26,7 +27,7 @@ import java.util.OptionalLong;
 final class LeadershipLifecycle {
 
   private final PublishedView view;
-  private final TaskTracker tasks;
+  private final LeaderWork work;
   private final EventSink sink;
   private final GroupListener listener;
   private final Clock clock;
@@ -38,9 +39,9 @@ final class LeadershipLifecycle {
   private boolean stopped;
 
   LeadershipLifecycle(
-      PublishedView view, TaskTracker tasks, EventSink sink, GroupListener listener, Clock clock) {
+      PublishedView view, LeaderWork work, EventSink sink, GroupListener listener, Clock clock) {
     this.view = view;
-    this.tasks = tasks;
+    this.work = work;
     this.sink = sink;
     this.listener = listener;
     this.clock = clock;
@@ -49,10 +50,7 @@ final class LeadershipLifecycle {
   /** Stops the tasks as soon as readers see the loss, before any other effect of the step. */
   void publish(NodeView next) {
     if (view.publish(next)) {
-      if (gainedTerm.isPresent() && !next.holdsLease(gainedTerm.getAsLong())) {
-        tasks.stopAll();
-      }
-      tasks.onPublished(next);
+      work.onLeaseChanged();
     }
   }
 
@@ -99,7 +97,7 @@ final class LeadershipLifecycle {
       case ElectionEvent.LeadershipGained gained -> {
         lose(at, Cause.OVERTAKEN, "another leadership began");
         gainedTerm = OptionalLong.of(gained.term());
-        tasks.startAll(view.leadership(gained.term()));
+        work.onLeadershipGained(view.leadership(gained.term()));
         dispatch(at, gained, cause, () -> {});
       }
       case ElectionEvent.LeadershipLost lost -> lose(at, cause, lost.reason());
@@ -108,7 +106,7 @@ final class LeadershipLifecycle {
         lose(
             at, failure.isPresent() ? Cause.FAILED : Cause.CLOSED, failure.orElse("it was closed"));
         stopped = true;
-        tasks.close();
+        work.close();
         dispatch(at, last, cause, () -> {});
       }
       case ElectionEvent.Warning warning -> {
@@ -123,13 +121,13 @@ final class LeadershipLifecycle {
     if (gainedTerm.isPresent()) {
       long term = gainedTerm.getAsLong();
       gainedTerm = OptionalLong.empty();
-      tasks.stopAll();
+      work.onLeaseChanged();
       // Interrupts are delivered by another thread, so each listener first waits for them.
       dispatch(
           at,
           new ElectionEvent.LeadershipLost(term, reason),
           cause,
-          () -> tasks.awaitInterrupts(term));
+          () -> work.awaitInterrupts(term));
     }
   }
 

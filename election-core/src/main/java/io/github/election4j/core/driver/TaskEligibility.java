@@ -6,9 +6,12 @@ package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.OnFailure;
+import io.github.election4j.Registration;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.Eligibility.Reason;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.internal.work.Backoff;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -18,7 +21,7 @@ import java.util.function.Supplier;
  * another member leads. If none does, it leads as a last resort, and offers the leadership again
  * with back-off.
  */
-final class TaskEligibility implements TaskTracker.Obstacles {
+final class TaskEligibility {
 
   /** After so many election timeouts without a leader, no other member is expected to lead. */
   private static final int VACANT_TIMEOUTS = 3;
@@ -28,8 +31,10 @@ final class TaskEligibility implements TaskTracker.Obstacles {
   private final Supplier<NodeView> view;
   private final Supplier<Timing> timing;
 
-  /** Waits while this member is the last resort. */
-  private final Backoff lastResort;
+  private final Backoff backoff = new Backoff(OnFailure.resign());
+
+  /** Present while this member is the last resort: the timer that ends this. */
+  private Optional<Registration> lastResort = Optional.empty();
 
   private boolean hanging;
   private boolean checkScheduled;
@@ -44,12 +49,13 @@ final class TaskEligibility implements TaskTracker.Obstacles {
     this.eligibility = eligibility;
     this.view = view;
     this.timing = timing;
-    lastResort = new Backoff(context, OnFailure.resign());
   }
 
-  @Override
-  public void update(boolean staysOut, boolean hangs) {
-    eligibility.set(Reason.TASK_FAILED, staysOut);
+  void setResigned(boolean resigned) {
+    eligibility.set(Reason.TASK_FAILED, resigned);
+  }
+
+  void setHanging(boolean hangs) {
     if (hangs == hanging) {
       return;
     }
@@ -58,8 +64,8 @@ final class TaskEligibility implements TaskTracker.Obstacles {
       stayOut();
       scheduleCheck();
     } else {
-      lastResort.cancel();
-      lastResort.reset();
+      endLastResort();
+      backoff.reset();
       eligibility.set(Reason.TASK_HANGS, false);
     }
   }
@@ -68,7 +74,7 @@ final class TaskEligibility implements TaskTracker.Obstacles {
     boolean othersMayLead =
         view.get().cluster().configuration().members().stream()
             .anyMatch(member -> member.mayLead() && !member.id().equals(context.log().member()));
-    lastResort.cancel();
+    endLastResort();
     vacantChecks = 0;
     if (othersMayLead && !isOut()) {
       context
@@ -88,7 +94,7 @@ final class TaskEligibility implements TaskTracker.Obstacles {
     if (!checkScheduled) {
       checkScheduled = true;
       long delayNanos = timing.get().maxElectionTimeout().toNanos();
-      context.scheduler().schedule(delayNanos, () -> context.executor().execute(this::check));
+      context.executeAfter(delayNanos, this::check);
     }
   }
 
@@ -96,27 +102,34 @@ final class TaskEligibility implements TaskTracker.Obstacles {
     checkScheduled = false;
     NodeView now = view.get();
     if (!hanging || now.isEnded()) {
-      lastResort.cancel();
+      endLastResort();
       return;
     }
     if (now.leader().isEmpty()) {
       if (isOut() && ++vacantChecks >= VACANT_TIMEOUTS) {
         becomeLastResort();
       }
-    } else if (now.role() != Role.LEADER || !lastResort.isWaiting()) {
+    } else if (now.role() != Role.LEADER || lastResort.isEmpty()) {
       stayOut();
     }
     scheduleCheck();
   }
 
   private void becomeLastResort() {
-    long millis = lastResort.schedule(this::stayOut) / 1_000_000;
+    long nanos = backoff.next();
+    endLastResort();
+    lastResort = Optional.of(context.executeAfter(nanos, this::stayOut));
     context
         .log()
         .warning(
             "eligible although a task hangs",
             "No other member leads, so this member is eligible for %d ms even though a task is hanging. That task cannot run again until it returns. Make it return when it is interrupted, or restart the process."
-                .formatted(millis));
+                .formatted(nanos / 1_000_000));
     eligibility.set(Reason.TASK_HANGS, false);
+  }
+
+  private void endLastResort() {
+    lastResort.ifPresent(Registration::close);
+    lastResort = Optional.empty();
   }
 }

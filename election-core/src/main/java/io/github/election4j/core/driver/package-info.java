@@ -89,37 +89,16 @@
  *       call marks the {@code PublishedView}, so that a late renewal does not count. If a step
  *       publishes a late renewal, the driver gives the machine the input {@code LeaseExpired}.
  *   <li>{@code ElectionTimer} fires, and the machine steps down.
- *   <li>{@code LeadershipLifecycle} publishes the view, has {@code TaskTracker} interrupt the
- *       tasks, and then passes the event to {@code EventDispatcher}.
+ *   <li>{@code LeadershipLifecycle} publishes the view, has {@code LeaderWork} interrupt the tasks,
+ *       and then passes the event to {@code EventDispatcher}.
  * </ol>
  *
- * <h2>A job</h2>
+ * <h2>A hand-over</h2>
  *
- * <ol>
- *   <li>{@code runJobIfLeader} calls {@code TaskCalls.runJob}, which takes no step. It adds a
- *       {@code TaskRun} for the caller's thread, and <em>then</em> checks the lease (design,
- *       section 4 rule 17).
- *   <li>When the leadership ends, {@code TaskTracker} starts the run's grace period. If the lease
- *       is lost, the job is interrupted at once. In a hand-over ({@code TaskRun.mayFinish}), the
- *       job is interrupted when the grace period is nearly over.
- *   <li>A hand-over emits {@code Effect.EndTasks}, and the heartbeats continue. After the last run
- *       has ended, {@code TaskTracker} submits {@code TasksEnded}, and the machine releases the
- *       lease. After {@code TasksOverran}, the machine lets the lease expire instead.
- *   <li>{@code TaskOutcomes} logs and counts a run that has failed or was interrupted. The caller
- *       of an interrupted job gets a {@code JobCutShortException}.
- * </ol>
- *
- * <h2>A scheduled run</h2>
- *
- * <ol>
- *   <li>At the start of a leadership, {@code ScheduledJobs} takes a {@code Hold}, and tells the
- *       {@code Timetable} when the {@code Predecessor} was last known to be alive.
- *   <li>{@code BatchWorker} calls {@code Timetable.poll} after each event, and when the next job is
- *       due. {@code ScheduledJobs} starts a {@code TaskRun} for each {@code Start}.
- *   <li>In a hand-over, {@code Drain} decides which runs may still start. When the timetable
- *       returns {@code Action.Release}, the hold ends, and {@code TaskTracker} submits {@code
- *       TasksEnded}.
- * </ol>
+ * <p>The machine gives up its lease and emits {@code Effect.EndTasks}, while its heartbeats
+ * continue. The package {@code internal.work} of the API's module ends the tasks and jobs. {@code
+ * DriverWorkHost} then submits {@code TasksEnded}, and the machine releases the lease. After {@code
+ * TasksOverran}, the machine lets the lease expire instead.
  *
  * <h2>Lengthening the timeouts</h2>
  *

@@ -180,6 +180,10 @@ public final class MemberLog {
     addOrCount(topic, lineOf(Level.WARNING, () -> line, Optional.of(cause)));
   }
 
+  public void log(Level level, String topic, String line, Optional<Throwable> cause) {
+    addOrCount(topic, lineOf(level, () -> line, cause));
+  }
+
   public void tryWarning(String line, Throwable cause) {
     tryWarning(line, line, cause);
   }

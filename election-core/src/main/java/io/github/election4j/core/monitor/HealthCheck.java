@@ -10,7 +10,6 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.Role;
-import io.github.election4j.TaskStatus;
 import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
@@ -238,28 +237,6 @@ final class HealthCheck {
     return view.leader()
         .map(leader -> "'%s' leads term %d".formatted(leader.id(), leader.term()))
         .orElse("it leads");
-  }
-
-  /**
-   * Adds the trouble of tasks to the detail, and keeps the condition. It names only the class of a
-   * failure, because probes publish the detail, and a message may contain secrets.
-   */
-  static ElectionHealth withTasks(ElectionHealth health, TaskStatus tasks) {
-    String failed =
-        tasks
-            .lastFailure()
-            .filter(failure -> tasks.failing())
-            .map(
-                failure ->
-                    "; a task has failed with %s: see the log"
-                        .formatted(failure.getClass().getName()))
-            .orElse("");
-    String hangs = tasks.hanging() ? "; a task of an earlier leadership hangs" : "";
-    return new ElectionHealth(
-        health.condition(),
-        (failed + hangs).isEmpty()
-            ? health.detail()
-            : withoutPeriod(health.detail()) + failed + hangs);
   }
 
   private static String withoutPeriod(String text) {

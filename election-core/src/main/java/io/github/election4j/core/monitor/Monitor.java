@@ -31,6 +31,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
@@ -48,7 +49,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -96,8 +96,7 @@ public final class Monitor implements GroupListener {
   private final SilenceWarnings silenceWarnings;
   private final LeaderChanges leaderChanges;
   private volatile MessageSink warnings = (topic, message) -> {};
-  private volatile Supplier<TaskStatus> tasks = () -> TaskStatus.NONE;
-  private volatile LongSupplier runsCutShort = () -> 0;
+  private volatile Optional<LeaderWork> work = Optional.empty();
   private volatile Optional<BootstrapWarnings> bootstrapWarnings = Optional.empty();
   private volatile Optional<ReplicaCondition> replica = Optional.empty();
 
@@ -155,13 +154,9 @@ public final class Monitor implements GroupListener {
   }
 
   /** Called once, before the driver starts. */
-  public void readTasksFrom(
-      Supplier<TaskStatus> status,
-      LongSupplier cutShort,
-      Supplier<List<Optional<String>>> awaitedByHandOver) {
-    health.setAwaitedByHandOver(awaitedByHandOver);
-    tasks = status;
-    runsCutShort = cutShort;
+  public void readTasksFrom(LeaderWork source) {
+    health.setAwaitedByHandOver(source::awaitedByHandOver);
+    work = Optional.of(source);
   }
 
   /**
@@ -223,7 +218,9 @@ public final class Monitor implements GroupListener {
    * and {@link #STALLED}.
    */
   public NamedCounters namedCounters() {
-    NamedCounters named = NamedCounters.of(counters(), tasks.get(), runsCutShort.getAsLong());
+    NamedCounters named =
+        work.map(source -> source.addTo(counters()))
+            .orElseGet(() -> NamedCounters.of(counters(), TaskStatus.NONE, 0));
     for (Counter counter : Counter.values()) {
       named = named.with(counter.key(), metrics.get(counter));
     }
@@ -253,8 +250,8 @@ public final class Monitor implements GroupListener {
   }
 
   public ElectionHealth health() {
-    ElectionHealth found =
-        HealthCheck.withTasks(health.health(sources.view().current()), tasks.get());
+    ElectionHealth plain = health.health(sources.view().current());
+    ElectionHealth found = work.map(source -> source.addTo(plain)).orElse(plain);
     return new ElectionHealth(found.condition(), log.withNames(found.detail()));
   }
 

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.core.platform;
 
+import io.github.election4j.core.log.MemberLog;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -35,6 +37,25 @@ public interface Scheduler {
    * for virtual threads, because it takes a lock. Throws if no thread can be started.
    */
   void executeBlocking(String name, ClassLoader loader, Runnable task);
+
+  /**
+   * Like {@link #executeBlocking}, but for any thread. It retries until a thread can be started.
+   */
+  default void submitBlocking(String name, ClassLoader loader, MemberLog log, Runnable task) {
+    if (Thread.currentThread().isVirtual()) {
+      execute(() -> submitBlocking(name, loader, log, task));
+      return;
+    }
+    try {
+      executeBlocking(name, loader, task);
+    } catch (RuntimeException | Error noThread) {
+      log.tryWarning(
+          "no thread",
+          "Could not start thread " + name + "; retrying. Check the limits on threads and memory",
+          noThread);
+      schedule(TimeUnit.MILLISECONDS.toNanos(10), () -> submitBlocking(name, loader, log, task));
+    }
+  }
 
   /** Drops the delayed tasks, and ends the threads when the other tasks have run. */
   void shutdown();

@@ -7,7 +7,6 @@ package io.github.election4j.core.runtime;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.core.app.ElectionThreads;
 import io.github.election4j.core.app.EventDispatcher;
-import io.github.election4j.core.app.ThreadTaskLauncher;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.PublishedView;
@@ -19,6 +18,7 @@ import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.core.store.NonBlockingVoteStore;
+import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.spi.ElectionPlan;
 import io.github.election4j.spi.Transport;
 import java.time.Duration;
@@ -87,7 +87,7 @@ record Components(
             });
     GroupDriver driver = new GroupDriver(host.environment(), machine, settings, view, outputs, log);
     monitor.sendWarningsTo(driver::warn);
-    monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort, driver::awaitedByHandOver);
+    monitor.readTasksFrom(driver.work());
     users.listeners().forEach(events::addListener);
     BlockingDriver blocking = new BlockingDriver(() -> monitor.self().id(), driver, view, platform);
     return new Components(

@@ -22,12 +22,12 @@ import io.github.election4j.Role;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
-import io.github.election4j.core.app.CallerThread;
 import io.github.election4j.core.driver.Eligibility;
 import io.github.election4j.core.driver.PublishedView;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Deadline;
+import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.wire.ConfigurationId;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +46,7 @@ final class DefaultElection implements Election {
   private final Components parts;
   private final PublishedView view;
   private final BlockingDriver blocking;
+  private final LeaderWork work;
   private final HandOverCommand handOver;
   private final MembersCommand membersCommand;
   private final Shutdown shutdown;
@@ -55,6 +56,7 @@ final class DefaultElection implements Election {
     this.parts = parts;
     view = parts.view();
     blocking = parts.blocking();
+    work = parts.driver().work();
     handOver = new HandOverCommand(parts);
     membersCommand = new MembersCommand(parts, addressFault);
     shutdown = new Shutdown(parts);
@@ -99,8 +101,7 @@ final class DefaultElection implements Election {
 
   @Override
   public NamedCounters namedCounters() {
-    NamedCounters named =
-        parts.monitor().namedCounters().with("task-working", parts.driver().isWorking() ? 1 : 0);
+    NamedCounters named = parts.monitor().namedCounters();
     Set<Eligibility.Reason> reasons = parts.driver().ineligibility();
     for (Eligibility.Reason reason : Eligibility.Reason.values()) {
       named = named.with("not-eligible-" + reason.key(), reasons.contains(reason) ? 1 : 0);
@@ -126,15 +127,13 @@ final class DefaultElection implements Election {
   @Override
   public Registration whileLeader(LeadershipTask task) {
     blocking.requireRunning();
-    return parts.driver().addTask(requireNonNull(task, "task"), false);
+    return work.whileLeader(task);
   }
 
   @Override
   public Registration whileLeader(LeadershipTask task, OnFailure onFailure) {
     blocking.requireRunning();
-    return parts
-        .driver()
-        .addTask(requireNonNull(task, "task"), requireNonNull(onFailure, "onFailure"));
+    return work.whileLeader(task, onFailure);
   }
 
   /**
@@ -145,44 +144,34 @@ final class DefaultElection implements Election {
   @Deprecated
   @Override
   public boolean runIfLeader(LeadershipTask task) throws Exception {
-    requireNonNull(task, "task");
-    return parts.driver().calls().runTask(task, view.currentLeadership(), this::callerThread);
+    return work.calls().runTask(task);
   }
 
   @Override
   public boolean runJobIfLeader(String name, LeadershipTask job) throws Exception {
-    requireNonNull(name, "name");
-    requireNonNull(job, "job");
-    return parts.driver().calls().runJob(name, job, view.currentLeadership(), this::callerThread);
+    return work.calls().runJob(name, job);
   }
 
   @Override
   public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
-    requireNonNull(name, "name");
-    requireNonNull(schedule, "schedule");
-    requireNonNull(job, "job");
     blocking.requireRunning();
-    return parts.driver().schedule(name, schedule, job);
-  }
-
-  private CallerThread callerThread() {
-    return new CallerThread(parts.threads());
+    return work.schedule(name, schedule, job);
   }
 
   @Override
   public long runsCutShort() {
-    return parts.driver().runsCutShort();
+    return work.runsCutShort();
   }
 
   @Override
   public TaskStatus tasks() {
-    return parts.driver().taskStatus();
+    return work.status();
   }
 
   @Override
   public Registration whileLeaderOnce(LeadershipTask task) {
     blocking.requireRunning();
-    return parts.driver().addTask(requireNonNull(task, "task"), true);
+    return work.whileLeaderOnce(task);
   }
 
   @Override

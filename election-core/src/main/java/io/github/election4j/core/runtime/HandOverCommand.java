@@ -47,7 +47,7 @@ final class HandOverCommand {
       // A caller that repeats a transfer whose reply was lost finds it done.
       return before.leader().orElseThrow(blocking::endedException);
     }
-    boolean inTask = driver.isCurrentThreadTask();
+    boolean inTask = driver.work().isCurrentThreadInRun();
     CompletableFuture<HandOverEnded> outcome =
         driver.ask(HandOverEnded.class, () -> new Input.ResignRequested(successor));
     outcome.thenRun(published::notifyWatchers);

@@ -257,7 +257,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
     }
     try {
       long now = platform.nanoTime();
-      Decision decision = policy.review(status, driver.isAnyTaskRunning(), wallMillis(), now);
+      Decision decision = policy.review(status, driver.work().isAnyRunning(), wallMillis(), now);
       parts.log().setPodNames(decision.podNames());
       decision.actions().forEach(this::execute);
       decision.delayNanos().ifPresent(delay -> schedule(delay, now));

@@ -90,7 +90,7 @@ final class Shutdown {
     begin();
     // The caller may be a listener, which the close must not wait for in turn.
     parts.threads().untrack(Thread.currentThread());
-    if (driver.isCurrentThreadTask()) {
+    if (driver.work().isCurrentThreadInRun()) {
       return;
     }
     Deadline deadline = begun.join().deadline().plus(driver.closeExtension());

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.internal.work.TaskLauncher.Borrowed;
+import io.github.election4j.internal.work.ThreadTaskLauncher;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,14 +31,14 @@ class CallerThreadTest {
     fixture.shutdown();
   }
 
-  private CallerThread borrow() {
-    return new CallerThread(fixture.threads());
+  private Borrowed borrow() {
+    return new ThreadTaskLauncher(fixture.threads()).borrow();
   }
 
   @Test
   @DisplayName("keeps an interrupt that came before ours")
   void foreignInterrupt() {
-    CallerThread run = borrow();
+    Borrowed run = borrow();
     Thread.currentThread().interrupt();
     run.interrupt();
     assertFalse(run.giveBack());
@@ -48,8 +50,8 @@ class CallerThreadTest {
       "leaves the interrupt to an enclosing run, in either order, and clears it at its end")
   void nested() {
     for (boolean innerFirst : new boolean[] {true, false}) {
-      CallerThread outer = borrow();
-      CallerThread inner = borrow();
+      Borrowed outer = borrow();
+      Borrowed inner = borrow();
       (innerFirst ? inner : outer).interrupt();
       (innerFirst ? outer : inner).interrupt();
       assertFalse(inner.giveBack());
@@ -62,8 +64,8 @@ class CallerThreadTest {
   @Test
   @DisplayName("does not pass its interrupt to an enclosing run that goes on")
   void innerAlone() {
-    CallerThread outer = borrow();
-    CallerThread inner = borrow();
+    Borrowed outer = borrow();
+    Borrowed inner = borrow();
     inner.interrupt();
     assertTrue(inner.giveBack());
     assertFalse(Thread.interrupted());
@@ -73,7 +75,7 @@ class CallerThreadTest {
   @Test
   @DisplayName("is never interrupted after its return, however the two race")
   void race() throws InterruptedException {
-    BlockingQueue<CallerThread> runs = new LinkedTransferQueue<>();
+    BlockingQueue<Borrowed> runs = new LinkedTransferQueue<>();
     AtomicInteger taken = new AtomicInteger();
     AtomicInteger done = new AtomicInteger();
     Thread interrupter =
@@ -83,7 +85,7 @@ class CallerThreadTest {
                 () -> {
                   try {
                     for (int round = 0; round < ROUNDS; round++) {
-                      CallerThread run = runs.take();
+                      Borrowed run = runs.take();
                       taken.incrementAndGet();
                       run.interrupt();
                       done.incrementAndGet();
@@ -94,7 +96,7 @@ class CallerThreadTest {
                 });
     int stray = 0;
     for (int round = 1; round <= ROUNDS; round++) {
-      CallerThread run = borrow();
+      Borrowed run = borrow();
       runs.add(run);
       // In three of four rounds the return begins just when the interrupt does.
       spinUntil(taken, round % 4 == 0 ? 0 : round);

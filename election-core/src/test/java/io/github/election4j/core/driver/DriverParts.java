@@ -4,15 +4,10 @@
  */
 package io.github.election4j.core.driver;
 
-import io.github.election4j.ElectionSettings;
-import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.Input;
-import io.github.election4j.core.platform.Clock;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Builds what the tests of single parts of the driver need, and reaches them for other packages.
@@ -43,27 +38,5 @@ public final class DriverParts {
             GroupListener.class.getClassLoader(),
             new Class<?>[] {GroupListener.class},
             (proxy, method, arguments) -> null);
-  }
-
-  static DriverContext context(
-      Clock clock,
-      TestThreads threads,
-      SerialExecutor executor,
-      Duration taskGrace,
-      Consumer<Input> inputs) {
-    ElectionSettings.HandOver defaults = ElectionSettings.DEFAULTS.handOver();
-    ElectionSettings settings =
-        ElectionSettings.DEFAULTS.withHandOver(
-            new ElectionSettings.HandOver(
-                taskGrace, defaults.closeTimeout(), defaults.onShutdown(), defaults.allowAdmin()));
-    return new DriverContext(
-        clock,
-        threads.scheduler(),
-        executor,
-        settings,
-        settings.handOver().taskGrace().toNanos(),
-        threads.log(),
-        ignoringListener(),
-        inputs);
   }
 }

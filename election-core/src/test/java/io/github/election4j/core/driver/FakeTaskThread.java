@@ -4,11 +4,13 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.internal.work.TaskLauncher;
+
 /**
  * The thread of one run of a task in virtual time. It is interrupted at most once and ends at most
  * once, as a real one does. A subclass decides what the run does, and when it calls {@link #end}.
  */
-public abstract class FakeTaskThread implements TaskLauncher.Run {
+public abstract class FakeTaskThread implements TaskLauncher.OwnThread {
 
   private final Runnable onEnd;
   private boolean interrupted;

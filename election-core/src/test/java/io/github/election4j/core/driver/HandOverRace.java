@@ -7,15 +7,16 @@ package io.github.election4j.core.driver;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobCutShortException;
-import io.github.election4j.Leadership;
+import io.github.election4j.Role;
 import io.github.election4j.Schedule;
-import io.github.election4j.core.app.CallerThread;
 import io.github.election4j.core.app.TestThreads;
-import io.github.election4j.core.app.ThreadTaskLauncher;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.internal.work.CallTrigger;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -29,10 +30,12 @@ import java.util.function.IntFunction;
  */
 public final class HandOverRace implements IntFunction<Optional<String>> {
 
-  private static final Duration GRACE = Duration.ofMillis(2);
+  private static final Duration GRACE = Duration.ofMillis(20);
 
-  private volatile long validTerm;
-  private volatile long handingOverTerm;
+  private final TestThreads fixture = TestThreads.on(SystemPlatform.INSTANCE);
+  private final TestWork member =
+      new TestWork(new PreemptedClock(), fixture, GRACE, this::onWorkEnded, event -> {});
+
   private volatile long releasedTerm;
   private volatile long workedTerm;
   private volatile boolean over;
@@ -41,65 +44,41 @@ public final class HandOverRace implements IntFunction<Optional<String>> {
   /** Returns the first violation in so many hand-overs. */
   @Override
   public Optional<String> apply(int handOvers) {
-    TestThreads fixture = TestThreads.on(SystemPlatform.INSTANCE);
-    SerialExecutor executor = new SerialExecutor(fixture.scheduler(), fixture.log());
-    TaskTracker tasks =
-        new TaskTracker(
-            DriverParts.context(SystemPlatform.INSTANCE, fixture, executor, GRACE, this::onEnded),
-            () -> false,
-            new ThreadTaskLauncher(fixture.threads()),
-            event -> {},
-            (staysOut, hangs) -> {},
-            () -> {});
-    Thread caller = Thread.ofPlatform().daemon().start(() -> call(tasks, fixture));
+    Thread caller = Thread.ofPlatform().daemon().start(this::call);
     for (int round = 1; round <= handOvers && violation.isEmpty(); round++) {
       long term = round;
       if (round == handOvers * 3 / 4) {
-        tasks
-            .scheduled()
-            .add("poller", Schedule.fixedDelay(Duration.ZERO), run -> work(run.term()));
+        member.work.schedule("poller", Schedule.fixedDelay(Duration.ZERO), run -> work(run.term()));
       }
-      validTerm = term;
-      executor.execute(() -> tasks.startAll(new Term(term)));
+      member.lead(term);
       spinUntil(() -> workedTerm >= term);
-      executor.execute(
-          () -> {
-            handingOverTerm = term;
-            validTerm = 0;
-            tasks.stopAll();
-            tasks.reportEndOf(term);
-          });
-      spinUntil(() -> validTerm == 0 && handingOverTerm == 0);
+      member.beginHandOver();
+      member.reportEndOf(term);
+      spinUntil(() -> member.view.current().role() == Role.FOLLOWER);
     }
     over = true;
     Await.until("the caller has ended", () -> !caller.isAlive());
-    executor.execute(tasks::close);
+    member.close();
     fixture.shutdown();
     return violation;
   }
 
-  private void onEnded(Input input) {
+  private void onWorkEnded(Input input) {
     if (input instanceof Input.TasksEnded ended) {
       releasedTerm = ended.term();
     }
-    handingOverTerm = 0;
+    member.stepDown();
   }
 
-  private void call(TaskTracker tasks, TestThreads fixture) {
+  private void call() {
+    CallTrigger calls = member.work.calls();
     while (!over) {
       try {
-        Leadership current = new Term(Math.max(1, validTerm));
-        if (!tasks
-            .calls()
-            .runJob(
-                "call",
-                job -> work(job.term()),
-                current,
-                () -> new CallerThread(fixture.threads()))) {
+        if (!calls.runJob("call", job -> work(job.term()))) {
           Thread.yield();
         }
       } catch (JobCutShortException graceWasOver) {
-        // The release still had to wait for this job.
+        // Even this job must not work after a release.
       } catch (Exception unexpected) {
         violation = Optional.of("a call threw " + unexpected);
       }
@@ -121,37 +100,20 @@ public final class HandOverRace implements IntFunction<Optional<String>> {
     }
   }
 
-  private final class Term implements Leadership {
-
-    private final long term;
-
-    Term(long term) {
-      this.term = term;
-    }
+  /** A reader reads the lease and then the clock, so a whole hand-over can pass in between. */
+  private static final class PreemptedClock implements Clock {
 
     @Override
-    public long term() {
-      return term;
-    }
-
-    /** Delays its answer, as a preemption would, so that a whole hand-over can pass meanwhile. */
-    @Override
-    public boolean isValid() {
-      boolean valid = validTerm == term;
-      if (valid && ThreadLocalRandom.current().nextInt(4) == 0) {
+    public long nanoTime() {
+      if (ThreadLocalRandom.current().nextInt(4) == 0) {
         LockSupport.parkNanos(20_000);
       }
-      return valid;
+      return System.nanoTime();
     }
 
     @Override
-    public boolean isHandingOver() {
-      return handingOverTerm == term;
-    }
-
-    @Override
-    public Duration remaining() {
-      return isValid() ? Duration.ofSeconds(1) : Duration.ZERO;
+    public Instant wallTime() {
+      return Instant.now();
     }
   }
 }

@@ -4,11 +4,11 @@
  */
 package io.github.election4j.core.driver;
 
+import static io.github.election4j.core.driver.TestWork.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionEvent.LeadershipGained;
@@ -16,15 +16,14 @@ import io.github.election4j.ElectionEvent.LeadershipLost;
 import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.Leadership;
 import io.github.election4j.Role;
-import io.github.election4j.core.app.CallerThread;
 import io.github.election4j.core.app.TestThreads;
-import io.github.election4j.core.app.ThreadTaskLauncher;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.SystemPlatform;
-import io.github.election4j.wire.Configuration;
+import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.internal.work.ThreadTaskLauncher;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,19 +42,13 @@ class LeadershipLifecycleTest {
 
   private final TestThreads fixture = TestThreads.on(SystemPlatform.INSTANCE);
   private final Clock clock = SystemPlatform.INSTANCE;
-  private final SerialExecutor executor = new SerialExecutor(fixture.scheduler(), fixture.log());
-  private final PublishedView views =
-      new PublishedView(view(Role.FOLLOWER, 0, Lease.NONE), clock, (before, after, now) -> {});
   private final List<ElectionEvent> events = new ArrayList<>();
   private final List<Input> inputs = new CopyOnWriteArrayList<>();
-  private final TaskTracker tasks =
-      new TaskTracker(
-          DriverParts.context(clock, fixture, executor, Duration.ofHours(1), inputs::add),
-          () -> false,
-          new ThreadTaskLauncher(fixture.threads()),
-          event -> {},
-          (staysOut, hangs) -> {},
-          () -> {});
+  private final TestWork member =
+      new TestWork(clock, fixture, Duration.ofHours(1), inputs::add, event -> {});
+  private final SerialExecutor executor = member.executor;
+  private final PublishedView views = member.view;
+  private final LeaderWork tasks = member.work;
   private final LeadershipLifecycle lifecycle =
       new LeadershipLifecycle(
           views,
@@ -70,15 +63,6 @@ class LeadershipLifecycleTest {
 
   private void publish(NodeView view) {
     executor.execute(() -> lifecycle.publish(view));
-  }
-
-  private static NodeView view(Role role, long term, Lease lease) {
-    return new NodeView(
-        role,
-        term,
-        Optional.empty(),
-        lease,
-        new NodeView.Cluster(Configuration.NONE, Optional.empty()));
   }
 
   private static NodeView leading(long term) {
@@ -154,25 +138,23 @@ class LeadershipLifecycleTest {
                   assertThrows(
                       InterruptedException.class,
                       () -> new CountDownLatch(1).await(1, TimeUnit.MINUTES));
-                },
-                views.leadership(1),
-                () -> new CallerThread(fixture.threads())));
+                }));
   }
 
   @Test
   @DisplayName("as a loss keeps a call from running that the release could not yet find")
   void releaseBeforeCallIsRegistered() throws Exception {
     publish(leading(1));
-    assertFalse(
+    assertEquals(
+        Optional.empty(),
         tasks
             .calls()
-            .runTask(
-                leadership -> fail("it runs after the release"),
-                views.leadership(1),
+            .begin(
+                Optional.empty(),
                 () -> {
                   publish(view(Role.FOLLOWER, 1, Lease.NONE));
                   executor.execute(() -> tasks.reportEndOf(1));
-                  return new CallerThread(fixture.threads());
+                  return new ThreadTaskLauncher(fixture.threads()).borrow();
                 }));
     assertEquals(List.of(new Input.TasksEnded(1)), inputs);
   }

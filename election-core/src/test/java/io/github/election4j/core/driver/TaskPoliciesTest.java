@@ -93,14 +93,14 @@ class TaskPoliciesTest {
   @DisplayName("fails without a policy goes on leading, stays ready, and shows the failure")
   void noPolicy() {
     VirtualMember leader = startAndElect(3);
-    assertEquals(TaskStatus.NONE, leader.driver.taskStatus());
+    assertEquals(TaskStatus.NONE, leader.driver.work().status());
     Job job = failing();
     leader.register(job, NO_POLICY);
     pass(60);
 
     assertEquals(1, job.starts.size());
     assertSame(leader, leader());
-    TaskStatus status = leader.driver.taskStatus();
+    TaskStatus status = leader.driver.work().status();
     assertTrue(status.failing());
     assertInstanceOf(IOException.class, status.lastFailure().orElseThrow());
     assertTrue(leader.monitor.health().ready());
@@ -109,7 +109,7 @@ class TaskPoliciesTest {
 
     resign(leader);
     pass(1);
-    assertFalse(leader.driver.taskStatus().failing());
+    assertFalse(leader.driver.work().status().failing());
   }
 
   @Test
@@ -120,12 +120,12 @@ class TaskPoliciesTest {
     leader.register(job, RETRY);
     pass(100);
     assertEquals(List.of(1L, 2L, 4L, 8L, 16L, 30L, 30L), gaps(job));
-    assertEquals(8, leader.driver.taskStatus().failures());
+    assertEquals(8, leader.driver.work().status().failures());
 
     job.starts.clear();
     job.failsAfter = Optional.of(Duration.ofSeconds(40));
     pass(30);
-    assertFalse(leader.driver.taskStatus().failing());
+    assertFalse(leader.driver.work().status().failing());
     job.failsAfter = Optional.of(Duration.ZERO);
     pass(36);
     assertEquals(List.of(41L, 2L), gaps(job));
@@ -205,7 +205,7 @@ class TaskPoliciesTest {
     pass(1);
     resign(leader);
     pass(1);
-    assertEquals(0, leader.driver.taskStatus().failures());
+    assertEquals(0, leader.driver.work().status().failures());
     assertTrue(leader.driver.isEligible());
   }
 
@@ -226,7 +226,7 @@ class TaskPoliciesTest {
     assertEquals(1, first.leaderships);
     pass(60);
     assertTrue(first.driver.isEligible());
-    assertEquals(TaskStatus.NONE, first.driver.taskStatus());
+    assertEquals(TaskStatus.NONE, first.driver.work().status());
   }
 
   @Test
@@ -241,7 +241,7 @@ class TaskPoliciesTest {
     pass(200);
     assertTrue(healthy.running);
     assertEquals(2, healthy.starts.size());
-    assertTrue(sole.driver.taskStatus().hanging());
+    assertTrue(sole.driver.work().status().hanging());
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.github.election4j.LeadershipTask;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.core.testkit.Timeline;
+import io.github.election4j.internal.work.TaskLauncher;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +51,8 @@ final class VirtualTasks {
           throw new IOException("on purpose");
         };
     return policy.isPresent()
-        ? driver.addTask(failing, policy.get())
-        : driver.addTask(failing, false);
+        ? driver.work().whileLeader(failing, policy.get())
+        : driver.work().whileLeader(failing);
   }
 
   private final class Launcher implements TaskLauncher {
@@ -68,7 +69,7 @@ final class VirtualTasks {
     }
 
     @Override
-    public Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+    public OwnThread prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
       return new ScriptedRun(job, task, leadership, onEnd);
     }
   }

@@ -67,7 +67,7 @@ public record WiredDriver(
             machine.self(), settings, machine.settings(), environment.platform(), log, sources);
     Outputs outputs = newOutputs.apply(view, monitor);
     GroupDriver driver = new GroupDriver(environment, machine, settings, view, outputs, log);
-    monitor.readTasksFrom(driver::taskStatus, driver::runsCutShort, driver::awaitedByHandOver);
+    monitor.readTasksFrom(driver.work());
     PeerHandler handler = new PeerHandler(driver, settings, outputs.listener(), log);
     return new WiredDriver(environment, view, log, outputs.transport(), monitor, driver, handler);
   }

@@ -17,6 +17,7 @@ import io.github.election4j.ElectionHealth;
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
+import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.testkit.Await;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -176,6 +178,42 @@ class JobsTest {
       resultOf(handOver);
       assertEquals(List.of("finished, handing over: true"), log);
       assertEquals(0, leader.runsCutShort());
+    }
+
+    @Test
+    @DisplayName("is not stopped by a task that closes its own registration and then throws")
+    void closedTaskDoesNotResign() throws Exception {
+      Election leader = leaderWith(LONG);
+      CompletableFuture<Registration> own = new CompletableFuture<>();
+      own.complete(
+          leader.whileLeader(
+              leadership -> {
+                own.get().close();
+                throw new IOException("after the close");
+              },
+              OnFailure.resign()));
+      Await.until("the task has thrown", () -> leader.tasks().failures() == 1);
+
+      // A task that is registered later starts only after the policy would have been applied.
+      CompletableFuture<Boolean> later = new CompletableFuture<>();
+      leader.whileLeader(leadership -> later.complete(leader.runJobIfLeader("job", job -> {})));
+
+      assertTrue(later.get(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+      assertTrue(leader.isEligible());
+      assertFalse(leader.tasks().failing());
+    }
+
+    @Test
+    @DisplayName("keeps its member ineligible for as long as it hangs")
+    void hanging() {
+      Election leader = leaderWith(Duration.ofMillis(10));
+      start(leader, job -> finish.acquireUninterruptibly());
+
+      beginHandOver(leader);
+
+      Await.until("it hangs", () -> leader.tasks().hanging() && !leader.isEligible());
+      finish.release();
+      Await.until("it has ended", () -> !leader.tasks().hanging() && leader.isEligible());
     }
 
     @Test

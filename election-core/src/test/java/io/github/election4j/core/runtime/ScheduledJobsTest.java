@@ -22,12 +22,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -218,6 +220,79 @@ class ScheduledJobsTest {
       assertTrue(closer.join(Await.TIMEOUT));
       assertEquals("finished", outcome());
       assertEquals(0, leader.runsCutShort());
+    }
+
+    /** Returns after the job has run often in a hand-over that waits for a call. */
+    private void assertContinuesBesideCall(Schedule schedule) throws Exception {
+      Election leader = leaderWith(LONG);
+      AtomicInteger runs = new AtomicInteger();
+      leader.schedule("job", schedule, run -> runs.addAndGet(run.isHandingOver() ? 1 : 0));
+      FutureTask<Boolean> call =
+          new FutureTask<>(() -> leader.runJobIfLeader("call", job -> finish.acquire()));
+      Thread.ofPlatform().daemon().start(call);
+      Await.until("the call runs", finish::hasQueuedThreads);
+
+      Thread closer = Thread.ofPlatform().start(leader::close);
+
+      Await.until("the job continues", () -> runs.get() >= 10, runs::get);
+      finish.release();
+      assertTrue(closer.join(Await.TIMEOUT));
+      assertTrue(call.get());
+    }
+
+    @Test
+    @DisplayName("keeps its ticks while a hand-over waits for runJobIfLeader")
+    void ticksBesideCall() throws Exception {
+      assertContinuesBesideCall(Schedule.every(Duration.ofMillis(20)));
+    }
+
+    @Test
+    @DisplayName("keeps polling while a hand-over waits for runJobIfLeader")
+    void pollsBesideCall() throws Exception {
+      assertContinuesBesideCall(OFTEN);
+    }
+
+    @Test
+    @DisplayName("has the class loader and the thread locals of its registration, as a task has")
+    void context() throws Exception {
+      Election leader = leaderWith(LONG);
+      InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
+      List<List<Object>> seen = new CopyOnWriteArrayList<>();
+      Runnable look =
+          () ->
+              seen.add(Arrays.asList(tenant.get(), Thread.currentThread().getContextClassLoader()));
+      ClassLoader loader = new ClassLoader() {};
+      Thread registering =
+          new Thread(
+              () -> {
+                tenant.set("blue");
+                leader.whileLeader(leadership -> look.run());
+                leader.schedule("job", Schedule.every(Duration.ofMillis(20)), run -> look.run());
+              });
+      registering.setContextClassLoader(loader);
+      registering.start();
+
+      Await.until("the task and several runs", () -> seen.size() >= 4);
+      assertEquals(Set.of(List.of("blue", loader)), Set.copyOf(seen));
+    }
+
+    @Test
+    @DisplayName("is reported by health() after a failure")
+    void failureInHealth() {
+      Election leader = leaderWith(LONG);
+
+      leader.schedule(
+          "job",
+          ONCE,
+          run -> {
+            throw new IOException("the database is down");
+          });
+
+      Await.until(
+          "health reports it",
+          () -> leader.health().detail().contains("failed with java.io.IOException"),
+          leader::health);
+      assertTrue(leader.health().ready());
     }
 
     @Test

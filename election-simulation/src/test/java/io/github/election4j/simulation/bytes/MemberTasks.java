@@ -9,7 +9,7 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.core.driver.FakeTaskThread;
-import io.github.election4j.core.driver.TaskLauncher;
+import io.github.election4j.internal.work.TaskLauncher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -46,7 +46,7 @@ final class MemberTasks implements TaskLauncher {
   }
 
   @Override
-  public Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+  public OwnThread prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
     return new TaskRun(leadership, onEnd);
   }
 

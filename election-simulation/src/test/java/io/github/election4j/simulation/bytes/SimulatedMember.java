@@ -139,7 +139,7 @@ public final class SimulatedMember {
           wired
               .transport()
               .serve(new ObservedHandler(wired.handler(), checker, run.plan().repetition()));
-          Registration unused = wired.driver().addTask(leadership -> {}, false);
+          Registration unused = wired.driver().work().whileLeader(leadership -> {});
           serving = true;
           replica.ifPresent(ReplicaDriver::start);
           if (!eligible) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -19,6 +20,9 @@ final class FaultHunt {
 
   private static final boolean UPDATE = Boolean.getBoolean("golden.update");
 
+  private static final Set<Ground> UNSEEDED =
+      Set.of(Ground.EXPLORATION, Ground.SCENARIO, Ground.THREADS);
+
   private final MutantTable table;
 
   FaultHunt() throws IOException {
@@ -27,10 +31,7 @@ final class FaultHunt {
 
   /** The faults that random runs look for. */
   static List<Mutant> seeded() throws IOException {
-    return Mutant.all().stream()
-        .filter(
-            mutant -> mutant.ground() != Ground.EXPLORATION && mutant.ground() != Ground.SCENARIO)
-        .toList();
+    return Mutant.all().stream().filter(mutant -> !UNSEEDED.contains(mutant.ground())).toList();
   }
 
   /** The seeded faults of some grounds that {@code -Dmutants.only} selects. */

@@ -36,6 +36,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     JOBS,
     ATTACK,
     SCENARIO,
+    THREADS,
     EXPLORATION,
     BYTES
   }

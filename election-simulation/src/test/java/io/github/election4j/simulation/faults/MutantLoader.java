@@ -9,6 +9,7 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.schedule.Timetable;
+import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.wire.Message;
 import java.io.File;
@@ -41,8 +42,9 @@ public final class MutantLoader extends ClassLoader {
           "io.github.election4j.transport.socket.",
           "io.github.election4j.simulation.");
 
-  /** Of the API's module, only the core uses this package, so it can be defined again. */
-  private static final String SCHEDULE = Timetable.class.getPackageName() + ".";
+  /** Of the API's module, no other package uses these, so they can be defined again. */
+  private static final List<String> WORK =
+      List.of(Timetable.class.getPackageName() + ".", LeaderWork.class.getPackageName() + ".");
 
   /** One log for all copies, because it has a thread. */
   private static final String LOG = MemberLog.class.getPackageName() + ".";
@@ -62,7 +64,8 @@ public final class MutantLoader extends ClassLoader {
       List.of(
           Path.of("../election-core/src/main/java"),
           Path.of("../transport-socket/src/main/java"),
-          Path.of("../election-api/src/main/java", SCHEDULE.replace('.', '/')));
+          Path.of("../election-api/src/main/java/io/github/election4j/internal/schedule"),
+          Path.of("../election-api/src/main/java/io/github/election4j/internal/work"));
 
   /** By resource name. Each fault defines hundreds of classes, and nearly all are unchanged. */
   private static final Map<String, Optional<byte[]>> REAL_CLASSES = new ConcurrentHashMap<>();
@@ -160,7 +163,8 @@ public final class MutantLoader extends ClassLoader {
   }
 
   private static boolean isRedefined(String name) {
-    return (REDEFINED.stream().anyMatch(name::startsWith) || name.startsWith(SCHEDULE))
+    return (REDEFINED.stream().anyMatch(name::startsWith)
+            || WORK.stream().anyMatch(name::startsWith))
         && !name.startsWith(LOG)
         && SHARED.stream().map(Class::getName).noneMatch(name::equals);
   }

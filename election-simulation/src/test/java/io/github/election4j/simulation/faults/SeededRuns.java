@@ -41,7 +41,7 @@ public final class SeededRuns implements MutantSearch {
           case JOBS -> new JobStory(seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER -> new SimulatedRun(RunId.of(seed));
-          case BYTES, SCENARIO, EXPLORATION ->
+          case BYTES, SCENARIO, THREADS, EXPLORATION ->
               throw new IllegalArgumentException(ground + " has no run of messages");
         };
     Optional<Violation> broken = run.violation();

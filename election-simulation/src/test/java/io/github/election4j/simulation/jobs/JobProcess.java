@@ -13,12 +13,12 @@ import io.github.election4j.Registration;
 import io.github.election4j.Role;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.core.driver.FakeTaskThread;
-import io.github.election4j.core.driver.TaskLauncher;
 import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.simulation.jobs.JobPlan.Habit;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.wire.Configuration;
@@ -79,7 +79,7 @@ public final class JobProcess implements TaskLauncher {
     for (Job job : history.plan.jobs()) {
       runs.put(job.name(), new ArrayList<>());
       registering = Optional.of(job);
-      Registration unused = wired.driver().schedule(job.name(), job.schedule(), this::work);
+      Registration unused = wired.driver().work().schedule(job.name(), job.schedule(), this::work);
     }
     registering = Optional.empty();
   }
@@ -103,7 +103,8 @@ public final class JobProcess implements TaskLauncher {
 
   /** The task of {@code whileLeader}, which a hand-over waits for too. */
   @Override
-  public TaskLauncher.Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+  public TaskLauncher.OwnThread prepare(
+      LeadershipTask task, Leadership leadership, Runnable onEnd) {
     JobTenure tenure = tenures.getLast();
     return new FakeTaskThread(onEnd) {
       @Override
@@ -376,12 +377,12 @@ public final class JobProcess implements TaskLauncher {
       history.note(id, "ends " + this);
       boolean cut = isInterrupted() || !isExclusive(tenure.term);
       boolean throwing = job.habit() == Habit.THROWS && random.nextBoolean();
-      long failures = wired.driver().taskStatus().failures() + (throwing && !cut ? 1 : 0);
-      long cutShort = wired.driver().runsCutShort() + (cut ? 1 : 0);
+      long failures = wired.driver().work().status().failures() + (throwing && !cut ? 1 : 0);
+      long cutShort = wired.driver().work().runsCutShort() + (cut ? 1 : 0);
       call(new Body(run -> {}, throwing));
       require(
-          wired.driver().taskStatus().failures() == failures
-              && wired.driver().runsCutShort() == cutShort,
+          wired.driver().work().status().failures() == failures
+              && wired.driver().work().runsCutShort() == cutShort,
           Invariant.RUN_HAS_LEASE,
           this,
           "is not counted by its outcome");

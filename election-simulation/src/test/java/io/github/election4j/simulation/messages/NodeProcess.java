@@ -9,14 +9,13 @@ import io.github.election4j.core.driver.Environment;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.PeerHandler;
-import io.github.election4j.core.driver.TaskCalls;
-import io.github.election4j.core.driver.TaskLauncher;
-import io.github.election4j.core.driver.TaskThread;
 import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.SimulatedPlatform;
+import io.github.election4j.internal.work.CallTrigger;
+import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.simulation.jobs.JobProcess;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.Sender;
@@ -75,7 +74,7 @@ public final class NodeProcess {
   void start() {
     wired.driver().start(node.isEligible());
     // SimulatedTasks decides how long a run takes, and never calls the task.
-    wired.driver().addTask(leadership -> {}, false);
+    wired.driver().work().whileLeader(leadership -> {});
     jobs.ifPresent(scheduled -> scheduled.start(wired));
   }
 
@@ -121,11 +120,8 @@ public final class NodeProcess {
   }
 
   /** Begins a call of {@code runJobIfLeader}. Empty if the job may not start. */
-  Optional<TaskCalls.Call> beginJob(TaskThread.Borrowed caller) {
-    return wired
-        .driver()
-        .calls()
-        .begin(Optional.of("job"), wired.view().currentLeadership(), () -> caller);
+  Optional<CallTrigger.Call> beginJob(TaskLauncher.Borrowed caller) {
+    return wired.driver().work().calls().begin(Optional.of("job"), () -> caller);
   }
 
   long graceNanos() {

@@ -4,10 +4,10 @@
  */
 package io.github.election4j.simulation.messages;
 
-import io.github.election4j.core.driver.TaskCalls;
-import io.github.election4j.core.driver.TaskThread;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.work.CallTrigger;
+import io.github.election4j.internal.work.TaskLauncher;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
@@ -17,13 +17,13 @@ import java.util.SplittableRandom;
  * leadership. The thread is that of a task, or that of a scheduler. Checks {@link
  * Invariant#JOB_MAY_FINISH}.
  */
-final class SimulatedJobs implements TaskThread.Borrowed {
+final class SimulatedJobs implements TaskLauncher.Borrowed {
 
   private final NodeProcess process;
   private final SplittableRandom random;
   private final long term;
 
-  private Optional<TaskCalls.Call> running = Optional.empty();
+  private Optional<CallTrigger.Call> running = Optional.empty();
   private OptionalLong handOverSinceNanos = OptionalLong.empty();
   private boolean interrupted;
   private boolean current;
@@ -66,7 +66,7 @@ final class SimulatedJobs implements TaskThread.Borrowed {
     if (running.isEmpty()) {
       return;
     }
-    TaskCalls.Call call = running.get();
+    CallTrigger.Call call = running.get();
     boolean finished = !interrupted && isExclusive(process.now());
     running = Optional.empty();
     call.end(thrown);

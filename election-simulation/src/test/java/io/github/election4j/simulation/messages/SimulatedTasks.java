@@ -7,7 +7,7 @@ package io.github.election4j.simulation.messages;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.core.driver.FakeTaskThread;
-import io.github.election4j.core.driver.TaskLauncher;
+import io.github.election4j.internal.work.TaskLauncher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,8 @@ final class SimulatedTasks implements TaskLauncher {
   }
 
   @Override
-  public TaskLauncher.Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+  public TaskLauncher.OwnThread prepare(
+      LeadershipTask task, Leadership leadership, Runnable onEnd) {
     return new SimulatedTask(leadership.term(), onEnd);
   }
 

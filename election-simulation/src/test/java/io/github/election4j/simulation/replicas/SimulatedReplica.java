@@ -11,7 +11,6 @@ import io.github.election4j.Role;
 import io.github.election4j.core.driver.Environment;
 import io.github.election4j.core.driver.FakeTaskThread;
 import io.github.election4j.core.driver.Outputs;
-import io.github.election4j.core.driver.TaskLauncher;
 import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.MachineSettings;
@@ -24,6 +23,7 @@ import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.jobs.JobProcess;
 import io.github.election4j.spi.NonBlockingTransport;
@@ -108,7 +108,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   @SuppressWarnings("FutureReturnValueIgnored") // The views show the outcome.
   void start() {
     wired.driver().start(true);
-    Registration unused = wired.driver().addTask(leadership -> {}, false);
+    Registration unused = wired.driver().work().whileLeader(leadership -> {});
     jobs.ifPresent(scheduled -> scheduled.start(wired));
     replica.start();
   }

@@ -25,13 +25,17 @@ import io.github.election4j.Role;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.wire.ConfigurationId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -103,17 +107,30 @@ public final class ManualElection implements Election {
   /** Keeps the events in order. No thread waits for it: its holder empties the queue. */
   private final ReentrantLock delivery = new ReentrantLock();
 
-  /** Guards all fields below. */
+  /** The tasks of the executor, which the holder of {@link #lock} runs. */
+  private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
+
+  private final Host host = new Host();
+  private final LeaderWork work;
+
+  /** Guards all fields below. Runs read the volatile ones without it. */
   private final ReentrantLock lock = new ReentrantLock();
 
   private final Condition changed = lock.newCondition();
-  private final ManualTasks tasks;
-  private final ManualJobs jobs;
-  private List<Member> members;
-  private Optional<Term> active = Optional.empty();
 
-  /** The latest leadership, if a hand-over has ended it. */
-  private Optional<Term> handedOver = Optional.empty();
+  /** The failed tasks that wait for the next {@link #grant()}. */
+  private final List<Runnable> retries = new ArrayList<>();
+
+  private List<Member> members;
+
+  /** The term in which this member is active, or else 0. */
+  private volatile long activeTerm;
+
+  /** The term whose hand-over waits for runs, or else 0. */
+  private volatile long endingTerm;
+
+  private volatile long ledTerm;
+  private OptionalLong otherLedUntilNanos = OptionalLong.empty();
 
   private Optional<Leader> leader = Optional.empty();
   private long term;
@@ -122,7 +139,8 @@ public final class ManualElection implements Election {
   private boolean closed;
 
   private final class Term implements Leadership {
-    private final long number = term;
+
+    private final long number = ledTerm;
 
     @Override
     public long term() {
@@ -131,12 +149,12 @@ public final class ManualElection implements Election {
 
     @Override
     public boolean isValid() {
-      return locked(() -> active.equals(Optional.of(this)));
+      return host.holdsLease(number);
     }
 
     @Override
     public boolean isHandingOver() {
-      return locked(() -> handedOver.equals(Optional.of(this)) && tasks.isWithinGrace(this));
+      return !isValid() && endingTerm == number && number > 0;
     }
 
     @Override
@@ -167,10 +185,7 @@ public final class ManualElection implements Election {
           "taskGrace is %s; expected 0 to 1 hour".formatted(taskGrace));
     }
     this.id = requireNonNull(id, "id");
-    tasks =
-        new ManualTasks(
-            lock, taskGrace, this::resignAfterFailure, () -> change(this::leadIfPossible));
-    jobs = new ManualJobs(lock, tasks);
+    work = new LeaderWork(host, new ThreadTaskLauncher(host), taskGrace, taskGrace);
     members = List.of(Member.of(id, id));
   }
 
@@ -188,7 +203,10 @@ public final class ManualElection implements Election {
         () -> {
           requireOpen();
           granted = true;
-          active.ifPresentOrElse(current -> tasks.start(current, true), this::leadIfPossible);
+          List<Runnable> due = List.copyOf(retries);
+          retries.clear();
+          due.forEach(Runnable::run);
+          leadIfPossible();
         });
     return this;
   }
@@ -253,44 +271,61 @@ public final class ManualElection implements Election {
     return next;
   }
 
-  private void resignAfterFailure(Leadership failed) {
-    change(
-        () -> {
-          if (failed.isValid()) {
-            handOverTo(OTHER);
-          }
-        });
-  }
-
   private void leadIfPossible() {
-    if (granted && eligible && !closed && active.isEmpty() && !tasks.isAnyJobFinishing()) {
-      leader.ifPresent(other -> jobs.onOtherLeaderEnded());
+    if (granted && eligible && !closed && !isLeader() && !isAnyJobFinishing()) {
+      noteEndOfOtherLeader();
+      endingTerm = 0;
       term++;
-      active = Optional.of(new Term());
+      ledTerm = term;
+      activeTerm = term;
       announce(Optional.of(new Leader(id, id, term)));
       events.add(new ElectionEvent.LeadershipGained(term));
-      tasks.start(active.get(), false);
-      jobs.start(active.get());
+      work.onLeadershipGained(new Term());
+    }
+  }
+
+  private boolean isAnyJobFinishing() {
+    return work.awaitedByHandOver().stream().anyMatch(Optional::isPresent);
+  }
+
+  private void noteEndOfOtherLeader() {
+    if (!isLeader() && leader.isPresent()) {
+      otherLedUntilNanos = OptionalLong.of(System.nanoTime());
     }
   }
 
   private void end(boolean orderly, String reason) {
-    if (active.isEmpty() && leader.isPresent()) {
-      jobs.onOtherLeaderEnded();
+    noteEndOfOtherLeader();
+    long ending = activeTerm;
+    if (ending > 0 || !orderly) {
+      // Before activeTerm, so that a job never sees a hand-over as a lost lease.
+      endingTerm = orderly ? ending : 0;
+      activeTerm = 0;
+      work.onLeaseChanged();
+      changed.signalAll();
     }
-    Optional<Term> ending = active;
-    active = Optional.empty();
-    ending.ifPresent(last -> events.add(new ElectionEvent.LeadershipLost(last.number, reason)));
+    if (ending > 0) {
+      events.add(new ElectionEvent.LeadershipLost(ending, reason));
+    }
     announce(Optional.empty());
-    if (ending.isPresent()) {
-      handedOver = ending.filter(last -> orderly);
-      jobs.stop(tasks.timeUntilInterrupt().toNanos());
-      if (!tasks.stop(this::deliverUnlocked)) {
-        events.add(new ElectionEvent.TaskOverrun(ending.get().number, tasks.grace()));
-      }
-    } else if (!orderly) {
-      handedOver = Optional.empty();
-      tasks.interruptAll();
+    if (ending > 0) {
+      work.reportEndOf(ending);
+      awaitWork();
+    }
+  }
+
+  /** Waits for the runs of an ended leadership, unless the caller is one. Releases the lock. */
+  private void awaitWork() {
+    if (work.isCurrentThreadInRun()) {
+      return;
+    }
+    if (isAnyJobFinishing()) {
+      // The job may take long, and may wait for a listener.
+      deliverUnlocked();
+    }
+
+    for (runQueue(); !isLeader() && (endingTerm > 0 || work.isWorking()); runQueue()) {
+      changed.awaitUninterruptibly();
     }
   }
 
@@ -307,7 +342,7 @@ public final class ManualElection implements Election {
     change(
         () -> {
           eligible = wanted;
-          if (!wanted && active.isPresent()) {
+          if (!wanted && isLeader()) {
             end(true, "the member is not eligible");
           }
           leadIfPossible();
@@ -316,7 +351,7 @@ public final class ManualElection implements Election {
 
   @Override
   public boolean isEligible() {
-    return locked(() -> eligible && !closed);
+    return locked(() -> eligible && !closed && (isLeader() || !tasks().hanging()));
   }
 
   @Override
@@ -332,7 +367,7 @@ public final class ManualElection implements Election {
             closed = true;
             changed.signalAll();
             end(true, "the member is closed");
-            tasks.awaitStopped();
+            awaitWork();
             events.add(new ElectionEvent.Stopped(term, Optional.empty()));
             stopped.countDown();
           }
@@ -342,12 +377,12 @@ public final class ManualElection implements Election {
   @Override
   public void awaitStop() throws InterruptedException {
     stopped.await();
-    change(tasks::awaitStopped);
+    change(this::awaitWork);
   }
 
   @Override
   public boolean isLeader() {
-    return locked(() -> active.isPresent());
+    return activeTerm > 0;
   }
 
   @Override
@@ -378,11 +413,11 @@ public final class ManualElection implements Election {
             new ElectionStatus(
                 id,
                 "default",
-                closed ? Role.CLOSED : active.isPresent() ? Role.LEADER : Role.FOLLOWER,
+                closed ? Role.CLOSED : isLeader() ? Role.LEADER : Role.FOLLOWER,
                 term,
                 leader,
-                active.isPresent(),
-                active.isPresent() ? LEASE : Duration.ZERO,
+                isLeader(),
+                isLeader() ? LEASE : Duration.ZERO,
                 Optional.empty(),
                 ConfigurationId.FIRST,
                 members,
@@ -399,34 +434,33 @@ public final class ManualElection implements Election {
     if (status.role() == Role.CLOSED) {
       return new ElectionHealth(ElectionHealth.Condition.CLOSED, "the member is closed");
     }
-    return status.leader().isPresent()
-        ? new ElectionHealth(ElectionHealth.Condition.WELL, status.leader().get().id() + " leads")
-        : new ElectionHealth(ElectionHealth.Condition.NO_LEADER, "no leader is known");
+    return work.addTo(
+        status.leader().isPresent()
+            ? new ElectionHealth(
+                ElectionHealth.Condition.WELL, status.leader().get().id() + " leads")
+            : new ElectionHealth(ElectionHealth.Condition.NO_LEADER, "no leader is known"));
   }
 
   @Override
   public Registration whileLeader(LeadershipTask task) {
-    return register(task, Optional.empty(), false);
+    return register(() -> work.whileLeader(task));
   }
 
   @Override
   public Registration whileLeader(LeadershipTask task, OnFailure onFailure) {
-    return register(task, Optional.of(requireNonNull(onFailure, "onFailure")), false);
+    return register(() -> work.whileLeader(task, onFailure));
   }
 
   @Override
   public Registration whileLeaderOnce(LeadershipTask task) {
-    return register(task, Optional.empty(), true);
+    return register(() -> work.whileLeaderOnce(task));
   }
 
-  private Registration register(LeadershipTask task, Optional<OnFailure> onFailure, boolean once) {
-    requireNonNull(task, "task");
+  private Registration register(Supplier<Registration> add) {
     return locked(
         () -> {
           requireOpen();
-          Registration registration = tasks.add(task, onFailure, once);
-          active.ifPresent(current -> tasks.start(current, false));
-          return registration;
+          return add.get();
         });
   }
 
@@ -438,41 +472,27 @@ public final class ManualElection implements Election {
   @Deprecated
   @Override
   public boolean runIfLeader(LeadershipTask task) throws Exception {
-    return tasks.call(Optional.empty(), requireNonNull(task, "task"));
+    return work.calls().runTask(task);
   }
 
   @Override
   public boolean runJobIfLeader(String name, LeadershipTask job) throws Exception {
-    try {
-      return tasks.call(Optional.of(requireNonNull(name, "name")), requireNonNull(job, "job"));
-    } finally {
-      // A grant during a hand-over has waited for the job.
-      change(this::leadIfPossible);
-    }
+    return work.calls().runJob(name, job);
   }
 
   @Override
   public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
-    requireNonNull(name, "name");
-    requireNonNull(schedule, "schedule");
-    requireNonNull(job, "job");
-    return locked(
-        () -> {
-          requireOpen();
-          Registration registration = jobs.add(name, schedule, job);
-          active.ifPresent(jobs::start);
-          return registration;
-        });
+    return register(() -> work.schedule(name, schedule, job));
   }
 
   @Override
   public long runsCutShort() {
-    return locked(tasks::runsCutShort);
+    return work.runsCutShort();
   }
 
   @Override
   public TaskStatus tasks() {
-    return locked(tasks::status);
+    return work.status();
   }
 
   @Override
@@ -521,7 +541,7 @@ public final class ManualElection implements Election {
 
   private void requireLeader() {
     requireOpen();
-    if (active.isEmpty()) {
+    if (!isLeader()) {
       throw new NotLeaderException("member '" + id + "' does not lead; call grant()", leader);
     }
   }
@@ -531,7 +551,7 @@ public final class ManualElection implements Election {
     try {
       return action.get();
     } finally {
-      lock.unlock();
+      unlock();
     }
   }
 
@@ -540,13 +560,28 @@ public final class ManualElection implements Election {
     try {
       action.run();
     } finally {
-      lock.unlock();
+      unlock();
     }
     deliver();
   }
 
+  private void unlock() {
+    try {
+      runQueue();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void runQueue() {
+    for (Runnable task = queue.poll(); task != null; task = queue.poll()) {
+      task.run();
+      changed.signalAll();
+    }
+  }
+
   private void deliverUnlocked() {
-    lock.unlock();
+    unlock();
     try {
       deliver();
     } finally {
@@ -563,6 +598,82 @@ public final class ManualElection implements Election {
         }
       } finally {
         delivery.unlock();
+      }
+    }
+  }
+
+  private final class Host extends ManualHost {
+
+    private boolean resigned;
+
+    @Override
+    public void execute(Runnable task) {
+      if (lock.isHeldByCurrentThread()) {
+        queue.add(task);
+      } else {
+        locked(() -> queue.add(task));
+      }
+    }
+
+    /** Listeners and waits must not run within a task of the executor. */
+    private void changeLater(Runnable action) {
+      executeBlocking("change", () -> change(action));
+    }
+
+    @Override
+    public Registration retryAfter(long delayNanos, OnFailure policy, Runnable task) {
+      retries.add(task);
+      return () -> retries.remove(task);
+    }
+
+    @Override
+    public Leadership leadership() {
+      return new Term();
+    }
+
+    @Override
+    public boolean holdsLease(long number) {
+      return number > 0 && number == activeTerm;
+    }
+
+    @Override
+    public OptionalLong predecessorNanos() {
+      return otherLedUntilNanos;
+    }
+
+    @Override
+    public void onWorkEnded(long number, boolean overran) {
+      if (endingTerm == number) {
+        endingTerm = 0;
+        if (granted && eligible && !closed) {
+          // A grant during the hand-over has waited for the jobs.
+          changeLater(ManualElection.this::leadIfPossible);
+        }
+      }
+    }
+
+    @Override
+    public void onOverrun(ElectionEvent.TaskOverrun event) {
+      events.add(event);
+      if (!lock.hasWaiters(changed)) {
+        changeLater(() -> {});
+      }
+    }
+
+    @Override
+    public void setHanging(boolean hanging) {}
+
+    @Override
+    public void setResigned(boolean now) {
+      resigned = now;
+      if (now && isLeader()) {
+        changeLater(this::resign);
+      }
+    }
+
+    private void resign() {
+      if (resigned && isLeader()) {
+        handOverTo(OTHER);
       }
     }
   }

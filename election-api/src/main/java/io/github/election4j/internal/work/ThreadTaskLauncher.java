@@ -2,11 +2,10 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.app;
+package io.github.election4j.internal.work;
 
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
-import io.github.election4j.core.driver.TaskLauncher;
 import java.util.Optional;
 
 /**
@@ -19,13 +18,37 @@ import java.util.Optional;
  */
 public final class ThreadTaskLauncher implements TaskLauncher {
 
-  private final ElectionThreads threads;
+  /** Makes the threads. A host may track them, so that its close can wait for them. */
+  public interface Threads {
+
+    /** An unstarted thread for the application's code, with the context of the calling thread. */
+    Thread newUserThread(String purpose, Runnable body);
+
+    /** An unstarted daemon thread that inherits nothing from the calling thread. */
+    Thread newPlatformThread(String purpose, Runnable body);
+
+    String name(String purpose);
+
+    default void start(Thread thread) {
+      thread.start();
+    }
+
+    /** Notes that work is under way on another thread, until the result is run. */
+    default Runnable track(String purpose) {
+      return () -> {};
+    }
+
+    /** Runs a task that may block on another thread, and returns at once. */
+    void executeBlocking(String purpose, Runnable task);
+  }
+
+  private final Threads threads;
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /** Empty from the start of a run until its thread runs, and if that could not be started. */
   private volatile Optional<Unstarted> next = Optional.empty();
 
-  public ThreadTaskLauncher(ElectionThreads threads) {
+  public ThreadTaskLauncher(Threads threads) {
     this.threads = threads;
   }
 
@@ -41,7 +64,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   }
 
   @Override
-  public Run prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+  public OwnThread prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
     Unstarted unstarted = next.orElseGet(() -> new Unstarted(false));
     next = Optional.empty();
     unstarted.thread.setName(threads.name("task-of-term-" + leadership.term()));
@@ -49,6 +72,30 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     ThreadRun run = new ThreadRun(unstarted.thread);
     unstarted.body = () -> run.run(task, leadership, onEnd);
     return run;
+  }
+
+  @Override
+  public Borrowed borrow() {
+    return new CallerThread();
+  }
+
+  private final class CallerThread extends InterruptibleThread implements Borrowed {
+
+    private final Runnable untrack = threads.track("call-on-" + Thread.currentThread().getName());
+
+    CallerThread() {
+      super(interrupt -> threads.executeBlocking("interrupt", interrupt), Thread.currentThread());
+      enter();
+    }
+
+    @Override
+    public boolean giveBack() {
+      try {
+        return leave();
+      } finally {
+        untrack.run();
+      }
+    }
   }
 
   /** A thread that gets its body after its construction. */
@@ -66,12 +113,12 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     }
   }
 
-  private final class ThreadRun extends InterruptibleThread implements Run {
+  private final class ThreadRun extends InterruptibleThread implements OwnThread {
 
     private final Thread own;
 
     ThreadRun(Thread own) {
-      super(threads, own);
+      super(interrupt -> threads.executeBlocking("interrupt", interrupt), own);
       this.own = own;
     }
 

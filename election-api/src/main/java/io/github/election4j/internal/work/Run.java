@@ -2,10 +2,11 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.internal.work;
 
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leadership;
+import io.github.election4j.internal.work.TaskLauncher.RunThread;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -15,10 +16,11 @@ import java.util.function.BooleanSupplier;
  * gets, so it knows whether the task has learned of the end. Calls of {@code runIfLeader} and
  * {@code runJobIfLeader} within the task belong to the same run. For any thread.
  */
-final class TaskRun implements Leadership {
+final class Run implements Leadership {
 
+  private final long number;
   private final Leadership leadership;
-  private final TaskThread thread;
+  private final RunThread thread;
   private final BooleanSupplier cancelled;
 
   /** How many calls of {@code runJobIfLeader} are open. Only the run's thread writes it. */
@@ -28,16 +30,15 @@ final class TaskRun implements Leadership {
   private volatile String jobName = "";
 
   private volatile boolean foundInvalid;
-  private volatile boolean inGrace;
   private volatile boolean interrupted;
-  private volatile boolean overran;
   private volatile boolean ended;
 
-  /** The exception that was reported last. Used by the run's thread alone. */
+  /** The exception that was reported last. Used by the run's thread alone, until it has ended. */
   private Optional<Throwable> reported = Optional.empty();
 
   /** {@code cancelled} says whether the registration of the task is closed. */
-  TaskRun(Leadership leadership, TaskThread thread, BooleanSupplier cancelled) {
+  Run(long number, Leadership leadership, RunThread thread, BooleanSupplier cancelled) {
+    this.number = number;
     this.leadership = leadership;
     this.thread = thread;
     this.cancelled = cancelled;
@@ -167,40 +168,30 @@ final class TaskRun implements Leadership {
 
   // ---- the end
 
-  TaskThread thread() {
+  /** Higher for a later run. */
+  long number() {
+    return number;
+  }
+
+  RunThread thread() {
     return thread;
   }
 
-  /** See {@link TaskThread#interrupt}. */
+  /** See {@link RunThread#interrupt}. */
   void interrupt() {
     interrupted = true;
     thread.interrupt();
   }
 
   void interruptAsync() {
-    interrupted = true;
-    thread.interruptAsync();
+    if (!interrupted && !ended) {
+      interrupted = true;
+      thread.interruptAsync();
+    }
   }
 
   boolean isInterrupted() {
     return interrupted;
-  }
-
-  void markInGrace() {
-    inGrace = true;
-  }
-
-  /** Whether its leadership has ended, and its grace has begun. It stays true after the grace. */
-  boolean isInGrace() {
-    return inGrace;
-  }
-
-  void markOverran() {
-    overran = true;
-  }
-
-  boolean hasOverrun() {
-    return overran;
   }
 
   void markEnded() {

@@ -11,13 +11,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionEvent.TaskOverrun;
-import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Registration;
+import io.github.election4j.Role;
 import io.github.election4j.core.app.ElectionThreads;
 import io.github.election4j.core.app.TestThreads;
-import io.github.election4j.core.app.ThreadTaskLauncher;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.testkit.Await;
 import java.time.Duration;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A task of the leader")
-class TaskTrackerTest {
+class LeaderWorkTest {
 
   private static final Duration LONG = Duration.ofMinutes(5);
   private static final Duration SHORT = Duration.ofMillis(1);
@@ -41,31 +41,27 @@ class TaskTrackerTest {
   private final ManualPlatform platform = new ManualPlatform();
   private final TestThreads fixture = TestThreads.on(platform);
   private final ElectionThreads threads = fixture.threads();
-  private final SerialExecutor executor = new SerialExecutor(fixture.scheduler(), fixture.log());
-  private Optional<TaskTracker> made = Optional.empty();
+  private Optional<TestWork> made = Optional.empty();
   private final List<String> reports = new CopyOnWriteArrayList<>();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final CountDownLatch release = new CountDownLatch(1);
-  private volatile boolean memberEnded;
 
   @AfterEach
   void nothingIsLeft() {
     release.countDown();
-    made.ifPresent(tasks -> executor.execute(tasks::close));
+    made.ifPresent(TestWork::close);
     Await.until("all bodies have ended", this::noneRuns, threads::running);
     fixture.shutdown();
   }
 
-  private TaskTracker tasks(Duration grace) {
-    TaskTracker tasks =
-        new TaskTracker(
-            DriverParts.context(
-                platform, fixture, executor, grace, input -> reports.add(words(input))),
-            () -> memberEnded,
-            new ThreadTaskLauncher(threads),
-            event -> overran(event, grace),
-            (staysOut, hangs) -> {},
-            () -> {});
+  private TestWork tasks(Duration grace) {
+    TestWork tasks =
+        new TestWork(
+            platform,
+            fixture,
+            grace,
+            input -> reports.add(words(input)),
+            event -> overran(event, grace));
     made = Optional.of(tasks);
     return tasks;
   }
@@ -86,30 +82,6 @@ class TaskTrackerTest {
 
   private boolean noneRuns() {
     return threads.running().stream().noneMatch(name -> name.contains("task-of-term"));
-  }
-
-  private static Leadership term(long term) {
-    return new Leadership() {
-      @Override
-      public long term() {
-        return term;
-      }
-
-      @Override
-      public boolean isValid() {
-        return true;
-      }
-
-      @Override
-      public boolean isHandingOver() {
-        return false;
-      }
-
-      @Override
-      public Duration remaining() {
-        return LONG;
-      }
-    };
   }
 
   private LeadershipTask patient(String name) {
@@ -152,12 +124,12 @@ class TaskTrackerTest {
   @Test
   @DisplayName("begins with each leadership and is interrupted at its end")
   void eachTerm() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(patient("it"), false);
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeader(patient("it"));
     for (long term : List.of(3L, 7L)) {
-      executor.execute(() -> tasks.startAll(term(term)));
+      tasks.lead(term);
       Await.until("it runs", () -> log.contains("it begins " + term));
-      executor.execute(tasks::stopAll);
+      tasks.beginHandOver();
       Await.until("it has ended", () -> log.contains("it ends " + term));
     }
     awaitLog("it begins 3", "it ends 3", "it begins 7", "it ends 7");
@@ -166,16 +138,16 @@ class TaskTrackerTest {
   @Test
   @DisplayName("runs in one term only when it is to run once")
   void once() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(patient("once"), true);
-    tasks.add(patient("always"), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeaderOnce(patient("once"));
+    tasks.work.whileLeader(patient("always"));
+    tasks.lead(1);
     Await.until("both run", () -> log.size() == 2);
-    executor.execute(tasks::stopAll);
+    tasks.beginHandOver();
     Await.until("both have ended", () -> log.size() == 4);
-    executor.execute(() -> tasks.startAll(term(2)));
+    tasks.lead(2);
     Await.until("the other one runs again", () -> log.contains("always begins 2"));
-    executor.execute(tasks::stopAll);
+    tasks.beginHandOver();
     Await.until("it has ended", () -> log.contains("always ends 2"));
     assertFalse(log.contains("once begins 2"));
   }
@@ -183,88 +155,86 @@ class TaskTrackerTest {
   @Test
   @DisplayName("that returns or throws by itself runs again in the next term, not before")
   void endsByItself() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(leadership -> log.add("returns " + leadership.term()), false);
-    tasks.add(
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeader(leadership -> log.add("returns " + leadership.term()));
+    tasks.work.whileLeader(
         leadership -> {
           log.add("throws " + leadership.term());
           throw new IllegalStateException("on purpose");
-        },
-        false);
-    executor.execute(() -> tasks.startAll(term(1)));
+        });
+    tasks.lead(1);
     Await.until("both have ended", () -> noneRuns() && log.size() == 2, () -> log);
-    tasks.add(patient("later"), false);
+    tasks.work.whileLeader(patient("later"));
     Await.until("another one begins", () -> log.contains("later begins 1"));
     assertEquals(3, log.size(), log::toString);
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.startAll(term(2)));
+    tasks.beginHandOver();
+    tasks.lead(2);
     Await.until("all run again", () -> log.containsAll(List.of("returns 2", "throws 2")));
-    executor.execute(tasks::close);
+    tasks.close();
   }
 
   @Test
   @DisplayName("never runs twice at a time: the run of an earlier term delays the next one")
   void oneBodyAtATime() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeader(stubborn());
+    tasks.lead(1);
     awaitLog("begins 1");
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.startAll(term(2)));
-    tasks.add(patient("other"), false);
+    tasks.beginHandOver();
+    tasks.lead(2);
+    tasks.work.whileLeader(patient("other"));
     Await.until("another one runs in term 2", () -> log.contains("other begins 2"));
     assertFalse(log.contains("begins 2"));
     release.countDown();
     Await.until("it begins", () -> log.contains("begins 2"), () -> log);
     assertTrue(log.contains("ends 1, interrupted: true"));
-    executor.execute(tasks::close);
+    tasks.close();
   }
 
   @Test
   @DisplayName("is interrupted when somebody else takes it back, and does not run again")
   void takenBack() {
-    TaskTracker tasks = tasks(LONG);
-    Registration registration = tasks.add(patient("it"), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(LONG);
+    Registration registration = tasks.work.whileLeader(patient("it"));
+    tasks.lead(1);
     awaitLog("it begins 1");
     registration.close();
     registration.close();
     awaitLog("it begins 1", "it ends 1");
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.startAll(term(2)));
-    tasks.add(leadership -> log.add("another runs"), false);
+    tasks.beginHandOver();
+    tasks.lead(2);
+    tasks.work.whileLeader(leadership -> log.add("another runs"));
     awaitLog("it begins 1", "it ends 1", "another runs");
   }
 
   @Test
   @DisplayName("that takes itself back goes on until it returns")
   void takesItselfBack() {
-    TaskTracker tasks = tasks(LONG);
+    TestWork tasks = tasks(LONG);
     AtomicReference<Registration> self = new AtomicReference<>();
     CountDownLatch known = new CountDownLatch(1);
     self.set(
-        tasks.add(
+        tasks.work.whileLeader(
             leadership -> {
               known.await();
               self.get().close();
               log.add("interrupted: " + Thread.currentThread().isInterrupted());
-            },
-            false));
+            }));
     known.countDown();
-    executor.execute(() -> tasks.startAll(term(1)));
+    tasks.lead(1);
     awaitLog("interrupted: false");
   }
 
   @Test
   @DisplayName("that is awaited is reported when the last run of its term has ended")
   void reportsEnd() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(patient("it"), false);
-    tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(4)));
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeader(patient("it"));
+    tasks.work.whileLeader(stubborn());
+    tasks.lead(4);
     Await.until("both run", () -> log.size() == 2);
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.reportEndOf(4));
+    tasks.beginHandOver();
+    tasks.reportEndOf(4);
     Await.until("one has ended", () -> log.contains("it ends 4"));
     settle();
     assertEquals(List.of(), reports);
@@ -275,24 +245,24 @@ class TaskTrackerTest {
   @Test
   @DisplayName("that is awaited is reported at once when none runs")
   void reportsEndAtOnce() {
-    TaskTracker tasks = tasks(LONG);
-    executor.execute(() -> tasks.reportEndOf(1));
+    TestWork tasks = tasks(LONG);
+    tasks.reportEndOf(1);
     awaitReports("term 1 ended");
   }
 
   @Test
   @DisplayName("of an earlier term is awaited too: no lease is released beside it")
   void earlierTermIsAwaited() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(2)));
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeader(stubborn());
+    tasks.lead(2);
     awaitLog("begins 2");
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.startAll(term(3)));
-    tasks.add(patient("other"), false);
+    tasks.beginHandOver();
+    tasks.lead(3);
+    tasks.work.whileLeader(patient("other"));
     Await.until("another one runs in term 3", () -> log.contains("other begins 3"));
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.reportEndOf(3));
+    tasks.beginHandOver();
+    tasks.reportEndOf(3);
     Await.until("that one has ended", () -> log.contains("other ends 3"));
     settle();
     assertEquals(List.of(), reports);
@@ -303,16 +273,16 @@ class TaskTrackerTest {
   @Test
   @DisplayName("of an earlier term whose grace is over keeps a later lease from being released")
   void earlierTermOverran() {
-    TaskTracker tasks = tasks(SHORT);
-    tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(2)));
+    TestWork tasks = tasks(SHORT);
+    tasks.work.whileLeader(stubborn());
+    tasks.lead(2);
     awaitLog("begins 2");
-    executor.execute(tasks::stopAll);
+    tasks.beginHandOver();
     elapseGrace();
     awaitReports("term 2 overran");
-    executor.execute(() -> tasks.startAll(term(3)));
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.reportEndOf(3));
+    tasks.lead(3);
+    tasks.beginHandOver();
+    tasks.reportEndOf(3);
     awaitReports("term 2 overran", "term 3 has not ended");
     release.countDown();
   }
@@ -320,19 +290,19 @@ class TaskTrackerTest {
   @Test
   @DisplayName("has its whole grace, although a run of an earlier term has overrun")
   void graceBesideAnOverrun() {
-    TaskTracker tasks = tasks(SHORT);
-    tasks.add(stubborn(), true);
-    executor.execute(() -> tasks.startAll(term(2)));
+    TestWork tasks = tasks(SHORT);
+    tasks.work.whileLeaderOnce(stubborn());
+    tasks.lead(2);
     awaitLog("begins 2");
-    executor.execute(tasks::stopAll);
+    tasks.beginHandOver();
     elapseGrace();
     awaitReports("term 2 overran");
 
     Semaphore flushed = new Semaphore(0);
-    tasks.add(leadership -> flushed.acquireUninterruptibly(), false);
-    executor.execute(() -> tasks.startAll(term(3)));
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.reportEndOf(3));
+    tasks.work.whileLeader(leadership -> flushed.acquireUninterruptibly());
+    tasks.lead(3);
+    tasks.beginHandOver();
+    tasks.reportEndOf(3);
     settle();
     settle();
     List<String> withinGrace = List.copyOf(reports);
@@ -349,20 +319,20 @@ class TaskTrackerTest {
   /** Waits until everything that was handed over before has been done. */
   private void settle() {
     CountDownLatch done = new CountDownLatch(1);
-    executor.executeAsync(done::countDown);
+    made.orElseThrow().executor.executeAsync(done::countDown);
     Await.until("all has been done", () -> done.getCount() == 0);
   }
 
   @Test
   @DisplayName("that was taken back is awaited all the same: it may still act for its term")
   void takenBackIsAwaited() {
-    TaskTracker tasks = tasks(LONG);
-    Registration registration = tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(5)));
+    TestWork tasks = tasks(LONG);
+    Registration registration = tasks.work.whileLeader(stubborn());
+    tasks.lead(5);
     awaitLog("begins 5");
     registration.close();
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.reportEndOf(5));
+    tasks.beginHandOver();
+    tasks.reportEndOf(5);
     settle();
     assertEquals(List.of(), reports);
     release.countDown();
@@ -372,11 +342,11 @@ class TaskTrackerTest {
   @Test
   @DisplayName("that goes on after its grace is reported, once, whether it is awaited or not")
   void overruns() {
-    TaskTracker tasks = tasks(SHORT);
-    tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(SHORT);
+    tasks.work.whileLeader(stubborn());
+    tasks.lead(1);
     awaitLog("begins 1");
-    executor.execute(tasks::stopAll);
+    tasks.beginHandOver();
     elapseGrace();
     awaitReports("term 1 overran");
     release.countDown();
@@ -387,12 +357,12 @@ class TaskTrackerTest {
   @Test
   @DisplayName("that is awaited and goes on after its grace is awaited no longer")
   void overrunsAwaited() {
-    TaskTracker tasks = tasks(SHORT);
-    tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(SHORT);
+    tasks.work.whileLeader(stubborn());
+    tasks.lead(1);
     awaitLog("begins 1");
-    executor.execute(tasks::stopAll);
-    executor.execute(() -> tasks.reportEndOf(1));
+    tasks.beginHandOver();
+    tasks.reportEndOf(1);
     elapseGrace();
     awaitReports("term 1 overran", "term 1 has not ended");
     release.countDown();
@@ -404,14 +374,14 @@ class TaskTrackerTest {
   @Test
   @DisplayName("whose end is asked for when its grace is over already is not awaited at all")
   void overranBefore() {
-    TaskTracker tasks = tasks(Duration.ZERO);
-    tasks.add(stubborn(), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(Duration.ZERO);
+    tasks.work.whileLeader(stubborn());
+    tasks.lead(1);
     awaitLog("begins 1");
-    executor.execute(tasks::stopAll);
+    tasks.beginHandOver();
     elapseGrace();
     awaitReports("term 1 overran");
-    executor.execute(() -> tasks.reportEndOf(1));
+    tasks.reportEndOf(1);
     awaitReports("term 1 overran", "term 1 has not ended");
     release.countDown();
   }
@@ -419,14 +389,14 @@ class TaskTrackerTest {
   @Test
   @DisplayName("is interrupted at the end of the node, after which none begins")
   void close() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(patient("it"), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeader(patient("it"));
+    tasks.lead(1);
     awaitLog("it begins 1");
-    executor.execute(tasks::close);
+    tasks.close();
     awaitLog("it begins 1", "it ends 1");
-    executor.execute(() -> tasks.startAll(term(2)));
-    tasks.add(patient("late"), false);
+    tasks.lead(2);
+    tasks.work.whileLeader(patient("late"));
     settle();
     assertEquals(2, log.size(), log::toString);
     Await.until("none runs", this::noneRuns, threads::running);
@@ -435,25 +405,24 @@ class TaskTrackerTest {
   @Test
   @DisplayName("is known by its thread")
   void knowsItsThread() {
-    TaskTracker tasks = tasks(LONG);
-    assertFalse(tasks.isCurrentThreadTask());
-    tasks.add(leadership -> log.add("a body: " + tasks.isCurrentThreadTask()), false);
-    executor.execute(() -> tasks.startAll(term(1)));
+    TestWork tasks = tasks(LONG);
+    assertFalse(tasks.work.isCurrentThreadInRun());
+    tasks.work.whileLeader(leadership -> log.add("a body: " + tasks.work.isCurrentThreadInRun()));
+    tasks.lead(1);
     awaitLog("a body: true");
   }
 
   @Test
   @DisplayName("does not start if the member was ended while the step of the gain was stalled")
   void endedDuringGain() {
-    TaskTracker tasks = tasks(LONG);
-    tasks.add(patient("it"), false);
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeader(patient("it"));
     settle();
-    memberEnded = true;
-
-    executor.execute(() -> tasks.startAll(term(1)));
+    tasks.view.publish(TestWork.view(Role.CLOSED, 1, Lease.NONE));
+    tasks.executor.execute(() -> tasks.work.onLeadershipGained(tasks.view.leadership(1)));
     settle();
 
-    assertFalse(tasks.isAnyRunning());
+    assertFalse(tasks.work.isAnyRunning());
     assertEquals(List.of(), threads.running());
   }
 }

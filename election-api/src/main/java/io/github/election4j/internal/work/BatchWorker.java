@@ -2,9 +2,10 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.internal.work;
 
-import io.github.election4j.core.platform.Scheduler;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -12,25 +13,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Runs tasks that may block in their order, and {@code afterBatch} when none is left. It borrows
- * one worker of the {@link Scheduler} while it has tasks, and no thread otherwise.
+ * Runs tasks that may block in their order, and {@code afterBatch} when none is left. It borrows a
+ * thread of the host while it has tasks, and holds no thread otherwise.
  */
 final class BatchWorker {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  private final DriverContext context;
+  private final WorkHost host;
   private final String name;
   private final Runnable afterBatch;
-  private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
 
   /** The earliest wake-up that is scheduled. Confined to the tasks. */
   private OptionalLong wakeUpNanos = OptionalLong.empty();
 
-  BatchWorker(DriverContext context, String name, Runnable afterBatch) {
-    this.context = context;
+  BatchWorker(WorkHost host, String name, Runnable afterBatch) {
+    this.host = host;
     this.name = name;
     this.afterBatch = afterBatch;
   }
@@ -45,7 +45,7 @@ final class BatchWorker {
   void wakeAt(long atNanos) {
     if (wakeUpNanos.isEmpty() || atNanos - wakeUpNanos.getAsLong() < 0) {
       wakeUpNanos = OptionalLong.of(atNanos);
-      context.scheduler().scheduleAt(atNanos, () -> submit(() -> onWakeUp(atNanos)));
+      host.wakeAt(atNanos, () -> submit(() -> onWakeUp(atNanos)));
     }
   }
 
@@ -57,19 +57,7 @@ final class BatchWorker {
 
   private void borrowIfIdle() {
     if (!tasks.isEmpty() && busy.compareAndSet(false, true)) {
-      // The caller may be a virtual thread, which must not take the lock of executeBlocking.
-      context.scheduler().execute(this::borrow);
-    }
-  }
-
-  private void borrow() {
-    try {
-      context.scheduler().executeBlocking(name, loader, this::runBatch);
-    } catch (RuntimeException | Error noThread) {
-      context
-          .log()
-          .tryWarning("no thread", "Could not start thread " + name + "; retrying", noThread);
-      context.scheduler().schedule(RETRY_NANOS, this::borrow);
+      host.executeBlocking(name, this::runBatch);
     }
   }
 
@@ -80,8 +68,9 @@ final class BatchWorker {
       }
       afterBatch.run();
     } catch (RuntimeException | Error failure) {
-      context.log().tryWarning("Internal error in thread " + name + "; please report it", failure);
-      context.scheduler().schedule(RETRY_NANOS, () -> submit(() -> {}));
+      host.wakeAt(host.nanoTime() + RETRY_NANOS, () -> submit(() -> {}));
+      String text = "Internal error in the scheduler of jobs; please report it";
+      host.log(Level.WARNING, host.leadership().term(), text, text, Optional.of(failure));
     } finally {
       busy.set(false);
       borrowIfIdle();

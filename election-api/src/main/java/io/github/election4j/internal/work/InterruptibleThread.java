@@ -2,11 +2,11 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.app;
+package io.github.election4j.internal.work;
 
-import io.github.election4j.core.driver.TaskThread;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * <p>Runs of different elections can be nested on one thread, which has only one interrupt flag. So
  * a run that clears its interrupt leaves it to the enclosing runs that were interrupted meanwhile.
  */
-abstract class InterruptibleThread implements TaskThread {
+abstract class InterruptibleThread implements TaskLauncher.RunThread {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -31,7 +31,7 @@ abstract class InterruptibleThread implements TaskThread {
   private static final ThreadLocal<List<InterruptibleThread>> ENTERED =
       ThreadLocal.withInitial(List::of);
 
-  private final ElectionThreads threads;
+  private final Executor interrupter;
   private final Thread thread;
 
   /** Taken by the interrupt or by {@link #leave}, whichever comes first. */
@@ -48,8 +48,8 @@ abstract class InterruptibleThread implements TaskThread {
   private List<InterruptibleThread> enclosing = List.of();
   private List<InterruptibleThread> uninterruptedAtEntry = List.of();
 
-  InterruptibleThread(ElectionThreads threads, Thread thread) {
-    this.threads = threads;
+  InterruptibleThread(Executor interrupter, Thread thread) {
+    this.interrupter = interrupter;
     this.thread = thread;
   }
 
@@ -60,7 +60,7 @@ abstract class InterruptibleThread implements TaskThread {
     ENTERED.set(Stream.concat(enclosing.stream(), Stream.of(this)).toList());
   }
 
-  /** Called on the thread, after the task. See {@link TaskThread.Borrowed#giveBack}. */
+  /** Called on the thread, after the task. See {@link TaskLauncher.Borrowed#giveBack}. */
   final boolean leave() {
     left = true;
     if (enclosing.isEmpty()) {
@@ -107,7 +107,7 @@ abstract class InterruptibleThread implements TaskThread {
   @Override
   public final void interruptAsync() {
     if (!claimed.get()) {
-      threads.executeBlocking("interrupt", this::interrupt);
+      interrupter.execute(this::interrupt);
     }
   }
 

@@ -2,24 +2,23 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.core.driver;
+package io.github.election4j.internal.work;
 
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.TaskStatus;
-import io.github.election4j.core.log.MemberLog;
-import io.github.election4j.core.machine.NodeView;
+import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Logs and counts the runs that have failed or were cut short. For any thread. */
-final class TaskOutcomes {
+final class Outcomes {
 
   /** Bounds {@link #failedJobs} if an application gives each run a name of its own. */
   private static final int MAX_FAILED_JOBS = 1_024;
 
-  private final MemberLog log;
+  private final WorkHost host;
   private final AtomicLong failures = new AtomicLong();
   private final AtomicLong cutShort = new AtomicLong();
   private volatile Optional<Throwable> lastFailure = Optional.empty();
@@ -27,40 +26,47 @@ final class TaskOutcomes {
   /** The jobs whose latest run has failed. All calls of {@code runIfLeader} have the empty name. */
   private final Map<Optional<String>, Long> failedJobs = new ConcurrentHashMap<>();
 
-  TaskOutcomes(MemberLog log) {
-    this.log = log;
+  Outcomes(WorkHost host) {
+    this.host = host;
   }
 
-  /** Takes what a registered task has thrown, and returns whether that is a failure. */
-  boolean onTaskThrew(TaskRun run, Throwable thrown) {
-    if (run.isFailure(thrown)) {
-      onFailure(run, Optional.empty(), thrown);
-      return true;
+  /** A registered task has thrown an exception that the end of its leadership explains. */
+  void onTaskStopped(Run run, Throwable thrown) {
+    if (!(thrown instanceof InterruptedException) && run.markReported(thrown)) {
+      String text = "A task was told to stop, and ended with " + thrown;
+      host.log(Level.INFO, run.term(), "task stopped", text, Optional.empty());
     }
-    if (thrown instanceof InterruptedException) {
-      log.debug(() -> "A task was interrupted");
-    } else if (run.markReported(thrown)) {
-      log.inTerm(run.term())
-          .info("task stopped", "A task was told to stop, and ended with " + thrown);
-    }
-    return false;
   }
 
-  void onFailure(TaskRun run, Optional<String> job, Throwable thrown) {
+  void onFailure(Run run, Optional<String> job, Throwable thrown) {
     if (run.markReported(thrown)) {
       lastFailure = Optional.of(thrown);
+      String topic = subject(job) + " failed with " + thrown.getClass().getName();
       // The number keeps the log from folding different failures into one line.
-      log.inTerm(run.term())
-          .tryWarning(
-              subject(job) + " " + thrown.getClass().getName(),
-              "%s failed with %s (failure %d)"
-                  .formatted(subject(job), thrown.getClass().getName(), failures.incrementAndGet()),
-              thrown);
+      String text = topic + " (failure " + failures.incrementAndGet() + ")";
+      host.log(Level.WARNING, run.term(), topic, text, Optional.of(thrown));
     }
   }
 
-  /** Returns the exception that tells the caller of a job. */
-  JobCutShortException onCutShort(TaskRun run, Optional<String> job, Optional<Throwable> thrown) {
+  /**
+   * Takes the end of a call or a scheduled run. If it was cut short, returns the exception for its
+   * caller. {@code tracked} says whether the outcome counts for {@link TaskStatus#failing()}.
+   */
+  Optional<JobCutShortException> onJobEnded(
+      Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
+    boolean failed = thrown.filter(run::isFailure).isPresent();
+    if (!failed && (thrown.isPresent() || run.isCutShort())) {
+      return Optional.of(onCutShort(run, job, thrown));
+    }
+    if (tracked) {
+      setFailing(job, run.term(), failed);
+    }
+    thrown.ifPresent(failure -> onFailure(run, job, failure));
+    return Optional.empty();
+  }
+
+  private JobCutShortException onCutShort(
+      Run run, Optional<String> job, Optional<Throwable> thrown) {
     if (thrown.orElse(null) instanceof JobCutShortException inner && !run.markReported(inner)) {
       return inner;
     }
@@ -74,24 +80,10 @@ final class TaskOutcomes {
         .map(run::markReported)
         .orElse(true)) {
       cutShort.incrementAndGet();
-      log.inTerm(run.term())
-          .warning(
-              "run interrupted",
-              cut.getMessage() + thrown.map(cause -> ". It threw " + cause).orElse(""));
+      String text = cut.getMessage() + thrown.map(cause -> ". It threw " + cause).orElse("");
+      host.log(Level.WARNING, run.term(), "run interrupted", text, Optional.empty());
     }
     return cut;
-  }
-
-  /** Takes the end of a scheduled run. */
-  void onJobEnded(TaskRun run, String name, Optional<Throwable> thrown) {
-    Optional<String> job = Optional.of(name);
-    boolean failed = thrown.filter(run::isFailure).isPresent();
-    if (!failed && (thrown.isPresent() || run.isCutShort())) {
-      onCutShort(run, job, thrown);
-    } else {
-      thrown.ifPresent(failure -> onFailure(run, job, failure));
-      setFailing(job, run.term(), failed);
-    }
   }
 
   /** A job that will not run again no longer counts as failing. */
@@ -104,7 +96,7 @@ final class TaskOutcomes {
   }
 
   /** Notes how the latest run of a job has ended, unless it was cut short. */
-  void setFailing(Optional<String> job, long term, boolean failing) {
+  private void setFailing(Optional<String> job, long term, boolean failing) {
     if (!failing) {
       failedJobs.remove(job, term);
       return;
@@ -115,8 +107,8 @@ final class TaskOutcomes {
     }
   }
 
-  TaskStatus status(NodeView view, boolean anyTaskFailing, boolean anyHanging) {
-    boolean failing = anyTaskFailing || failedJobs.values().stream().anyMatch(view::holdsLease);
+  TaskStatus status(boolean anyTaskFailing, boolean anyHanging) {
+    boolean failing = anyTaskFailing || failedJobs.values().stream().anyMatch(host::holdsLease);
     return new TaskStatus(failures.get(), failing, anyHanging, lastFailure);
   }
 

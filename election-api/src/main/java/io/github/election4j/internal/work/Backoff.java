@@ -1,0 +1,41 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.work;
+
+import io.github.election4j.OnFailure;
+
+/** The doubling delay of an {@link OnFailure}. Not thread-safe. */
+public final class Backoff {
+
+  private final OnFailure policy;
+  private long nextNanos;
+
+  public Backoff(OnFailure policy) {
+    this.policy = policy;
+    nextNanos = policy.first().toNanos();
+  }
+
+  OnFailure policy() {
+    return policy;
+  }
+
+  /** A run that has lasted for the longest delay resets the delay. */
+  void onRunEnded(long ranNanos) {
+    if (ranNanos >= policy.max().toNanos()) {
+      reset();
+    }
+  }
+
+  public void reset() {
+    nextNanos = policy.first().toNanos();
+  }
+
+  /** Returns the next delay in nanoseconds. */
+  public long next() {
+    long delayNanos = nextNanos;
+    nextNanos = Math.min(2 * delayNanos, policy.max().toNanos());
+    return delayNanos;
+  }
+}

@@ -1,0 +1,201 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.work;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.JobCutShortException;
+import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
+import io.github.election4j.internal.work.RunRegistry.Group;
+import io.github.election4j.internal.work.TaskLauncher.Borrowed;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Runs tasks and jobs on the threads of their callers. A call does not involve the executor, so it
+ * costs little and waits for nothing. For any thread.
+ */
+public final class CallTrigger {
+
+  private final WorkHost host;
+  private final RunRegistry registry;
+  private final TaskLauncher launcher;
+  private final Outcomes outcomes;
+  private volatile boolean closing;
+
+  CallTrigger(WorkHost host, RunRegistry registry, TaskLauncher launcher, Outcomes outcomes) {
+    this.host = host;
+    this.registry = registry;
+    this.launcher = launcher;
+    this.outcomes = outcomes;
+  }
+
+  /** Implements {@code Election.runIfLeader}. */
+  public boolean runTask(LeadershipTask task) throws Exception {
+    return call(Optional.empty(), requireNonNull(task, "task"));
+  }
+
+  /** Implements {@code Election.runJobIfLeader}. */
+  public boolean runJob(String name, LeadershipTask job) throws Exception {
+    return call(Optional.of(requireNonNull(name, "name")), requireNonNull(job, "job"));
+  }
+
+  private boolean call(Optional<String> job, LeadershipTask work) throws Exception {
+    Optional<Call> begun = begin(job, launcher::borrow);
+    if (begun.isEmpty()) {
+      return false;
+    }
+    Call call = begun.get();
+    try {
+      work.run(call.run);
+    } catch (Throwable thrown) {
+      call.end(Optional.of(thrown));
+      boolean interrupt = thrown instanceof InterruptedException;
+      if (job.isPresent() ? !call.wasCutShort() : !(interrupt && call.clearedInterrupt)) {
+        throw thrown;
+      }
+      if (interrupt && !call.clearedInterrupt) {
+        // The interrupt is meant for the caller too, who gets another exception.
+        Thread.currentThread().interrupt();
+      }
+    } finally {
+      call.end(Optional.empty());
+    }
+    if (job.isPresent() && call.wasCutShort()) {
+      call.passOnInterrupt();
+      throw call.cutShort.orElseThrow();
+    }
+    return true;
+  }
+
+  /**
+   * Begins a call on the current thread, which must then {@linkplain Call#end end} it. Empty if the
+   * task or job may not start. {@code job} is empty for a task.
+   */
+  public Optional<Call> begin(Optional<String> job, Supplier<Borrowed> caller) {
+    Leadership current = host.leadership();
+    if (!current.isValid() && !current.isHandingOver()) {
+      return Optional.empty();
+    }
+    List<Run> enclosing =
+        registry
+            .running()
+            .filter(run -> run.term() == current.term() && run.thread().isCurrentThread())
+            .toList();
+    if (job.isPresent() && refusesJob(enclosing)) {
+      return Optional.empty();
+    }
+    Group group = registry.groupOf(current, false);
+    // A call within a run that will be interrupted gets no run of its own, whose second interrupt
+    // would disturb the cleanup after the first.
+    Call call =
+        enclosing.stream()
+            .filter(run -> !run.isInterrupted())
+            .findAny()
+            .map(run -> new Call(job, run, group, Optional.empty()))
+            .orElseGet(() -> borrow(job, group, caller.get()));
+    boolean starts = false;
+    try {
+      starts = call.open();
+    } finally {
+      if (!starts) {
+        call.close();
+      }
+    }
+    return starts ? Optional.of(call) : Optional.empty();
+  }
+
+  private boolean refusesJob(List<Run> enclosing) {
+    return enclosing.stream().anyMatch(Run::isInterrupted)
+        || (closing && enclosing.stream().noneMatch(Run::isInJob));
+  }
+
+  /**
+   * Starts no further job. A hand-over may begin later than its close, whose timeout would then
+   * shorten the grace of a job that has started meanwhile.
+   */
+  public void onCloseBegun() {
+    closing = true;
+  }
+
+  private Call borrow(Optional<String> job, Group group, Borrowed thread) {
+    return new Call(job, group.newRun(thread, () -> false), group, Optional.of(thread));
+  }
+
+  /** One call. Confined to the caller's thread. */
+  public final class Call {
+    private final Optional<String> job;
+    private final Run run;
+    private final Group group;
+
+    /** Empty if the call is a part of an enclosing run. */
+    private final Optional<Borrowed> borrowed;
+
+    private boolean closed;
+    private boolean clearedInterrupt;
+    private Optional<JobCutShortException> cutShort = Optional.empty();
+
+    private Call(Optional<String> job, Run run, Group group, Optional<Borrowed> borrowed) {
+      this.group = group;
+      this.job = job;
+      this.run = run;
+      this.borrowed = borrowed;
+    }
+
+    private boolean open() {
+      run.forgetReported();
+      // With isValid, a job around a task that is skipped does not count as finished.
+      boolean starts = job.isPresent() ? run.enterJob(job.get()) : run.isValid();
+      return starts && (borrowed.isEmpty() || group.tryRegister(run, group::mayStart));
+    }
+
+    /**
+     * Reports the outcome and closes the call. Only the first call of this method has an effect.
+     */
+    public void end(Optional<Throwable> thrown) {
+      if (closed) {
+        return;
+      }
+      try {
+        cutShort = outcomes.onJobEnded(run, job, thrown, job.isPresent() || borrowed.isPresent());
+      } finally {
+        close();
+      }
+    }
+
+    /** After {@link #end}: whether the caller is told that the work may be incomplete. */
+    public boolean wasCutShort() {
+      return cutShort.isPresent();
+    }
+
+    /**
+     * Interrupts the task around this job again. A {@link Run} is interrupted only once, so a task
+     * whose job has consumed that interrupt would otherwise wait for ever.
+     */
+    private void passOnInterrupt() {
+      if (borrowed.isEmpty() && run.isInterrupted()) {
+        // Takes over an interrupt that is still on its way, which would otherwise be a second one.
+        run.interrupt();
+        Thread.currentThread().interrupt();
+      }
+    }
+
+    private void close() {
+      closed = true;
+      if (borrowed.isPresent()) {
+        clearedInterrupt = borrowed.get().giveBack();
+        group.unregister(run);
+      } else if (job.isPresent()) {
+        run.leaveJob();
+      }
+      // No step waits for a call that has ended within its leadership.
+      if (!run.holdsLease()) {
+        registry.requestReview();
+      }
+    }
+  }
+}

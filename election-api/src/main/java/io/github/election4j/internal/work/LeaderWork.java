@@ -1,0 +1,157 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.work;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.ElectionCounters;
+import io.github.election4j.ElectionHealth;
+import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
+import io.github.election4j.NamedCounters;
+import io.github.election4j.OnFailure;
+import io.github.election4j.Registration;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledJob;
+import io.github.election4j.TaskStatus;
+import io.github.election4j.internal.work.RunRegistry.Group;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The tasks and jobs of one member. The methods with the names of {@link Election}'s implement
+ * those. For any thread, except for the last section.
+ */
+public final class LeaderWork {
+
+  private final RunRegistry registry;
+  private final Outcomes outcomes;
+  private final TaskTrigger tasks;
+  private final CallTrigger calls;
+  private final TimetableTrigger jobs;
+
+  /**
+   * {@code jobGrace} is the grace period of scheduled runs, and {@code taskGrace} of all others.
+   */
+  public LeaderWork(WorkHost host, TaskLauncher launcher, Duration taskGrace, Duration jobGrace) {
+    registry = new RunRegistry(host, taskGrace, jobGrace);
+    outcomes = new Outcomes(host);
+    tasks = new TaskTrigger(host, registry, launcher, outcomes);
+    calls = new CallTrigger(host, registry, launcher, outcomes);
+    jobs = new TimetableTrigger(host, registry, launcher, outcomes);
+  }
+
+  public Registration whileLeader(LeadershipTask task) {
+    return tasks.add(requireNonNull(task, "task"), false, Optional.empty());
+  }
+
+  public Registration whileLeader(LeadershipTask task, OnFailure onFailure) {
+    requireNonNull(task, "task");
+    return tasks.add(task, false, Optional.of(requireNonNull(onFailure, "onFailure")));
+  }
+
+  public Registration whileLeaderOnce(LeadershipTask task) {
+    return tasks.add(requireNonNull(task, "task"), true, Optional.empty());
+  }
+
+  public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
+    requireNonNull(name, "name");
+    return jobs.add(name, requireNonNull(schedule, "schedule"), requireNonNull(job, "job"));
+  }
+
+  public CallTrigger calls() {
+    return calls;
+  }
+
+  public long runsCutShort() {
+    return outcomes.runsCutShort();
+  }
+
+  public TaskStatus status() {
+    return outcomes.status(tasks.isAnyFailing(), registry.anyGroup(Group::isHanging));
+  }
+
+  /** The member's counters together with those of its tasks. */
+  public NamedCounters addTo(ElectionCounters counters) {
+    return NamedCounters.of(counters, status(), runsCutShort())
+        .with("task-working", isWorking() ? 1 : 0);
+  }
+
+  /** Adds failures and hanging runs to the detail, and keeps the condition. */
+  public ElectionHealth addTo(ElectionHealth health) {
+    TaskStatus status = status();
+    // Only the class of a failure appears: probes publish the detail, and a message may hold
+    // secrets.
+    String trouble =
+        status
+                .lastFailure()
+                .filter(failure -> status.failing())
+                .map(
+                    failure ->
+                        "; a task has failed with "
+                            + failure.getClass().getName()
+                            + ": see the log")
+                .orElse("")
+            + (status.hanging() ? "; a task of an earlier leadership hangs" : "");
+    return trouble.isEmpty()
+        ? health
+        : new ElectionHealth(
+            health.condition(), health.detail().replaceFirst("\\.$", "") + trouble);
+  }
+
+  public boolean hasScheduledJobs() {
+    return !jobs.isEmpty();
+  }
+
+  public boolean isAnyRunning() {
+    return registry.anyGroup(Group::hasRuns);
+  }
+
+  /** Whether a task or job runs, or a scheduled job may start. A run that hangs does not count. */
+  public boolean isWorking() {
+    return registry.anyGroup(Group::isWorking);
+  }
+
+  public boolean isCurrentThreadInRun() {
+    return registry.running().anyMatch(run -> run.thread().isCurrentThread());
+  }
+
+  /** The runs that a hand-over is waiting for: the name of each job, or empty for a task. */
+  public List<Optional<String>> awaitedByHandOver() {
+    return registry.running().filter(Run::isHandingOver).map(Run::job).toList();
+  }
+
+  /** Blocks until the runs of a term have noticed their interrupts. For threads of listeners. */
+  public void awaitInterrupts(long term) {
+    registry
+        .running()
+        .filter(run -> run.term() == term && run.isInterrupted())
+        .forEach(run -> run.thread().awaitInterrupt());
+  }
+
+  // ---- in the executor
+
+  public void onLeadershipGained(Leadership leadership) {
+    tasks.onLeadershipGained(leadership);
+    jobs.onLeadershipGained(leadership);
+  }
+
+  /** Must follow each change of the lease other than a renewal, once readers can see it. */
+  public void onLeaseChanged() {
+    registry.onLeaseChanged();
+  }
+
+  /** Asks for {@link WorkHost#onWorkEnded}, after the lease of this term was given up. */
+  public void reportEndOf(long term) {
+    registry.reportEndOf(term);
+  }
+
+  /** Interrupts all runs. The member must have ended. */
+  public void close() {
+    tasks.close();
+    registry.close();
+  }
+}

@@ -1,0 +1,94 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.work;
+
+import io.github.election4j.Registration;
+import io.github.election4j.internal.work.RunRegistry.Group;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A task or scheduled job whose runs have their own threads, one run at a time. It must be
+ * constructed on the thread that registers it, whose context the runs get.
+ */
+abstract class Registered implements Registration {
+
+  private final TaskLauncher threads;
+  private final AtomicBoolean cancelled = new AtomicBoolean();
+  private volatile Optional<Run> latest = Optional.empty();
+
+  Registered(TaskLauncher launcher) {
+    threads = launcher.withCallerContext();
+  }
+
+  /** Calls the application, on the thread of the run. */
+  abstract void execute(Run run) throws Exception;
+
+  /** Follows {@link #execute}, or the failure to start a thread. The run is still registered. */
+  abstract void onReturned(Run run, Optional<Throwable> thrown);
+
+  /** Follows each {@link #launch}, even if the run could not start. On any thread. */
+  abstract void onEnded(Run run);
+
+  /** Called once, on the thread that closes the registration. */
+  abstract void onCancelled();
+
+  final Optional<Run> latest() {
+    return latest;
+  }
+
+  final boolean isCancelled() {
+    return cancelled.get();
+  }
+
+  /** Starts a run. The previous run must have ended. {@code job} is empty for a task. */
+  final void launch(Group group, Optional<String> job, BooleanSupplier mayStart) {
+    TaskLauncher.OwnThread thread =
+        threads.prepare(ignored -> executeLatest(), group.leadership, () -> end(group));
+    Run run = group.newRun(thread, this::isCancelled);
+    job.ifPresent(run::enterJob);
+    latest = Optional.of(run);
+    // Read after the write of latest: close() finds this run, or this thread finds the close.
+    if (!group.tryRegister(run, mayStart) || isCancelled()) {
+      end(group);
+      return;
+    }
+    try {
+      thread.start();
+    } catch (RuntimeException | Error noThread) {
+      onReturned(run, Optional.of(noThread));
+      end(group);
+    }
+  }
+
+  private void executeLatest() {
+    Run run = latest.orElseThrow();
+    Optional<Throwable> thrown = Optional.empty();
+    try {
+      execute(run);
+    } catch (Throwable failure) {
+      thrown = Optional.of(failure);
+    }
+    onReturned(run, thrown);
+  }
+
+  private void end(Group group) {
+    Run run = latest.orElseThrow();
+    group.unregister(run);
+    onEnded(run);
+  }
+
+  @Override
+  public final void close() {
+    if (cancelled.compareAndSet(false, true)) {
+      // A run that closes its own registration continues until it returns.
+      latest
+          .filter(run -> !run.hasEnded() && !run.thread().isCurrentThread())
+          .ifPresent(Run::interrupt);
+      onCancelled();
+    }
+  }
+}

@@ -1,0 +1,216 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.work;
+
+import io.github.election4j.Leadership;
+import io.github.election4j.LeadershipTask;
+import io.github.election4j.OnFailure;
+import io.github.election4j.Registration;
+import java.lang.System.Logger.Level;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Starts each registered task when a leadership is gained, and applies its {@link OnFailure}.
+ * Confined to the executor, except where it says otherwise.
+ */
+final class TaskTrigger {
+
+  private final WorkHost host;
+  private final RunRegistry registry;
+  private final TaskLauncher launcher;
+  private final Outcomes outcomes;
+
+  /** The tasks that may run again, in the order of their registration. */
+  private final Set<Task> tasks = new LinkedHashSet<>();
+
+  /** The tasks whose latest run has failed. Other threads read it. */
+  private final Set<Task> failed = ConcurrentHashMap.newKeySet();
+
+  private Optional<Leadership> gained = Optional.empty();
+  private boolean closed;
+
+  TaskTrigger(WorkHost host, RunRegistry registry, TaskLauncher launcher, Outcomes outcomes) {
+    this.host = host;
+    this.registry = registry;
+    this.launcher = launcher;
+    this.outcomes = outcomes;
+  }
+
+  /** Registers a task, which starts at once if this member leads. For any thread. */
+  Registration add(LeadershipTask work, boolean onlyOnce, Optional<OnFailure> policy) {
+    Task task = new Task(work, onlyOnce, policy);
+    host.execute(
+        () -> {
+          tasks.add(task);
+          task.startIfDue();
+        });
+    return task;
+  }
+
+  /** For any thread. */
+  boolean isAnyFailing() {
+    return failed.stream().anyMatch(Task::isFailing);
+  }
+
+  void onLeadershipGained(Leadership leadership) {
+    gained = Optional.of(leadership);
+    List.copyOf(tasks).forEach(Task::startIfDue);
+  }
+
+  private Optional<Leadership> leadership() {
+    return gained.filter(leadership -> !closed && host.holdsLease(leadership.term()));
+  }
+
+  private void onTasksChanged() {
+    registry.review();
+    if (!closed) {
+      host.setResigned(failed.stream().anyMatch(task -> task.resigned));
+    }
+  }
+
+  void close() {
+    closed = true;
+    failed.forEach(Task::endDelay);
+  }
+
+  private final class Task extends Registered {
+
+    private final LeadershipTask work;
+    private final boolean onlyOnce;
+    private final Optional<Backoff> backoff;
+
+    /** Whether the policy keeps the member from leading, until {@link #delay} is over. */
+    private volatile boolean resigned;
+
+    /** The failure of the latest run, from its thread to the executor. */
+    private volatile Optional<Throwable> failure = Optional.empty();
+
+    /** True from the launch of a run until {@link #afterRun}. */
+    private boolean busy;
+
+    private long launchedNanos;
+    private Registration delay = () -> {};
+
+    Task(LeadershipTask work, boolean onlyOnce, Optional<OnFailure> policy) {
+      super(launcher);
+      this.work = work;
+      this.onlyOnce = onlyOnce;
+      backoff = policy.map(Backoff::new);
+    }
+
+    boolean isFailing() {
+      return resigned || (!isCancelled() && host.holdsLease(latest().orElseThrow().term()));
+    }
+
+    /** Starts no second run in a term, and none while the run of an earlier term continues. */
+    void startIfDue() {
+      leadership()
+          .filter(now -> latest().filter(run -> onlyOnce || now.term() <= run.term()).isEmpty())
+          .filter(now -> !resigned)
+          .ifPresent(this::start);
+    }
+
+    private void start(Leadership leadership) {
+      if (!isCancelled() && !busy) {
+        endDelay();
+        failed.remove(this);
+        busy = true;
+        failure = Optional.empty();
+        launchedNanos = host.nanoTime();
+        launch(
+            registry.groupOf(leadership, false),
+            Optional.empty(),
+            () -> host.holdsLease(leadership.term()));
+      }
+    }
+
+    @Override
+    void execute(Run run) throws Exception {
+      work.run(run);
+    }
+
+    @Override
+    void onReturned(Run run, Optional<Throwable> thrown) {
+      failure = thrown.filter(run::isFailure);
+      if (failure.isEmpty()) {
+        thrown.ifPresent(cause -> outcomes.onTaskStopped(run, cause));
+      }
+    }
+
+    @Override
+    void onEnded(Run run) {
+      host.execute(() -> afterRun(run));
+      host.onRunEnded();
+    }
+
+    /**
+     * Counts a failure in the same task as it applies the policy, so nobody sees just the count.
+     */
+    private void afterRun(Run run) {
+      busy = false;
+      backoff.ifPresent(delays -> delays.onRunEnded(host.nanoTime() - launchedNanos));
+      if (onlyOnce) {
+        tasks.remove(this);
+      }
+      if (failure.isPresent() && !isCancelled() && host.holdsLease(run.term())) {
+        failed.removeIf(other -> !other.isFailing());
+        failed.add(this);
+        outcomes.onFailure(run, Optional.empty(), failure.get());
+        applyPolicy(run.term());
+      } else {
+        failure.ifPresent(thrown -> outcomes.onFailure(run, Optional.empty(), thrown));
+      }
+      startIfDue();
+      onTasksChanged();
+    }
+
+    private void applyPolicy(long term) {
+      if (backoff.isEmpty()) {
+        String text =
+            "The failed task will not run again in this term. To retry it, give it an OnFailure"
+                + " policy.";
+        host.log(Level.WARNING, term, text, text, Optional.empty());
+      } else {
+        OnFailure policy = backoff.get().policy();
+        resigned = policy.resigns();
+        delay =
+            host.retryAfter(
+                backoff.get().next(), policy, resigned ? this::comeBack : () -> retry(term));
+      }
+    }
+
+    private void retry(long term) {
+      // After a pause this may run before the step that notices the end of the lease.
+      leadership().filter(now -> now.term() == term && now.isValid()).ifPresent(this::start);
+    }
+
+    private void comeBack() {
+      resigned = false;
+      // The member still leads if the delay was shorter than the wait for a successor.
+      leadership().ifPresent(now -> retry(now.term()));
+      onTasksChanged();
+    }
+
+    void endDelay() {
+      delay.close();
+      resigned = false;
+    }
+
+    @Override
+    void onCancelled() {
+      host.execute(
+          () -> {
+            endDelay();
+            tasks.remove(this);
+            failed.remove(this);
+            onTasksChanged();
+          });
+    }
+  }
+}

@@ -1,0 +1,147 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionEvent.TaskOverrun;
+import io.github.election4j.Leadership;
+import io.github.election4j.OnFailure;
+import io.github.election4j.Registration;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.internal.schedule.Now;
+import io.github.election4j.internal.work.WorkHost;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/** Connects {@link LeaderWork} with the executor, the view and the machine of one driver. */
+final class DriverWorkHost implements WorkHost {
+
+  private final DriverContext context;
+  private final PublishedView view;
+  private final TaskEligibility eligibility;
+  private final Consumer<ElectionEvent> events;
+  private final Runnable onRunEnded;
+  private final Predecessor predecessor;
+  private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+  DriverWorkHost(
+      DriverContext context,
+      PublishedView view,
+      TaskEligibility eligibility,
+      Consumer<ElectionEvent> events,
+      Runnable onRunEnded) {
+    this.context = context;
+    this.view = view;
+    this.eligibility = eligibility;
+    this.events = events;
+    this.onRunEnded = onRunEnded;
+    predecessor = new Predecessor(context.settings().timing().heartbeatInterval().toNanos());
+  }
+
+  /** Called before the machine takes the input. */
+  void onInput(Input input, long nowNanos) {
+    predecessor.onInput(input, view.current(), nowNanos);
+  }
+
+  @Override
+  public long nanoTime() {
+    return context.clock().nanoTime();
+  }
+
+  @Override
+  public Now now() {
+    long nanos = nanoTime();
+    return new Now(nanos, context.clock().instantOf(nanos));
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    context.executor().executeAsync(task);
+  }
+
+  @Override
+  public Registration executeAfter(long delayNanos, Runnable task) {
+    return context.executeAfter(delayNanos, task);
+  }
+
+  @Override
+  public Registration retryAfter(long delayNanos, OnFailure policy, Runnable task) {
+    long millis = delayNanos / 1_000_000;
+    if (policy.resigns()) {
+      context
+          .log()
+          .warning(
+              "resigned after a failure",
+              "This member gives up the leadership for %d ms, because a task failed. If the task fails on all members, there is no leader meanwhile."
+                  .formatted(millis));
+    } else {
+      context.log().info("task retry", "The failed task runs again in %d ms.".formatted(millis));
+    }
+    return executeAfter(delayNanos, task);
+  }
+
+  @Override
+  public void executeBlocking(String purpose, Runnable task) {
+    context
+        .scheduler()
+        .execute(
+            () ->
+                context
+                    .scheduler()
+                    .submitBlocking("election-" + purpose, loader, context.log(), task));
+  }
+
+  @Override
+  public void wakeAt(long atNanos, Runnable task) {
+    context.scheduler().scheduleAt(atNanos, task);
+  }
+
+  @Override
+  public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
+    context.log().inTerm(term).log(level, topic, text, cause);
+  }
+
+  @Override
+  public Leadership leadership() {
+    return view.currentLeadership();
+  }
+
+  @Override
+  public boolean holdsLease(long term) {
+    return view.current().holdsLease(term);
+  }
+
+  @Override
+  public OptionalLong predecessorNanos() {
+    return predecessor.aliveNanos();
+  }
+
+  @Override
+  public void onWorkEnded(long term, boolean overran) {
+    context.submit(overran ? new Input.TasksOverran(term) : new Input.TasksEnded(term));
+  }
+
+  @Override
+  public void onOverrun(TaskOverrun event) {
+    events.accept(event);
+  }
+
+  @Override
+  public void setHanging(boolean hanging) {
+    eligibility.setHanging(hanging);
+  }
+
+  @Override
+  public void setResigned(boolean resigned) {
+    eligibility.setResigned(resigned);
+  }
+
+  @Override
+  public void onRunEnded() {
+    onRunEnded.run();
+  }
+}

@@ -1,0 +1,106 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.ElectionEvent;
+import io.github.election4j.ElectionSettings;
+import io.github.election4j.Role;
+import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Lease;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.internal.work.ThreadTaskLauncher;
+import io.github.election4j.wire.Configuration;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The work of a member with the driver's real host and view. The test plays the machine. */
+final class TestWork {
+
+  private static final long LEASE_NANOS = Duration.ofHours(1).toNanos();
+
+  final PublishedView view;
+  final SerialExecutor executor;
+  final LeaderWork work;
+  private final Clock clock;
+
+  TestWork(
+      Clock clock,
+      TestThreads threads,
+      Duration grace,
+      Consumer<Input> inputs,
+      Consumer<ElectionEvent> events) {
+    this.clock = clock;
+    view = new PublishedView(view(Role.FOLLOWER, 0, Lease.NONE), clock, (before, after, now) -> {});
+    executor = new SerialExecutor(threads.scheduler(), threads.log());
+    DriverContext context =
+        new DriverContext(
+            clock,
+            threads.scheduler(),
+            executor,
+            ElectionSettings.DEFAULTS,
+            threads.log(),
+            DriverParts.ignoringListener(),
+            inputs);
+    TaskEligibility eligibility =
+        new TaskEligibility(
+            context,
+            new Eligibility(input -> {}, reasons -> {}),
+            view::current,
+            ElectionSettings.DEFAULTS::timing);
+    DriverWorkHost host = new DriverWorkHost(context, view, eligibility, events, () -> {});
+    work = new LeaderWork(host, new ThreadTaskLauncher(threads.threads()), grace, grace);
+  }
+
+  static NodeView view(Role role, long term, Lease lease) {
+    return new NodeView(
+        role,
+        term,
+        Optional.empty(),
+        lease,
+        new NodeView.Cluster(Configuration.NONE, Optional.empty()));
+  }
+
+  private void publish(Role role, long term, Lease lease) {
+    view.publish(view(role, term, lease));
+    work.onLeaseChanged();
+  }
+
+  private Lease lease(boolean held) {
+    long now = clock.nanoTime();
+    return new Lease(held, now, now + LEASE_NANOS);
+  }
+
+  void lead(long term) {
+    executor.execute(
+        () -> {
+          publish(Role.LEADER, term, lease(true));
+          work.onLeadershipGained(view.leadership(term));
+        });
+  }
+
+  void beginHandOver() {
+    executor.execute(() -> publish(Role.LEADER, view.current().term(), lease(false)));
+  }
+
+  void stepDown() {
+    executor.execute(() -> publish(Role.FOLLOWER, view.current().term(), Lease.NONE));
+  }
+
+  void reportEndOf(long term) {
+    executor.execute(() -> work.reportEndOf(term));
+  }
+
+  void close() {
+    executor.execute(
+        () -> {
+          publish(Role.CLOSED, view.current().term(), Lease.NONE);
+          work.close();
+        });
+  }
+}
