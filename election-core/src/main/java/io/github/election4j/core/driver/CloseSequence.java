@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;

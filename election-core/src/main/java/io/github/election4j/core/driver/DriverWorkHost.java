@@ -9,6 +9,8 @@ import io.github.election4j.ElectionEvent.TaskOverrun;
 import io.github.election4j.Leadership;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
+import io.github.election4j.core.driver.context.DriverContext;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.internal.work.WorkHost;

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.core.driver.context.SerialExecutor;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Scheduler;
 import java.util.concurrent.TimeUnit;

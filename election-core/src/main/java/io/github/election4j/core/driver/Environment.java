@@ -4,6 +4,8 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.core.driver.peers.CampaignLimiter;
+import io.github.election4j.core.driver.timeouts.DelayTracker;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import java.time.Duration;

@@ -7,6 +7,19 @@ package io.github.election4j.core.driver;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.context.DriverContext;
+import io.github.election4j.core.driver.context.Eligibility;
+import io.github.election4j.core.driver.context.GroupListener;
+import io.github.election4j.core.driver.context.PublishedView;
+import io.github.election4j.core.driver.context.SerialExecutor;
+import io.github.election4j.core.driver.context.TimesInForce;
+import io.github.election4j.core.driver.peers.CampaignQueue;
+import io.github.election4j.core.driver.peers.HeartbeatRepeater;
+import io.github.election4j.core.driver.peers.PeerClient;
+import io.github.election4j.core.driver.peers.PeerDirectory;
+import io.github.election4j.core.driver.peers.PendingRequests;
+import io.github.election4j.core.driver.peers.ReplyRepeater;
+import io.github.election4j.core.driver.timeouts.Stretcher;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
@@ -140,7 +153,13 @@ public final class GroupDriver {
         new PeerDirectory(
             () -> machine.self().id(), machine.isReplica(), outputs.transport(), listener, log);
     stretcher =
-        new Stretcher(environment.delays(), machine, settings.timing(), view, peers, listener);
+        new Stretcher(
+            environment.delays(),
+            machine,
+            settings.timing(),
+            view,
+            peers::confirmationDueNanos,
+            listener);
     campaigns =
         new CampaignQueue(
             context, environment.campaigns(), machine::self, peers, this::onPermitGranted);

@@ -5,6 +5,8 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionEvent;
+import io.github.election4j.core.driver.context.GroupListener;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Lease;

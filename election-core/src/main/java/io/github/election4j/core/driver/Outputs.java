@@ -4,6 +4,7 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.wire.VoteRecord;

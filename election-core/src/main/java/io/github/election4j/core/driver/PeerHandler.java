@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.spi.Evidence;

@@ -4,6 +4,14 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.core.driver.context.Delay;
+import io.github.election4j.core.driver.context.DriverContext;
+import io.github.election4j.core.driver.context.PublishedView;
+import io.github.election4j.core.driver.peers.CampaignQueue;
+import io.github.election4j.core.driver.peers.HeartbeatRepeater;
+import io.github.election4j.core.driver.peers.PeerClient;
+import io.github.election4j.core.driver.peers.ReplyRepeater;
+import io.github.election4j.core.driver.timeouts.Stretcher;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.platform.Clock;
 import java.util.Optional;

@@ -15,6 +15,20 @@
  * <p>Begin with {@link ElectionMachine}, {@link RoleState} and {@link RaftState}, the state of one
  * node. Each rule has a type of its own that uses the node. {@link Invariants} are always checked.
  *
+ * <ul>
+ *   <li><b>State:</b> {@code DurableState}, {@code Transitions}, {@code Outbox}, {@code NodeView}.
+ *   <li><b>Election:</b> {@code Campaign}, {@code Voter}, {@code Terms}, {@code Rank}, {@code
+ *       LeaderContact}.
+ *   <li><b>Lease:</b> {@code Lease}, {@code Promises}, {@code LeaderDuties}, {@code Quorum}, {@code
+ *       ProgressTracker}, {@code LeaseRenewal}, {@code RepetitionRules}.
+ *   <li><b>End of a leadership:</b> {@code HandOver}, {@code StepDown}.
+ *   <li><b>Members:</b> {@code Reconfiguration*}, {@code ConfigurationInstaller}, {@code
+ *       ReplicaRules}, {@code Recovery}.
+ *   <li><b>First start:</b> {@code Bootstrap*}, {@code DiscoveredBootstrap}.
+ *   <li><b>Checks of senders:</b> {@code SenderCheck}, {@code MessageValidator}, {@code
+ *       Incarnations}, {@code Duplicate*Check}.
+ * </ul>
+ *
  * <p>An input is a timeout, a message, a command or the completion of a write. An effect is a
  * write, a reply, a call, a timer, a view or an event.
  *

@@ -10,7 +10,7 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.Role;
-import io.github.election4j.core.driver.Eligibility;
+import io.github.election4j.core.driver.context.Eligibility;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;

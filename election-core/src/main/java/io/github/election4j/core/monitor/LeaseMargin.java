@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Lease;
 import java.time.Duration;
 import java.util.Optional;

@@ -18,7 +18,7 @@ import io.github.election4j.ElectionCounters.Refusal;
 import io.github.election4j.ElectionCounters.Writes;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.Role;
-import io.github.election4j.core.driver.Counter;
+import io.github.election4j.core.driver.context.Counter;
 import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.spi.Evidence;

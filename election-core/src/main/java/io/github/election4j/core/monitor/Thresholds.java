@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.monitor;
 
-import io.github.election4j.core.driver.TimesInForce;
+import io.github.election4j.core.driver.context.TimesInForce;
 import io.github.election4j.core.machine.MachineSettings;
 
 /**

@@ -8,7 +8,7 @@ import io.github.election4j.NotLeaderException;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
 import io.github.election4j.core.driver.GroupDriver;
-import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;

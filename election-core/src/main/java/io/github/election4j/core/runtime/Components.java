@@ -9,7 +9,7 @@ import io.github.election4j.core.app.ElectionThreads;
 import io.github.election4j.core.app.EventDispatcher;
 import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
-import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.monitor.LeaseMargin;

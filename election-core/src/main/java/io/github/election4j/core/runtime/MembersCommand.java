@@ -9,7 +9,7 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.Member;
 import io.github.election4j.MembershipRules;
 import io.github.election4j.NotLeaderException;
-import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Effect.MembersProgress;
 import io.github.election4j.core.machine.Input;

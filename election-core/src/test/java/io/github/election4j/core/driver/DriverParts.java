@@ -4,6 +4,10 @@
  */
 package io.github.election4j.core.driver;
 
+import io.github.election4j.core.driver.context.GroupListener;
+import io.github.election4j.core.driver.context.SerialExecutor;
+import io.github.election4j.core.driver.peers.CampaignLimiter;
+import io.github.election4j.core.driver.peers.HeartbeatRepeater;
 import io.github.election4j.core.log.MemberLog;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

@@ -7,6 +7,7 @@ package io.github.election4j.core.driver;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.core.driver.context.SerialExecutor;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.ManualPlatform;
 import io.github.election4j.core.platform.Scheduler;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Leadership;
 import io.github.election4j.Role;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;

@@ -17,6 +17,8 @@ import io.github.election4j.ElectionEvent.Stopped;
 import io.github.election4j.Leadership;
 import io.github.election4j.Role;
 import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.driver.context.PublishedView;
+import io.github.election4j.core.driver.context.SerialExecutor;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;

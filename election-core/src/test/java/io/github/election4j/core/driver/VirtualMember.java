@@ -9,6 +9,8 @@ import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.core.driver.VirtualTasks.Job;
+import io.github.election4j.core.driver.context.GroupListener;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;

@@ -6,6 +6,7 @@ package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionSettings;
+import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.monitor.LeaseMargin;

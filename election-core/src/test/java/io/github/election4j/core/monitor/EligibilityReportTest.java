@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.driver.Eligibility.Reason;
+import io.github.election4j.core.driver.context.Eligibility.Reason;
 import io.github.election4j.core.machine.Configurations;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;

@@ -10,7 +10,7 @@ import static io.github.election4j.core.testkit.Nanos.SECOND;
 import io.github.election4j.Activation;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.core.driver.DelayTracker;
+import io.github.election4j.core.driver.timeouts.DelayTracker;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ package io.github.election4j.simulation.bytes;
 
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 
-import io.github.election4j.core.driver.PublishedView;
+import io.github.election4j.core.driver.context.PublishedView;
 import java.util.concurrent.Executor;
 
 /**

@@ -123,7 +123,7 @@ public final class MutantLoader extends ClassLoader {
     return changed;
   }
 
-  /** A name that two packages have needs its folder, as in {@code driver/Peer}. */
+  /** A name that two packages have needs its folder, as in {@code peers/Peer}. */
   private static Path find(String name) {
     Path ending = Path.of(name + ".java");
     List<Path> found =

@@ -11,7 +11,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.core.driver.DelayTracker;
+import io.github.election4j.core.driver.timeouts.DelayTracker;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.testkit.Invariant;

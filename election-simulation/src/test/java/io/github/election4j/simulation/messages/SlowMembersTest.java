@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.Member;
-import io.github.election4j.core.driver.DelayTracker;
+import io.github.election4j.core.driver.timeouts.DelayTracker;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.testkit.Timeline;

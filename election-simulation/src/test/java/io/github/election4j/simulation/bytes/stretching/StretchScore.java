@@ -7,7 +7,7 @@ package io.github.election4j.simulation.bytes.stretching;
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 
 import io.github.election4j.ElectionSettings;
-import io.github.election4j.core.driver.TimesInForce;
+import io.github.election4j.core.driver.context.TimesInForce;
 import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.simulation.bytes.Dice;
 import io.github.election4j.simulation.bytes.Plan;

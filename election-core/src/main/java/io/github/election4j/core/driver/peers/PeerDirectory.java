@@ -1,0 +1,146 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver.peers;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.Member;
+import io.github.election4j.core.driver.context.GroupListener;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.machine.Configurations;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.WireLimits;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The other members and their addresses, by the newest configuration that the driver has seen. That
+ * may be one that is still being written, so that connections to new members are ready in time. It
+ * must never decide who votes. Confined to the executor.
+ */
+public final class PeerDirectory {
+
+  /** Removed members still get heartbeats. This is enough for the replacement of all members. */
+  private static final int MAX_REMOVED = WireLimits.MAX_MEMBERS;
+
+  private final Supplier<String> self;
+  private final boolean replica;
+  private final Transport transport;
+  private final GroupListener listener;
+  private final MemberLog log;
+
+  private Configuration configuration = Configuration.NONE;
+
+  /** Never changed once it is assigned, because {@link #confirmationDueNanos} is for any thread. */
+  private volatile Map<String, Peer> peers = Map.of();
+
+  /** The peers of {@link #configuration}, without the removed ones. */
+  private List<Peer> current = List.of();
+
+  /** The id of the published leader; empty if there is none. */
+  private String leader = "";
+
+  /** The members that the transport was told of; empty before the first time. */
+  private Optional<List<Member>> announced = Optional.empty();
+
+  public PeerDirectory(
+      Supplier<String> self,
+      boolean replica,
+      Transport transport,
+      GroupListener listener,
+      MemberLog log) {
+    this.self = self;
+    this.replica = replica;
+    this.transport = transport;
+    this.listener = listener;
+    this.log = log;
+  }
+
+  /** Takes the members and the leader of a view. */
+  public void update(NodeView view) {
+    String before = leader;
+    leader = view.leader().isPresent() ? view.leader().get().id() : "";
+    update(view.cluster().configuration());
+    if (replica && !leader.equals(before)) {
+      announce();
+    }
+  }
+
+  /** Takes the members of a configuration. Peers that stay keep their state. */
+  public void update(Configuration newer) {
+    if (configuration.equals(newer)) {
+      return;
+    }
+    configuration = newer;
+    List<Member> members =
+        Configurations.of(newer).stream()
+            .filter(member -> !member.id().equals(self.get()))
+            .toList();
+    Map<String, Member> kept = new LinkedHashMap<>();
+    members.forEach(member -> kept.put(member.id(), member));
+    peers.values().stream()
+        .filter(peer -> !newer.names(peer.id()))
+        .limit(MAX_REMOVED)
+        .forEach(peer -> kept.put(peer.id(), peer.member()));
+    listener.onPeersChanged(kept.keySet());
+    Map<String, Peer> next = new LinkedHashMap<>();
+    for (Member member : kept.values()) {
+      Peer peer = find(member.id()).orElseGet(() -> new Peer(member, listener.peer(member.id())));
+      peer.setMember(member);
+      next.put(member.id(), peer);
+    }
+    peers = next;
+    current = members.stream().map(member -> requireNonNull(next.get(member.id()))).toList();
+    announce();
+  }
+
+  /**
+   * Whether the transport is to stay connected to a peer. Replicas may be many, and connections
+   * between all of them would make each one's idle cost grow with their number.
+   */
+  private boolean needsConnection(Member peer) {
+    boolean votes = configuration.isVoter(self.get());
+    return !replica
+        || leader.equals(self.get())
+        || leader.equals(peer.id())
+        || (votes && (peer.voter() || Configurations.isDiscoveryInProgress(configuration)));
+  }
+
+  private void announce() {
+    List<Member> members =
+        current.stream().map(Peer::member).filter(this::needsConnection).toList();
+    if (announced.equals(Optional.of(members))) {
+      return;
+    }
+    try {
+      transport.peersChanged(members);
+      announced = Optional.of(members);
+    } catch (RuntimeException failure) {
+      log.warning("The transport failed to accept the new member list", failure);
+    }
+  }
+
+  public Optional<Peer> find(String id) {
+    return Optional.ofNullable(peers.get(id));
+  }
+
+  public long confirmationDueNanos(String id, long neverNanos) {
+    return find(id).map(peer -> peer.confirmationDueNanos(neverNanos)).orElse(neverNanos);
+  }
+
+  /** The other members, without the removed ones. */
+  List<Peer> current() {
+    return current;
+  }
+
+  boolean hasCallInFlight() {
+    return peers.values().stream().anyMatch(Peer::hasCallInFlight);
+  }
+}

@@ -1,0 +1,53 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver.context;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.core.driver.context.Eligibility.Reason;
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.Input.EligibilityChanged;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How the reasons not to lead reach the machine. */
+class EligibilityTest {
+
+  private final List<Input> inputs = new ArrayList<>();
+  private final Eligibility eligibility = new Eligibility(inputs::add, reasons -> {});
+
+  @ParameterizedTest(name = "the builder says {0}")
+  @ValueSource(booleans = {true, false})
+  @DisplayName("A call before the start overrides the builder, and is no input of its own")
+  void callBeforeTheStart(boolean atStart) {
+    eligibility.set(Reason.APPLICATION, atStart);
+    assertEquals(new Input.Started(!atStart), eligibility.start(atStart));
+    assertEquals(List.of(), inputs);
+  }
+
+  @Test
+  @DisplayName("A member is eligible again only when every reason has gone")
+  void needsNoReason() {
+    eligibility.start(false);
+    eligibility.set(Reason.TASK_HANGS, true);
+    eligibility.set(Reason.APPLICATION, false);
+    assertEquals(List.of(), inputs);
+    eligibility.set(Reason.TASK_HANGS, false);
+    assertEquals(List.of(new EligibilityChanged(true)), inputs);
+  }
+
+  @Test
+  @DisplayName("A member whose close has begun never becomes eligible")
+  void closeIsFinal() {
+    eligibility.start(false);
+    eligibility.close();
+    eligibility.set(Reason.APPLICATION, false);
+    assertEquals(List.of(new EligibilityChanged(false)), inputs);
+  }
+}

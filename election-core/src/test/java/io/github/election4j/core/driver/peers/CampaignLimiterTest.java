@@ -1,0 +1,143 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver.peers;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.core.driver.Environment;
+import io.github.election4j.core.driver.context.SerialExecutor;
+import io.github.election4j.core.driver.peers.CampaignLimiter.Permit;
+import io.github.election4j.core.log.MemberLog;
+import io.github.election4j.core.platform.ManualPlatform;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The campaigns of a process")
+class CampaignLimiterTest {
+
+  private static final Set<String> PEERS = Set.of("b:1", "c:1");
+  private static final Duration EXPIRY = Duration.ofSeconds(4);
+
+  private final ManualPlatform platform = new ManualPlatform();
+  private final Environment environment = Environment.start(platform);
+  private final int maxPermits = environment.campaigns().maxPermits();
+  private final AtomicInteger sent = new AtomicInteger();
+
+  @AfterEach
+  void end() {
+    environment.scheduler().shutdown();
+  }
+
+  private Permit newPermit(BooleanSupplier sendPreVotes) {
+    SerialExecutor executor =
+        new SerialExecutor(environment.scheduler(), MemberLog.withoutMember());
+    return environment.campaigns().newPermit(executor, sendPreVotes);
+  }
+
+  private List<Permit> requested(int count) {
+    List<Permit> permits =
+        Stream.generate(() -> newPermit(() -> sent.incrementAndGet() > 0)).limit(count).toList();
+    permits.forEach(permit -> permit.request(PEERS, true, EXPIRY));
+    return permits;
+  }
+
+  @Test
+  @DisplayName("send their pre-votes when they get a permit, once however often they request it")
+  void permits() {
+    List<Permit> permits = requested(maxPermits + 1);
+    Permit last = permits.getLast();
+    last.request(PEERS, true, EXPIRY);
+    assertEquals(maxPermits, sent.get());
+    assertFalse(last.isHeld());
+
+    permits.getFirst().onElectionOver();
+    assertFalse(permits.getFirst().isHeld());
+    assertTrue(last.isHeld());
+    last.release();
+    assertEquals(maxPermits + 1, sent.get());
+  }
+
+  @Test
+  @DisplayName("do not suffer from the fault of another one")
+  void fault() {
+    newPermit(
+            () -> {
+              throw new IllegalStateException("on purpose");
+            })
+        .request(PEERS, true, EXPIRY);
+    requested(1);
+    assertEquals(1, sent.get());
+  }
+
+  @Test
+  @DisplayName("may all end at once, however many they are")
+  void endAtOnce() {
+    List<Permit> first = requested(maxPermits);
+    for (int i = 0; i < 20_000; i++) {
+      newPermit(() -> sent.incrementAndGet() < 0).request(PEERS, true, EXPIRY);
+    }
+    first.getFirst().release();
+    assertEquals(maxPermits + 20_000, sent.get());
+  }
+
+  @Test
+  @DisplayName("go on without those that get no reply, which make no room again when they end")
+  void expire() {
+    List<Permit> hanging = requested(maxPermits);
+    requested(maxPermits + 1);
+    platform.elapse(EXPIRY);
+    assertTrue(hanging.stream().noneMatch(Permit::isHeld));
+    assertEquals(2 * maxPermits, sent.get());
+    hanging.forEach(Permit::release);
+    assertEquals(2 * maxPermits, sent.get());
+  }
+
+  @Test
+  @DisplayName("begin with first attempts, and among those where this member is preferred")
+  void order() {
+    List<String> order = new ArrayList<>();
+    // Each has no pre-vote left, so it ends at once.
+    Permit retry = newPermit(() -> !order.add("retry"));
+    Permit ledSince = newPermit(() -> !order.add("preferred"));
+    retry.request(PEERS, true, EXPIRY);
+    ledSince.request(PEERS, true, EXPIRY);
+    ledSince.onElectionOver();
+    order.clear();
+
+    List<Permit> first = requested(maxPermits);
+    retry.request(PEERS, true, EXPIRY);
+    newPermit(() -> !order.add("other")).request(PEERS, false, EXPIRY);
+    ledSince.request(PEERS, true, EXPIRY);
+    first.getFirst().release();
+    assertEquals(List.of("preferred", "other", "retry"), order);
+  }
+
+  @Test
+  @DisplayName("lose their permit at once if no pre-vote is left")
+  void nothingToSend() {
+    Permit permit = newPermit(() -> false);
+    permit.request(PEERS, true, EXPIRY);
+    assertFalse(permit.isHeld());
+  }
+
+  @Test
+  @DisplayName("do not wait for elections with other peers, which may hang")
+  void otherPeers() {
+    requested(10 * maxPermits);
+    Permit other = newPermit(() -> true);
+    other.request(Set.of("b:1", "d:1"), false, EXPIRY);
+    assertTrue(other.isHeld());
+  }
+}

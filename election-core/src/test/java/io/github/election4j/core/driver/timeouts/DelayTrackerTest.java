@@ -1,0 +1,45 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver.timeouts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.core.driver.context.Delay;
+import java.time.Duration;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Which delays of a process count: design, section 7 rule 2. */
+class DelayTrackerTest {
+
+  private static final long PAUSE = Duration.ofMillis(90).toNanos();
+
+  private final DelayTracker delays = new DelayTracker(DelayTracker.DEFAULT_PERIOD);
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @DisplayName("Each kind of delay counts from the start of a process")
+  void countsAtOnce(Delay.Kind kind) {
+    Delay delay = new Delay(kind, PAUSE);
+    delays.onDelay(delay, 0);
+    assertEquals(delay, delays.longest(1));
+  }
+
+  @Test
+  @DisplayName("Each election counts as 2 ms for as long as it runs")
+  void expectsADelayOfManyElections() {
+    for (int election = 0; election < 45; election++) {
+      delays.onElectionStarted();
+    }
+    assertEquals(PAUSE, delays.longest(Duration.ofHours(1).toNanos()).nanos());
+
+    for (int election = 0; election < 45; election++) {
+      delays.onElectionEnded();
+    }
+    assertEquals(Delay.NONE, delays.longest(0));
+  }
+}
