@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The names of the scheduled jobs of one election, and the checks of a new job. Thread-safe. */
 public final class JobNames {
 
-  /** {@link Timetable#poll} visits every job, so its cost grows with their number. */
   private static final int MAX_JOBS = 10_000;
 
   private static final int MAX_NAME_LENGTH = 256;

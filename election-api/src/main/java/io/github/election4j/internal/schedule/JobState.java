@@ -70,6 +70,20 @@ final class JobState {
         : untilReady;
   }
 
+  /** Files a job that is not due under the time at which that may change. */
+  <J> void enqueue(J job, DueQueue<J> queue, Now now) {
+    if (running) {
+      return;
+    }
+    if (schedule.delay().isPresent()) {
+      queue.addAt(job, now.nanos() + nanosUntilDue(now));
+    } else if (nanosUntilReady(now) > 0) {
+      queue.addAt(job, now.nanos() + nanosUntilReady(now));
+    } else {
+      ticks.next().ifPresent(tick -> queue.addAt(job, tick));
+    }
+  }
+
   /** Returns the scheduled time of the run. */
   Instant start(Now now) {
     Instant scheduled = schedule.delay().isPresent() ? now.wall() : ticks.take(now);

@@ -4,6 +4,8 @@
  */
 package io.github.election4j.internal.schedule;
 
+import static java.util.Objects.requireNonNull;
+
 import io.github.election4j.Schedule;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +53,11 @@ public final class Timetable<J> {
   /** The jobs whose run began in this leadership, from the oldest run. */
   private final Set<JobState> running = new LinkedHashSet<>();
 
+  private final DueQueue<J> queue = new DueQueue<>();
+
+  /** The jobs that are due, but that the hand-over does not allow to start. */
+  private final Set<J> deferred = new LinkedHashSet<>();
+
   private final List<Action<J>> actions = new ArrayList<>();
   private boolean leading;
   private Optional<Drain> drain = Optional.empty();
@@ -62,6 +69,7 @@ public final class Timetable<J> {
     jobs.put(job, state);
     if (leading) {
       callSchedule(job, () -> state.lead(OptionalLong.empty(), now));
+      queue.addAt(job, now.nanos());
     }
   }
 
@@ -69,6 +77,8 @@ public final class Timetable<J> {
   public void remove(J job, long nowNanos) {
     onRunEnded(job, nowNanos);
     jobs.remove(job);
+    queue.remove(job);
+    deferred.remove(job);
   }
 
   /** Begins a leadership. {@code predecessorNanos} is the last sign of life of another leader. */
@@ -77,6 +87,7 @@ public final class Timetable<J> {
     leading = true;
     latestWall = now.wall();
     jobs.forEach((job, state) -> callSchedule(job, () -> state.lead(predecessorNanos, now)));
+    jobs.keySet().forEach(job -> queue.addAt(job, now.nanos()));
   }
 
   /** Begins a hand-over, which interrupts the remaining runs at {@code deadlineNanos}. */
@@ -104,6 +115,7 @@ public final class Timetable<J> {
     if (state != null) {
       state.onRunEnded(nowNanos);
       running.remove(state);
+      queue.addAt(job, nowNanos);
       drain.ifPresent(handOver -> handOver.onRunEnded(state, nowNanos));
     }
   }
@@ -113,6 +125,7 @@ public final class Timetable<J> {
     if (leading) {
       if (now.wall().isBefore(latestWall)) {
         jobs.forEach((job, state) -> callSchedule(job, () -> state.onClockSetBack(now)));
+        jobs.keySet().forEach(job -> queue.addAt(job, now.nanos()));
       }
       latestWall = now.wall();
       long waitNanos = startDueJobs(now);
@@ -130,23 +143,30 @@ public final class Timetable<J> {
 
   /** Returns the time until the next job is due. */
   private long startDueJobs(Now now) {
+    Set<J> candidates = new LinkedHashSet<>(deferred);
+    candidates.addAll(queue.takeDue(now));
+    deferred.clear();
     long waitNanos = MAX_WAIT_NANOS;
-    for (Map.Entry<J, JobState> entry : jobs.entrySet()) {
-      JobState state = entry.getValue();
-      long untilNanos = state.nanosUntilDue(now);
-      if (drain.isPresent() && untilNanos != JobState.NEVER) {
-        Optional<JobState> oldest = running.stream().findFirst();
-        untilNanos = Math.max(untilNanos, drain.get().nanosUntilAllowed(state, oldest, now));
+    for (J job : candidates) {
+      JobState state = requireNonNull(jobs.get(job));
+      if (state.nanosUntilDue(now) > 0) {
+        state.enqueue(job, queue, now);
+        continue;
       }
+      long untilNanos =
+          drain
+              .map(handOver -> handOver.nanosUntilAllowed(state, running.stream().findFirst(), now))
+              .orElse(0L);
       if (untilNanos > 0) {
+        deferred.add(job);
         waitNanos = Math.min(waitNanos, untilNanos);
       } else {
-        callSchedule(entry.getKey(), () -> start(entry.getKey(), state, now));
+        callSchedule(job, () -> start(job, state, now));
         // In a hand-over, this run may allow a job that the loop has passed.
         waitNanos = drain.isPresent() ? 0 : waitNanos;
       }
     }
-    return waitNanos;
+    return Math.min(waitNanos, queue.nanosUntilFirst(now));
   }
 
   private void start(J job, JobState state, Now now) {

@@ -5,8 +5,9 @@
 package io.github.election4j.internal.work;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -26,8 +27,8 @@ final class BatchWorker {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
 
-  /** The earliest wake-up that is scheduled. Confined to the tasks. */
-  private OptionalLong wakeUpNanos = OptionalLong.empty();
+  /** The wake-ups that are scheduled, from the earliest. Confined to the tasks. */
+  private final Deque<Long> wakeUps = new ArrayDeque<>();
 
   BatchWorker(WorkHost host, String name, Runnable afterBatch) {
     this.host = host;
@@ -43,15 +44,9 @@ final class BatchWorker {
 
   /** Runs {@code afterBatch} again by this time. Only for the tasks and {@code afterBatch}. */
   void wakeAt(long atNanos) {
-    if (wakeUpNanos.isEmpty() || atNanos - wakeUpNanos.getAsLong() < 0) {
-      wakeUpNanos = OptionalLong.of(atNanos);
-      host.wakeAt(atNanos, () -> submit(() -> onWakeUp(atNanos)));
-    }
-  }
-
-  private void onWakeUp(long atNanos) {
-    if (wakeUpNanos.equals(OptionalLong.of(atNanos))) {
-      wakeUpNanos = OptionalLong.empty();
+    if (wakeUps.isEmpty() || atNanos - wakeUps.getFirst() < 0) {
+      wakeUps.addFirst(atNanos);
+      host.wakeAt(atNanos, () -> submit(() -> wakeUps.remove(atNanos)));
     }
   }
 

@@ -13,7 +13,7 @@ import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.internal.work.TaskLauncher.Borrowed;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Runs tasks and jobs on the threads of their callers. A call does not involve the executor, so it
@@ -76,16 +76,13 @@ public final class CallTrigger {
    * Begins a call on the current thread, which must then {@linkplain Call#end end} it. Empty if the
    * task or job may not start. {@code job} is empty for a task.
    */
-  public Optional<Call> begin(Optional<String> job, Supplier<Borrowed> caller) {
+  public Optional<Call> begin(Optional<String> job, Function<Leadership, Borrowed> caller) {
     Leadership current = host.leadership();
     if (!current.isValid() && !current.isHandingOver()) {
       return Optional.empty();
     }
     List<Run> enclosing =
-        registry
-            .running()
-            .filter(run -> run.term() == current.term() && run.thread().isCurrentThread())
-            .toList();
+        registry.currentRuns().filter(run -> run.term() == current.term()).toList();
     if (job.isPresent() && refusesJob(enclosing)) {
       return Optional.empty();
     }
@@ -97,7 +94,7 @@ public final class CallTrigger {
             .filter(run -> !run.isInterrupted())
             .findAny()
             .map(run -> new Call(job, run, group, Optional.empty()))
-            .orElseGet(() -> borrow(job, group, caller.get()));
+            .orElseGet(() -> borrow(job, group, caller));
     boolean starts = false;
     try {
       starts = call.open();
@@ -122,8 +119,9 @@ public final class CallTrigger {
     closing = true;
   }
 
-  private Call borrow(Optional<String> job, Group group, Borrowed thread) {
-    return new Call(job, group.newRun(thread, () -> false), group, Optional.of(thread));
+  private Call borrow(Optional<String> job, Group group, Function<Leadership, Borrowed> caller) {
+    Run run = group.newRun(() -> false);
+    return new Call(job, run, group, Optional.of(run.attach(caller.apply(run))));
   }
 
   /** One call. Confined to the caller's thread. */
@@ -150,7 +148,7 @@ public final class CallTrigger {
       run.forgetReported();
       // With isValid, a job around a task that is skipped does not count as finished.
       boolean starts = job.isPresent() ? run.enterJob(job.get()) : run.isValid();
-      return starts && (borrowed.isEmpty() || group.tryRegister(run, group::mayStart));
+      return starts && (borrowed.isEmpty() || group.tryRegister(run));
     }
 
     /**
@@ -188,13 +186,14 @@ public final class CallTrigger {
       closed = true;
       if (borrowed.isPresent()) {
         clearedInterrupt = borrowed.get().giveBack();
+        run.markEnded();
         group.unregister(run);
       } else if (job.isPresent()) {
         run.leaveJob();
-      }
-      // No step waits for a call that has ended within its leadership.
-      if (!run.holdsLease()) {
-        registry.requestReview();
+        if (!run.holdsLease() && !run.mayFinish()) {
+          // The enclosing task gets the interrupt that was delayed for this job.
+          run.interrupt();
+        }
       }
     }
   }

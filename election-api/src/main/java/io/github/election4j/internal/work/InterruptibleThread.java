@@ -4,9 +4,9 @@
  */
 package io.github.election4j.internal.work;
 
+import io.github.election4j.Leadership;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -31,8 +31,10 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
   private static final ThreadLocal<List<InterruptibleThread>> ENTERED =
       ThreadLocal.withInitial(List::of);
 
-  private final Executor interrupter;
-  private final Thread thread;
+  private final Leadership run;
+
+  /** Completed by {@link #enter}, which thereby delivers an interrupt that came earlier. */
+  private final CompletableFuture<Thread> entered = new CompletableFuture<>();
 
   /** Taken by the interrupt or by {@link #leave}, whichever comes first. */
   private final AtomicBoolean claimed = new AtomicBoolean();
@@ -48,16 +50,24 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
   private List<InterruptibleThread> enclosing = List.of();
   private List<InterruptibleThread> uninterruptedAtEntry = List.of();
 
-  InterruptibleThread(Executor interrupter, Thread thread) {
-    this.interrupter = interrupter;
-    this.thread = thread;
+  InterruptibleThread(Leadership run) {
+    this.run = run;
+  }
+
+  static List<Leadership> currentRuns() {
+    return ENTERED.get().stream().map(each -> each.run).toList();
   }
 
   /** Called on the thread, before the task. */
   final void enter() {
     enclosing = ENTERED.get();
-    uninterruptedAtEntry = enclosing.stream().filter(run -> !run.delivered.isDone()).toList();
-    ENTERED.set(Stream.concat(enclosing.stream(), Stream.of(this)).toList());
+    if (enclosing.isEmpty()) {
+      ENTERED.set(List.of(this));
+    } else {
+      uninterruptedAtEntry = enclosing.stream().filter(each -> !each.delivered.isDone()).toList();
+      ENTERED.set(Stream.concat(enclosing.stream(), Stream.of(this)).toList());
+    }
+    entered.complete(Thread.currentThread());
   }
 
   /** Called on the thread, after the task. See {@link TaskLauncher.Borrowed#giveBack}. */
@@ -78,55 +88,49 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     boolean wasSet = Thread.interrupted();
     // Read after the flag was cleared: an interrupt that is claimed later sets it again itself.
     List<InterruptibleThread> heirs =
-        uninterruptedAtEntry.stream().filter(run -> run.claimed.get()).toList();
+        uninterruptedAtEntry.stream().filter(each -> each.claimed.get()).toList();
     for (InterruptibleThread heir : heirs) {
       heir.delivered.join();
       heir.ownsFlag = true;
     }
     if (wasSet && !heirs.isEmpty()) {
-      thread.interrupt();
+      Thread.currentThread().interrupt();
     }
     return heirs.isEmpty();
   }
 
   @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The run does not depend on the result.
   public final void interrupt() {
     if (claimed.compareAndSet(false, true)) {
-      try {
-        if (!thread.isInterrupted()) {
-          ownsFlag = true;
-          thread.interrupt();
-        }
-      } finally {
-        delivered.complete(null);
-      }
+      entered.thenAccept(this::deliver);
     }
   }
 
-  // Thread.interrupt closes the channel that the task uses, which may wait for a disk that hangs.
-  @Override
-  public final void interruptAsync() {
-    if (!claimed.get()) {
-      interrupter.execute(this::interrupt);
+  private void deliver(Thread thread) {
+    try {
+      if (!thread.isInterrupted()) {
+        ownsFlag = true;
+        thread.interrupt();
+      }
+    } finally {
+      delivered.complete(null);
     }
+  }
+
+  private boolean isFlagSet() {
+    return entered.isDone() && entered.join().isInterrupted();
   }
 
   // Polls, because a task that computes may never notice its interrupt. The polls are counted and
   // not timed, so that a pause of the whole process does not use them up.
   @Override
   public final void awaitInterrupt() {
-    for (int i = 0;
-        i < MAX_DELIVERY_POLLS && !delivered.isDone() && !thread.isInterrupted() && !left;
-        i++) {
+    for (int i = 0; i < MAX_DELIVERY_POLLS && !delivered.isDone() && !isFlagSet() && !left; i++) {
       LockSupport.parkNanos(this, POLL_NANOS);
     }
-    for (int i = 0; i < MAX_NOTICE_POLLS && thread.isInterrupted() && !left; i++) {
+    for (int i = 0; i < MAX_NOTICE_POLLS && isFlagSet() && !left; i++) {
       LockSupport.parkNanos(this, POLL_NANOS);
     }
-  }
-
-  @Override
-  public final boolean isCurrentThread() {
-    return thread.equals(Thread.currentThread());
   }
 }

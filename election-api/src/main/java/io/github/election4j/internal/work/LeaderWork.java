@@ -27,6 +27,9 @@ import java.util.Optional;
  */
 public final class LeaderWork {
 
+  /** A step may ask for {@link #awaitedByHandOver}, and must not visit 10,000 runs. */
+  private static final int MAX_LISTED_RUNS = 64;
+
   private final RunRegistry registry;
   private final Outcomes outcomes;
   private final TaskTrigger tasks;
@@ -37,7 +40,7 @@ public final class LeaderWork {
    * {@code jobGrace} is the grace period of scheduled runs, and {@code taskGrace} of all others.
    */
   public LeaderWork(WorkHost host, TaskLauncher launcher, Duration taskGrace, Duration jobGrace) {
-    registry = new RunRegistry(host, taskGrace, jobGrace);
+    registry = new RunRegistry(host, launcher, taskGrace, jobGrace);
     outcomes = new Outcomes(host);
     tasks = new TaskTrigger(host, registry, launcher, outcomes);
     calls = new CallTrigger(host, registry, launcher, outcomes);
@@ -71,7 +74,7 @@ public final class LeaderWork {
   }
 
   public TaskStatus status() {
-    return outcomes.status(tasks.isAnyFailing(), registry.anyGroup(Group::isHanging));
+    return outcomes.status(tasks.isAnyFailing(), registry.groups().anyMatch(Group::isHanging));
   }
 
   /** The member's counters together with those of its tasks. */
@@ -107,29 +110,36 @@ public final class LeaderWork {
   }
 
   public boolean isAnyRunning() {
-    return registry.anyGroup(Group::hasRuns);
+    return registry.groups().anyMatch(Group::hasRuns);
   }
 
   /** Whether a task or job runs, or a scheduled job may start. A run that hangs does not count. */
   public boolean isWorking() {
-    return registry.anyGroup(Group::isWorking);
+    return registry.groups().anyMatch(Group::isWorking);
   }
 
   public boolean isCurrentThreadInRun() {
-    return registry.running().anyMatch(run -> run.thread().isCurrentThread());
+    return registry.currentRuns().findAny().isPresent();
   }
 
-  /** The runs that a hand-over is waiting for: the name of each job, or empty for a task. */
+  /** The first runs that a hand-over is waiting for: the name of each job, or empty for a task. */
   public List<Optional<String>> awaitedByHandOver() {
-    return registry.running().filter(Run::isHandingOver).map(Run::job).toList();
+    return registry
+        .groups()
+        .filter(group -> group.leadership.isHandingOver())
+        .flatMap(group -> group.runs().limit(MAX_LISTED_RUNS))
+        .map(Run::job)
+        .toList();
   }
 
   /** Blocks until the runs of a term have noticed their interrupts. For threads of listeners. */
   public void awaitInterrupts(long term) {
     registry
-        .running()
-        .filter(run -> run.term() == term && run.isInterrupted())
-        .forEach(run -> run.thread().awaitInterrupt());
+        .groups()
+        .filter(group -> group.leadership.term() == term)
+        .flatMap(Group::runs)
+        .filter(run -> !run.mayFinish())
+        .forEach(Run::awaitInterrupt);
   }
 
   // ---- in the executor

@@ -8,7 +8,6 @@ import io.github.election4j.Registration;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 
 /**
  * A task or scheduled job whose runs have their own threads, one run at a time. It must be
@@ -44,28 +43,31 @@ abstract class Registered implements Registration {
     return cancelled.get();
   }
 
-  /** Starts a run. The previous run must have ended. {@code job} is empty for a task. */
-  final void launch(Group group, Optional<String> job, BooleanSupplier mayStart) {
+  /**
+   * Starts a run, unless the lease has ended, and returns whether it has tried. The previous run
+   * must have ended. {@code job} is empty for a task.
+   */
+  final boolean launch(Group group, Optional<String> job) {
+    Run run = group.newRun(this::isCancelled);
     TaskLauncher.OwnThread thread =
-        threads.prepare(ignored -> executeLatest(), group.leadership, () -> end(group));
-    Run run = group.newRun(thread, this::isCancelled);
+        run.attach(threads.prepare(() -> executeAndReport(run), run, () -> end(group, run)));
     job.ifPresent(run::enterJob);
     latest = Optional.of(run);
     // Read after the write of latest: close() finds this run, or this thread finds the close.
-    if (!group.tryRegister(run, mayStart) || isCancelled()) {
-      end(group);
-      return;
+    if (!group.tryRegister(run) || isCancelled()) {
+      end(group, run);
+      return false;
     }
     try {
       thread.start();
     } catch (RuntimeException | Error noThread) {
       onReturned(run, Optional.of(noThread));
-      end(group);
+      end(group, run);
     }
+    return true;
   }
 
-  private void executeLatest() {
-    Run run = latest.orElseThrow();
+  private void executeAndReport(Run run) {
     Optional<Throwable> thrown = Optional.empty();
     try {
       execute(run);
@@ -75,19 +77,21 @@ abstract class Registered implements Registration {
     onReturned(run, thrown);
   }
 
-  private void end(Group group) {
-    Run run = latest.orElseThrow();
-    group.unregister(run);
-    onEnded(run);
+  private void end(Group group, Run run) {
+    run.markEnded();
+    try {
+      // First, so that the trigger has learned of the end when a hand-over completes.
+      onEnded(run);
+    } finally {
+      group.unregister(run);
+    }
   }
 
   @Override
   public final void close() {
     if (cancelled.compareAndSet(false, true)) {
       // A run that closes its own registration continues until it returns.
-      latest
-          .filter(run -> !run.hasEnded() && !run.thread().isCurrentThread())
-          .ifPresent(Run::interrupt);
+      latest.filter(run -> !threads.currentRuns().contains(run)).ifPresent(Run::interrupt);
       onCancelled();
     }
   }

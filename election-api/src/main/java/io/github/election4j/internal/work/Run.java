@@ -19,9 +19,11 @@ import java.util.function.BooleanSupplier;
 final class Run implements Leadership {
 
   private final long number;
+  private final Object owner;
   private final Leadership leadership;
-  private final RunThread thread;
   private final BooleanSupplier cancelled;
+
+  private volatile RunThread thread = () -> {};
 
   /** How many calls of {@code runJobIfLeader} are open. Only the run's thread writes it. */
   private volatile int jobs;
@@ -37,10 +39,10 @@ final class Run implements Leadership {
   private Optional<Throwable> reported = Optional.empty();
 
   /** {@code cancelled} says whether the registration of the task is closed. */
-  Run(long number, Leadership leadership, RunThread thread, BooleanSupplier cancelled) {
+  Run(long number, Object owner, Leadership leadership, BooleanSupplier cancelled) {
     this.number = number;
+    this.owner = owner;
     this.leadership = leadership;
-    this.thread = thread;
     this.cancelled = cancelled;
   }
 
@@ -173,21 +175,27 @@ final class Run implements Leadership {
     return number;
   }
 
-  RunThread thread() {
-    return thread;
+  /** Whether this run is one of the registry {@code candidate}. A thread may serve several. */
+  boolean belongsTo(Object candidate) {
+    return owner.equals(candidate);
   }
 
-  /** See {@link RunThread#interrupt}. */
+  /** Called once, before the run is registered. Returns its argument. */
+  <T extends RunThread> T attach(T own) {
+    thread = own;
+    return own;
+  }
+
+  /** May block: see {@link RunThread#interrupt}. */
   void interrupt() {
-    interrupted = true;
-    thread.interrupt();
+    if (!ended) {
+      interrupted = true;
+      thread.interrupt();
+    }
   }
 
-  void interruptAsync() {
-    if (!interrupted && !ended) {
-      interrupted = true;
-      thread.interruptAsync();
-    }
+  void awaitInterrupt() {
+    thread.awaitInterrupt();
   }
 
   boolean isInterrupted() {
@@ -196,9 +204,5 @@ final class Run implements Leadership {
 
   void markEnded() {
     ended = true;
-  }
-
-  boolean hasEnded() {
-    return ended;
   }
 }

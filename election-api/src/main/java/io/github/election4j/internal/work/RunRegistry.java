@@ -7,17 +7,18 @@ package io.github.election4j.internal.work;
 import io.github.election4j.ElectionEvent.TaskOverrun;
 import io.github.election4j.Leadership;
 import io.github.election4j.Registration;
-import io.github.election4j.internal.work.TaskLauncher.RunThread;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -31,12 +32,12 @@ import java.util.stream.Stream;
  * <p><b>Why no run starts after a release</b> (design, section 4 rule 17, Grace). A thread that
  * starts a run first registers it and <em>then</em> reads the lease, in {@link Group#tryRegister}.
  * The member first publishes the end of its lease and <em>then</em> looks for runs, in {@link
- * #review}. All four accesses are volatile. So either the member finds the run and waits for it, or
- * the thread finds that the lease has ended and does not start the run.
+ * #reportIfDecided}. All four accesses are volatile. So either the member finds the run and waits
+ * for it, or the thread finds that the lease has ended and does not start the run.
  *
  * <p>Scheduled runs also start during a hand-over, but only under a <em>hold</em>, which blocks the
  * release. The same argument applies: a thread registers its run and then reads the hold, and
- * {@link #review} reads the hold and then looks for runs.
+ * {@link #reportIfDecided} reads the hold and then looks for runs.
  *
  * <p>A release also waits for the runs of earlier terms, because a member may lead again while such
  * a run ignores its interrupt (design, section 4 rule 8, Hand-over).
@@ -47,16 +48,20 @@ import java.util.stream.Stream;
  * <em>overrun</em>, and the member then lets its lease expire instead of releasing it.
  *
  * <p>Confined to the executor, except where it says otherwise. It takes no lock, because the
- * executor must never wait for a thread of the application.
+ * executor must never wait for a thread of the application. The executor may send the heartbeats,
+ * so it only counts runs, and another thread visits them to interrupt them.
  */
 final class RunRegistry {
 
   private static final double INTERRUPT_FRACTION = 0.9;
 
+  /** After this time an interrupt counts as blocked, and another thread delivers the rest. */
+  private static final long BLOCKED_INTERRUPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
   /** Learns how a hand-over proceeds while its hold lasts. Called in the executor. */
   interface Holder {
 
-    void onGraceBegun(long interruptNanos);
+    void onHandOverBegun(long interruptNanos);
 
     /** The hand-over now waits for nothing but the runs that have started under the hold. */
     void onOtherRunsEnded();
@@ -65,51 +70,81 @@ final class RunRegistry {
   /** Scheduled runs have their own grace period, so each term has two groups. */
   private record Key(long term, boolean scheduled) {}
 
+  private enum Phase {
+    LEADING,
+    HANDING_OVER,
+    INTERRUPTED,
+    OVERRAN
+  }
+
   private final WorkHost host;
+  private final TaskLauncher launcher;
   private final long taskGraceNanos;
   private final long jobGraceNanos;
   private final AtomicLong numbers = new AtomicLong();
   private final ConcurrentMap<Key, Group> groups =
-      new ConcurrentSkipListMap<>(Comparator.comparing(Key::scheduled).thenComparing(Key::term));
+      new ConcurrentSkipListMap<>(
+          Comparator.comparing(Key::scheduled).thenComparingLong(Key::term));
 
   /** The term whose end the host waits for. */
   private OptionalLong awaitedTerm = OptionalLong.empty();
 
   private boolean closed;
 
-  RunRegistry(WorkHost host, Duration taskGrace, Duration jobGrace) {
+  RunRegistry(WorkHost host, TaskLauncher launcher, Duration taskGrace, Duration jobGrace) {
     this.host = host;
+    this.launcher = launcher;
     taskGraceNanos = taskGrace.toNanos();
     jobGraceNanos = jobGrace.toNanos();
   }
 
-  /** For any thread. */
+  // ---- for any thread
+
   Group groupOf(Leadership leadership, boolean scheduled) {
     return groups.computeIfAbsent(
         new Key(leadership.term(), scheduled), key -> new Group(key, leadership));
   }
 
-  /** The runs that have not ended, interrupted or not. For any thread. */
-  Stream<Run> running() {
-    return groups.values().stream().flatMap(Group::running);
+  Stream<Group> groups() {
+    return groups.values().stream();
   }
 
-  /** For any thread. */
-  boolean anyGroup(Predicate<Group> condition) {
-    return groups.values().stream().anyMatch(condition);
+  /** The runs on the calling thread, from the outermost one. */
+  Stream<Run> currentRuns() {
+    return launcher.currentRuns().stream()
+        .flatMap(
+            each ->
+                each instanceof Run run && run.belongsTo(this) ? Stream.of(run) : Stream.empty());
   }
+
+  private void deliverInterrupts(Queue<Run> pending) {
+    Run next = pending.poll();
+    if (!pending.isEmpty()) {
+      host.wakeAt(
+          host.nanoTime() + BLOCKED_INTERRUPT_NANOS,
+          () -> {
+            if (!pending.isEmpty()) {
+              launcher.executeInterrupts(() -> deliverInterrupts(pending));
+            }
+          });
+    }
+    for (; next != null; next = pending.poll()) {
+      next.interrupt();
+    }
+  }
+
+  // ---- in the executor
 
   /**
    * Must follow each change of the lease other than a renewal. It looks at all groups, because a
    * lease becomes valid by the clock, so a call can run in a leadership that no step has announced.
    */
   void onLeaseChanged() {
-    List<Group> ended =
-        groups.values().stream().filter(group -> !host.holdsLease(group.key.term())).toList();
-    ended.stream().filter(group -> group.key.scheduled()).forEach(Group::beginGrace);
-    ended.forEach(Group::interruptUnlessFinishing);
-    ended.forEach(Group::beginGrace);
-    groups.values().removeIf(Group::retireIfDone);
+    for (Group group : groups.values()) {
+      if (!host.holdsLease(group.key.term())) {
+        group.onLeadershipEnded();
+      }
+    }
   }
 
   void reportEndOf(long term) {
@@ -117,21 +152,11 @@ final class RunRegistry {
     reportIfDecided();
   }
 
-  /** Tells the executor that a hand-over may have less to wait for. For any thread. */
-  void requestReview() {
-    host.execute(this::review);
-    host.onRunEnded();
-  }
-
-  void review() {
-    // A task whose job has returned gets the interrupt that was delayed for that job.
-    groups.values().stream()
-        .filter(group -> group.inGrace)
-        .forEach(Group::interruptUnlessFinishing);
-    groups.values().removeIf(Group::retireIfDone);
+  private void review() {
+    groups.values().forEach(Group::retireIfDone);
     reportIfDecided();
     if (!closed) {
-      host.setHanging(anyGroup(Group::isHanging));
+      host.setHanging(groups().anyMatch(Group::isHanging));
     }
   }
 
@@ -143,22 +168,23 @@ final class RunRegistry {
     // Safety: the hold is read before the runs, because a run may start for as long as it lasts.
     Group scheduled = groups.get(new Key(term, true));
     Optional<Holder> holder = scheduled == null ? Optional.empty() : scheduled.holder;
-    Predicate<Group> isAwaited = group -> group.key.term() <= term && group.hasRuns();
+    List<Group> left =
+        groups().filter(group -> group.key.term() <= term && group.hasRuns()).toList();
     if (holder.isPresent()) {
-      if (!anyGroup(isAwaited.and(group -> !group.overran && !group.equals(scheduled)))) {
+      if (left.stream().allMatch(group -> group.hasOverrun() || group.equals(scheduled))) {
         holder.get().onOtherRunsEnded();
       }
-    } else if (!anyGroup(isAwaited.and(group -> !group.overran))) {
+    } else if (left.stream().allMatch(Group::hasOverrun)) {
       // Safety: not for the first group that overruns. The report ends the heartbeats, which keep
       // other members from becoming active while the remaining runs are within their grace period.
       awaitedTerm = OptionalLong.empty();
-      host.onWorkEnded(term, anyGroup(isAwaited));
+      host.onWorkEnded(term, !left.isEmpty());
     }
   }
 
   void close() {
     closed = true;
-    running().forEach(Run::interruptAsync);
+    onLeaseChanged();
   }
 
   /** The runs of one leadership that share a grace period. */
@@ -175,8 +201,7 @@ final class RunRegistry {
     /** Present while the hold lasts. */
     private volatile Optional<Holder> holder = Optional.empty();
 
-    private volatile boolean overran;
-    private boolean inGrace;
+    private volatile Phase phase = Phase.LEADING;
     private List<Registration> timers = List.of();
 
     private Group(Key key, Leadership leadership) {
@@ -186,54 +211,59 @@ final class RunRegistry {
 
     // ---- for any thread
 
-    Run newRun(RunThread thread, BooleanSupplier cancelled) {
-      return new Run(numbers.incrementAndGet(), leadership, thread, cancelled);
+    Run newRun(BooleanSupplier cancelled) {
+      return new Run(numbers.incrementAndGet(), RunRegistry.this, leadership, cancelled);
     }
 
     /** Returns whether the run may start. {@link #unregister} must follow in either case. */
-    boolean tryRegister(Run run, BooleanSupplier mayStart) {
+    boolean tryRegister(Run run) {
       runs.add(run);
       size.incrementAndGet();
       // Safety: read after the registration. See the comment of RunRegistry.
-      return mayStart.getAsBoolean();
+      return mayStart();
     }
 
     boolean mayStart() {
       // In this order, because a hand-over may begin between the two reads of the lease.
-      return leadership.isValid() || mayStartInHandOver();
+      return leadership.isValid() || (leadership.isHandingOver() && holder.isPresent());
     }
 
-    private boolean mayStartInHandOver() {
-      return leadership.isHandingOver() && holder.isPresent();
-    }
-
+    /** Only the last run of an ended leadership gives the executor work. */
     void unregister(Run run) {
-      run.markEnded();
-      if (runs.remove(run)) {
-        size.decrementAndGet();
+      if (runs.remove(run) && size.decrementAndGet() == 0 && !leadership.isValid()) {
+        if (holder.isEmpty()) {
+          host.execute(RunRegistry.this::review);
+        }
+        host.onRunsEnded();
       }
     }
 
-    /** Ends the hold. No further run starts in the hand-over. */
+    /** Ends the hold, so that the hand-over can complete. */
     void release() {
       holder = Optional.empty();
+      host.execute(RunRegistry.this::review);
     }
 
     boolean hasRuns() {
       return size.get() > 0;
     }
 
+    private boolean hasOverrun() {
+      return phase == Phase.OVERRAN;
+    }
+
     boolean isHanging() {
-      return overran && hasRuns();
+      return hasOverrun() && hasRuns();
     }
 
     /** Whether a run may start under the hold, or a run has neither ended nor overrun. */
     boolean isWorking() {
       // The hold is read before the runs, so that a run that starts meanwhile is not missed.
-      return (holder.isPresent() && mayStart()) || (hasRuns() && !overran);
+      return (holder.isPresent() && mayStart()) || (hasRuns() && !hasOverrun());
     }
 
-    private Stream<Run> running() {
+    /** From the oldest. The executor must not visit all of them. */
+    Stream<Run> runs() {
       return hasRuns() ? runs.stream() : Stream.empty();
     }
 
@@ -244,53 +274,73 @@ final class RunRegistry {
       holder = Optional.of(taker);
     }
 
-    private void beginGrace() {
-      boolean begins = !inGrace && (key.scheduled() || hasRuns());
-      inGrace = true;
-      if (!begins) {
+    private void onLeadershipEnded() {
+      boolean handsOver = leadership.isHandingOver() && !closed;
+      if (phase == Phase.LEADING) {
+        beginGrace(handsOver);
+      }
+      if (phase == Phase.HANDING_OVER && !handsOver) {
+        interruptAll();
+      }
+      retireIfDone();
+    }
+
+    private void beginGrace(boolean handsOver) {
+      phase = Phase.HANDING_OVER;
+      if (holder.isEmpty() && !hasRuns()) {
         return;
       }
       long now = host.nanoTime();
       long graceNanos = key.scheduled() ? jobGraceNanos : taskGraceNanos;
       long interruptNanos = (long) (graceNanos * INTERRUPT_FRACTION);
-      if (key.scheduled()) {
-        long interruptAtNanos = host.nanoTime() + interruptNanos;
-        holder.ifPresent(taker -> taker.onGraceBegun(interruptAtNanos));
+      timers =
+          List.of(
+              host.executeAfter(interruptNanos, this::onInterruptDue),
+              host.executeAfter(graceNanos, () -> onGraceOver(now)));
+      if (handsOver) {
+        holder.ifPresent(taker -> taker.onHandOverBegun(now + interruptNanos));
+        interrupt(run -> !run.mayFinish());
       }
-      timers = new ArrayList<>();
-      if (holder.isPresent() || !running().allMatch(Run::isInterrupted)) {
-        timers.add(host.executeAfter(interruptNanos, this::onInterruptDue));
-      }
-      if (holder.isPresent() || !key.scheduled()) {
-        timers.add(host.executeAfter(graceNanos, () -> onGraceOver(now)));
-      }
-    }
-
-    private void interruptUnlessFinishing() {
-      running().filter(run -> !run.mayFinish()).forEach(Run::interruptAsync);
     }
 
     private void onInterruptDue() {
-      release();
-      running().forEach(Run::interruptAsync);
-      review();
-    }
-
-    private void onGraceOver(long sinceNanos) {
-      overran = true;
-      if (hasRuns()) {
-        host.onOverrun(new TaskOverrun(key.term(), Duration.ofNanos(host.nanoTime() - sinceNanos)));
+      if (phase == Phase.HANDING_OVER) {
+        interruptAll();
         review();
       }
     }
 
-    /** A thread that still registers a run with a retired group finds the lease ended. */
-    private boolean retireIfDone() {
-      boolean done = inGrace && holder.isEmpty() && !hasRuns();
-      if (done && !key.scheduled()) {
-        timers.forEach(Registration::close);
+    private void interruptAll() {
+      phase = Phase.INTERRUPTED;
+      holder = Optional.empty();
+      interrupt(run -> true);
+    }
+
+    private void interrupt(Predicate<Run> due) {
+      if (hasRuns()) {
+        launcher.executeInterrupts(
+            () -> deliverInterrupts(new ConcurrentLinkedQueue<>(runs().filter(due).toList())));
       }
-      return done;
+    }
+
+    private void onGraceOver(long sinceNanos) {
+      if (phase == Phase.HANDING_OVER) {
+        // With a grace period of 0, both timers are due together.
+        interruptAll();
+      }
+      phase = Phase.OVERRAN;
+      if (hasRuns()) {
+        host.onOverrun(new TaskOverrun(key.term(), Duration.ofNanos(host.nanoTime() - sinceNanos)));
+      }
+      review();
+    }
+
+    /** A thread that still registers a run with a retired group finds that the lease has ended. */
+    private void retireIfDone() {
+      if (phase != Phase.LEADING && holder.isEmpty() && !hasRuns()) {
+        timers.forEach(Registration::close);
+        groups.remove(key, this);
+      }
     }
   }
 }

@@ -5,7 +5,7 @@
 package io.github.election4j.internal.work;
 
 import io.github.election4j.Leadership;
-import io.github.election4j.LeadershipTask;
+import java.util.List;
 
 /** Gives runs their threads. The simulations replace those threads. */
 @FunctionalInterface
@@ -14,39 +14,44 @@ public interface TaskLauncher {
   /**
    * Prepares one run on its own thread.
    *
-   * @param task throws nothing, because {@link Registered} takes the failures
-   * @param onEnd runs on any thread, once, after the task has returned
+   * @param body throws nothing, because {@link Registered} takes the failures
+   * @param onEnd runs on any thread, once, after the body has returned
    */
-  OwnThread prepare(LeadershipTask task, Leadership leadership, Runnable onEnd);
+  OwnThread prepare(Runnable body, Leadership run, Runnable onEnd);
 
   /** The launcher for one registration, whose runs have the context of the calling thread. */
   default TaskLauncher withCallerContext() {
     return this;
   }
 
-  /** Borrows the calling thread for one call. */
-  default Borrowed borrow() {
+  /** Borrows the calling thread for one run. */
+  default Borrowed borrow(Leadership run) {
     throw new UnsupportedOperationException("a simulation must call CallTrigger.begin");
+  }
+
+  /** The runs on the calling thread, from the outermost one. They may belong to any election. */
+  default List<Leadership> currentRuns() {
+    return List.of();
+  }
+
+  /** Runs code that interrupts threads, and may therefore block. Returns at once. */
+  default void executeInterrupts(Runnable interrupts) {
+    interrupts.run();
   }
 
   /** The thread of one run. It is interrupted at most once, so that it can clean up undisturbed. */
   interface RunThread {
 
-    /** Interrupts it from the calling thread, which may wait until a channel has closed. */
+    /** Closes the channel that the run is using, and so may wait for a disk that hangs. */
     void interrupt();
 
-    /** Has another thread interrupt it, and returns at once. */
-    void interruptAsync();
-
     /** Blocks until it has noticed its interrupt or ended, for a bounded time. Not for steps. */
-    void awaitInterrupt();
-
-    boolean isCurrentThread();
+    default void awaitInterrupt() {}
   }
 
   interface OwnThread extends RunThread {
 
-    /** Returns at once. If it throws, the task does not run, and neither does {@code onEnd}. */
+    /** Returns at once. If it throws, the body does not run, and neither does {@code onEnd}. */
     void start();
   }
 

@@ -67,8 +67,7 @@ final class TaskTrigger {
     return gained.filter(leadership -> !closed && host.holdsLease(leadership.term()));
   }
 
-  private void onTasksChanged() {
-    registry.review();
+  private void reportResigned() {
     if (!closed) {
       host.setResigned(failed.stream().anyMatch(task -> task.resigned));
     }
@@ -94,6 +93,7 @@ final class TaskTrigger {
     /** True from the launch of a run until {@link #afterRun}. */
     private boolean busy;
 
+    private boolean started;
     private long launchedNanos;
     private Registration delay = () -> {};
 
@@ -111,8 +111,8 @@ final class TaskTrigger {
     /** Starts no second run in a term, and none while the run of an earlier term continues. */
     void startIfDue() {
       leadership()
-          .filter(now -> latest().filter(run -> onlyOnce || now.term() <= run.term()).isEmpty())
-          .filter(now -> !resigned)
+          .filter(now -> latest().filter(run -> now.term() <= run.term()).isEmpty())
+          .filter(now -> !resigned && !(onlyOnce && started))
           .ifPresent(this::start);
     }
 
@@ -123,10 +123,7 @@ final class TaskTrigger {
         busy = true;
         failure = Optional.empty();
         launchedNanos = host.nanoTime();
-        launch(
-            registry.groupOf(leadership, false),
-            Optional.empty(),
-            () -> host.holdsLease(leadership.term()));
+        started = launch(registry.groupOf(leadership, false), Optional.empty());
       }
     }
 
@@ -146,7 +143,6 @@ final class TaskTrigger {
     @Override
     void onEnded(Run run) {
       host.execute(() -> afterRun(run));
-      host.onRunEnded();
     }
 
     /**
@@ -155,7 +151,7 @@ final class TaskTrigger {
     private void afterRun(Run run) {
       busy = false;
       backoff.ifPresent(delays -> delays.onRunEnded(host.nanoTime() - launchedNanos));
-      if (onlyOnce) {
+      if (onlyOnce && started) {
         tasks.remove(this);
       }
       if (failure.isPresent() && !isCancelled() && host.holdsLease(run.term())) {
@@ -167,7 +163,7 @@ final class TaskTrigger {
         failure.ifPresent(thrown -> outcomes.onFailure(run, Optional.empty(), thrown));
       }
       startIfDue();
-      onTasksChanged();
+      reportResigned();
     }
 
     private void applyPolicy(long term) {
@@ -186,15 +182,14 @@ final class TaskTrigger {
     }
 
     private void retry(long term) {
-      // After a pause this may run before the step that notices the end of the lease.
-      leadership().filter(now -> now.term() == term && now.isValid()).ifPresent(this::start);
+      leadership().filter(now -> now.term() == term).ifPresent(this::start);
     }
 
     private void comeBack() {
       resigned = false;
       // The member still leads if the delay was shorter than the wait for a successor.
       leadership().ifPresent(now -> retry(now.term()));
-      onTasksChanged();
+      reportResigned();
     }
 
     void endDelay() {
@@ -209,7 +204,7 @@ final class TaskTrigger {
             endDelay();
             tasks.remove(this);
             failed.remove(this);
-            onTasksChanged();
+            reportResigned();
           });
     }
   }

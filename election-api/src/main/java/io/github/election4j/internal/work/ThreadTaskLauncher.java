@@ -5,7 +5,7 @@
 package io.github.election4j.internal.work;
 
 import io.github.election4j.Leadership;
-import io.github.election4j.LeadershipTask;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -64,27 +64,31 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   }
 
   @Override
-  public OwnThread prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
-    Unstarted unstarted = next.orElseGet(() -> new Unstarted(false));
-    next = Optional.empty();
-    unstarted.thread.setName(threads.name("task-of-term-" + leadership.term()));
-    unstarted.thread.setContextClassLoader(loader);
-    ThreadRun run = new ThreadRun(unstarted.thread);
-    unstarted.body = () -> run.run(task, leadership, onEnd);
-    return run;
+  public OwnThread prepare(Runnable body, Leadership run, Runnable onEnd) {
+    return new ThreadRun(body, run, onEnd);
   }
 
   @Override
-  public Borrowed borrow() {
-    return new CallerThread();
+  public Borrowed borrow(Leadership run) {
+    return new CallerThread(run);
+  }
+
+  @Override
+  public List<Leadership> currentRuns() {
+    return InterruptibleThread.currentRuns();
+  }
+
+  @Override
+  public void executeInterrupts(Runnable interrupts) {
+    threads.executeBlocking("interrupt", interrupts);
   }
 
   private final class CallerThread extends InterruptibleThread implements Borrowed {
 
     private final Runnable untrack = threads.track("call-on-" + Thread.currentThread().getName());
 
-    CallerThread() {
-      super(interrupt -> threads.executeBlocking("interrupt", interrupt), Thread.currentThread());
+    CallerThread(Leadership run) {
+      super(run);
       enter();
     }
 
@@ -115,25 +119,33 @@ public final class ThreadTaskLauncher implements TaskLauncher {
 
   private final class ThreadRun extends InterruptibleThread implements OwnThread {
 
-    private final Thread own;
+    private final Runnable body;
+    private final long term;
+    private final Runnable onEnd;
 
-    ThreadRun(Thread own) {
-      super(interrupt -> threads.executeBlocking("interrupt", interrupt), own);
-      this.own = own;
+    ThreadRun(Runnable body, Leadership run, Runnable onEnd) {
+      super(run);
+      this.body = body;
+      term = run.term();
+      this.onEnd = onEnd;
     }
 
+    /** Takes {@link #next} only now, so that a run that may not start does not lose the context. */
     @Override
     public void start() {
-      threads.start(own);
+      Unstarted unstarted = next.orElseGet(() -> new Unstarted(false));
+      next = Optional.empty();
+      unstarted.thread.setName(threads.name("task-of-term-" + term));
+      unstarted.thread.setContextClassLoader(loader);
+      unstarted.body = this::run;
+      threads.start(unstarted.thread);
     }
 
-    private void run(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+    private void run() {
       try {
-        constructNext();
         enter();
-        task.run(leadership);
-      } catch (Exception unexpected) {
-        throw new IllegalStateException("the failure of a task could not be reported", unexpected);
+        constructNext();
+        body.run();
       } finally {
         onEnd.run();
         leave();

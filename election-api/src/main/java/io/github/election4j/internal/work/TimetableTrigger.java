@@ -34,8 +34,8 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final JobNames names = new JobNames();
   private final BatchWorker worker;
 
-  /** The latest leadership, until it has a hold. Confined to the executor. */
-  private Optional<Group> unheld = Optional.empty();
+  /** The latest leadership, until it has a hold. Only the executor writes it. */
+  private volatile Optional<Leadership> unheld = Optional.empty();
 
   // Confined to the worker.
   private final Timetable<Job> timetable = new Timetable<>();
@@ -56,7 +56,10 @@ final class TimetableTrigger implements RunRegistry.Holder {
     names.add(name, schedule, added.wall());
     Job job = new Job(name, work);
     worker.submit(() -> timetable.add(job, schedule, added.nanos(), host.now()));
-    host.execute(this::holdIfLeading);
+    // Read after the name was added. The executor writes it, and then reads the names.
+    if (unheld.isPresent()) {
+      host.execute(this::holdIfLeading);
+    }
     return job;
   }
 
@@ -67,14 +70,15 @@ final class TimetableTrigger implements RunRegistry.Holder {
   // ---- in the executor
 
   void onLeadershipGained(Leadership leadership) {
-    unheld = Optional.of(registry.groupOf(leadership, true));
+    unheld = Optional.of(leadership);
     holdIfLeading();
   }
 
   /** An election without scheduled jobs takes no hold, so its hand-over waits for no worker. */
   private void holdIfLeading() {
-    if (unheld.isPresent() && host.holdsLease(unheld.get().leadership.term()) && !isEmpty()) {
-      Group group = unheld.get();
+    unheld = unheld.filter(leadership -> host.holdsLease(leadership.term()));
+    if (unheld.isPresent() && !isEmpty()) {
+      Group group = registry.groupOf(unheld.get(), true);
       unheld = Optional.empty();
       group.hold(this);
       OptionalLong predecessorNanos = host.predecessorNanos();
@@ -87,7 +91,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
   }
 
   @Override
-  public void onGraceBegun(long interruptNanos) {
+  public void onHandOverBegun(long interruptNanos) {
     long nowNanos = host.nanoTime();
     worker.submit(() -> timetable.beginHandOver(nowNanos, interruptNanos));
   }
@@ -115,10 +119,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
               Level.WARNING, group.leadership.term(), job, job + warn.text(), Optional.empty());
         }
         case Action.Wait<Job> wait -> worker.wakeAt(now.nanos() + wait.nanos());
-        case Action.Release<Job> ignored -> {
-          group.release();
-          registry.requestReview();
-        }
+        case Action.Release<Job> ignored -> group.release();
       }
     }
   }
@@ -137,7 +138,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
     void start(Group group, Instant time) {
       scheduledTime = time;
-      launch(group, Optional.of(name), group::mayStart);
+      launch(group, Optional.of(name));
     }
 
     @Override
@@ -156,9 +157,6 @@ final class TimetableTrigger implements RunRegistry.Holder {
     void onEnded(Run run) {
       long nowNanos = host.nanoTime();
       worker.submit(() -> timetable.onRunEnded(this, nowNanos));
-      if (!run.holdsLease()) {
-        registry.requestReview();
-      }
     }
 
     @Override

@@ -66,6 +66,6 @@ public interface WorkHost {
   /** Whether the policy of a failed task forbids this member to lead. */
   void setResigned(boolean resigned);
 
-  /** A run has ended after its leadership. Unlike the other reports, on the run's thread. */
-  default void onRunEnded() {}
+  /** Runs of an ended leadership have all ended. Unlike the other reports, on any thread. */
+  default void onRunsEnded() {}
 }

@@ -5,6 +5,7 @@
 package io.github.election4j.internal.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Schedule;
@@ -133,6 +134,38 @@ class TimetableTest {
 
     assertEquals(1_000, runs.size());
     assertEquals(List.of(), runs.stream().filter(run -> run.started != run.scheduled).toList());
+  }
+
+  @Test
+  @DisplayName("does not look at idle jobs when it starts a poller")
+  void idleJobsCostNothing() {
+    AtomicInteger looks = new AtomicInteger();
+    Timetable<Object> counted = new Timetable<>();
+    for (int job = 0; job < 1_000; job++) {
+      Object idle =
+          new Object() {
+            @Override
+            public boolean equals(Object other) {
+              return this == other;
+            }
+
+            @Override
+            public int hashCode() {
+              looks.incrementAndGet();
+              return System.identityHashCode(this);
+            }
+          };
+      counted.add(idle, every(YEAR), nanos(0), now());
+    }
+    counted.add("poller", delayed(1), nanos(0), now());
+    counted.lead(OptionalLong.empty(), now());
+    counted.poll(now());
+    looks.set(0);
+
+    counted.onRunEnded("poller", nanos(time++));
+
+    assertInstanceOf(Action.Start.class, counted.poll(now()).getFirst());
+    assertEquals(0, looks.get());
   }
 
   @Test

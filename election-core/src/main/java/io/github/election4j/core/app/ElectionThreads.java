@@ -13,12 +13,13 @@ import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.spi.ElectionPlan.UserThreads;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -41,7 +42,10 @@ public final class ElectionThreads implements ThreadTaskLauncher.Threads {
   /** That of the thread which started the election. */
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-  private final Queue<Running> running = new ConcurrentLinkedQueue<>();
+  /** A thread is filed under its id, which is positive, and other work under a negative number. */
+  private final ConcurrentMap<Long, Running> running = new ConcurrentSkipListMap<>();
+
+  private final AtomicLong workNumbers = new AtomicLong();
   private final CompletableFuture<Void> terminated = new CompletableFuture<>();
   private final AtomicBoolean terminating = new AtomicBoolean();
   private volatile boolean shutDown;
@@ -107,7 +111,7 @@ public final class ElectionThreads implements ThreadTaskLauncher.Threads {
     try {
       body.run();
     } finally {
-      untrack(Thread.currentThread());
+      remove(Thread.currentThread().threadId());
     }
   }
 
@@ -119,20 +123,18 @@ public final class ElectionThreads implements ThreadTaskLauncher.Threads {
   /** Starts and tracks a thread that was made here. */
   @Override
   public void start(Thread thread) {
-    running.add(new Running(thread.getName(), Optional.of(thread)));
+    running.put(thread.threadId(), new Running(thread.getName(), Optional.of(thread)));
     try {
       thread.start();
     } catch (RuntimeException | Error noThread) {
-      untrack(thread);
+      remove(thread.threadId());
       throw noThread;
     }
   }
 
-  /**
-   * Stops waiting for a thread: it has ended, or is about to wait for {@link #terminated} itself.
-   */
+  /** Stops waiting for a thread that is about to wait for {@link #terminated} itself. */
   public void untrack(Thread thread) {
-    running.removeIf(each -> each.thread.equals(Optional.of(thread)));
+    running.values().removeIf(each -> each.thread.equals(Optional.of(thread)));
     checkTerminated();
   }
 
@@ -149,11 +151,14 @@ public final class ElectionThreads implements ThreadTaskLauncher.Threads {
   }
 
   private Runnable track(Running work) {
-    running.add(work);
-    return () -> {
-      running.remove(work);
-      checkTerminated();
-    };
+    long key = workNumbers.decrementAndGet();
+    running.put(key, work);
+    return () -> remove(key);
+  }
+
+  private void remove(long key) {
+    running.remove(key);
+    checkTerminated();
   }
 
   /** Runs tracked work on a worker, and retries as long as no thread can be started. */
@@ -238,14 +243,14 @@ public final class ElectionThreads implements ThreadTaskLauncher.Threads {
 
   /** The names of the threads and the work that have not ended. */
   public List<String> running() {
-    return running.stream().map(each -> each.name).toList();
+    return running.values().stream().map(each -> each.name).toList();
   }
 
   /**
    * Interrupts the virtual threads that have not ended. Workers and platform threads are spared.
    */
   public void interruptVirtualThreads() {
-    running.stream()
+    running.values().stream()
         .flatMap(each -> each.thread.stream())
         .filter(Thread::isVirtual)
         .forEach(Thread::interrupt);

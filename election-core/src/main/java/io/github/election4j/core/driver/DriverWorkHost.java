@@ -26,7 +26,7 @@ final class DriverWorkHost implements WorkHost {
   private final PublishedView view;
   private final TaskEligibility eligibility;
   private final Consumer<ElectionEvent> events;
-  private final Runnable onRunEnded;
+  private final Runnable onRunsEnded;
   private final Predecessor predecessor;
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
@@ -35,12 +35,12 @@ final class DriverWorkHost implements WorkHost {
       PublishedView view,
       TaskEligibility eligibility,
       Consumer<ElectionEvent> events,
-      Runnable onRunEnded) {
+      Runnable onRunsEnded) {
     this.context = context;
     this.view = view;
     this.eligibility = eligibility;
     this.events = events;
-    this.onRunEnded = onRunEnded;
+    this.onRunsEnded = onRunsEnded;
     predecessor = new Predecessor(context.settings().timing().heartbeatInterval().toNanos());
   }
 
@@ -88,13 +88,7 @@ final class DriverWorkHost implements WorkHost {
 
   @Override
   public void executeBlocking(String purpose, Runnable task) {
-    context
-        .scheduler()
-        .execute(
-            () ->
-                context
-                    .scheduler()
-                    .submitBlocking("election-" + purpose, loader, context.log(), task));
+    context.scheduler().submitBlocking("election-" + purpose, loader, context.log(), task);
   }
 
   @Override
@@ -143,7 +137,7 @@ final class DriverWorkHost implements WorkHost {
   }
 
   @Override
-  public void onRunEnded() {
-    onRunEnded.run();
+  public void onRunsEnded() {
+    onRunsEnded.run();
   }
 }

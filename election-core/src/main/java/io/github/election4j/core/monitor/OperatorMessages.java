@@ -355,7 +355,11 @@ public final class OperatorMessages {
     return jobs.isEmpty()
         ? "Handing over the leadership: waiting for a task to end."
         : "Handing over the leadership: waiting for %s %s to finish."
-            .formatted(jobs.size() == 1 ? "job" : "jobs", firstOf(jobs));
+            .formatted(
+                jobs.size() == 1 ? "job" : "jobs",
+                jobs.size() > MAX_NAMED
+                    ? firstOf(jobs.subList(0, MAX_NAMED)) + " and others"
+                    : firstOf(jobs));
   }
 
   /** The line for a change of the promise. {@code longest} is the longest recent delay. */

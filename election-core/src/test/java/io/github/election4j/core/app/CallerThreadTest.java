@@ -32,7 +32,7 @@ class CallerThreadTest {
   }
 
   private Borrowed borrow() {
-    return new ThreadTaskLauncher(fixture.threads()).borrow();
+    return new ThreadTaskLauncher(fixture.threads()).borrow(null);
   }
 
   @Test

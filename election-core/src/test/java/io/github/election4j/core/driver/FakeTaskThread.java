@@ -46,17 +46,4 @@ public abstract class FakeTaskThread implements TaskLauncher.OwnThread {
       onInterrupt();
     }
   }
-
-  @Override
-  public final void interruptAsync() {
-    interrupt();
-  }
-
-  @Override
-  public final void awaitInterrupt() {}
-
-  @Override
-  public boolean isCurrentThread() {
-    return false;
-  }
 }

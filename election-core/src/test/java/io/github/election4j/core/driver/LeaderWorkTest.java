@@ -153,6 +153,21 @@ class LeaderWorkTest {
   }
 
   @Test
+  @DisplayName("that is to run once is not used up by a lease that had expired before its start")
+  void onceAfterExpiry() {
+    TestWork tasks = tasks(LONG);
+    tasks.work.whileLeaderOnce(patient("once"));
+    settle();
+
+    long now = platform.nanoTime();
+    tasks.view.publish(TestWork.view(Role.LEADER, 1, new Lease(true, now - 2, now - 1)));
+    tasks.executor.execute(() -> tasks.work.onLeadershipGained(tasks.view.leadership(1)));
+    tasks.lead(2);
+
+    awaitLog("once begins 2");
+  }
+
+  @Test
   @DisplayName("that returns or throws by itself runs again in the next term, not before")
   void endsByItself() {
     TestWork tasks = tasks(LONG);

@@ -153,10 +153,10 @@ class LeadershipLifecycleTest {
             .calls()
             .begin(
                 Optional.empty(),
-                () -> {
+                run -> {
                   publish(view(Role.FOLLOWER, 1, Lease.NONE));
                   executor.execute(() -> tasks.reportEndOf(1));
-                  return new ThreadTaskLauncher(fixture.threads()).borrow();
+                  return new ThreadTaskLauncher(fixture.threads()).borrow(run);
                 }));
     assertEquals(List.of(new Input.TasksEnded(1)), inputs);
   }

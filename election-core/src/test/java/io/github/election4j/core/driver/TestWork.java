@@ -18,9 +18,12 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
+import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.wire.Configuration;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** The work of a member with the driver's real host and view. The test plays the machine. */
@@ -31,6 +34,7 @@ final class TestWork {
   final PublishedView view;
   final SerialExecutor executor;
   final LeaderWork work;
+  final AtomicInteger executorTasks = new AtomicInteger();
   private final Clock clock;
 
   TestWork(
@@ -58,7 +62,16 @@ final class TestWork {
             view::current,
             ElectionSettings.DEFAULTS::timing);
     DriverWorkHost host = new DriverWorkHost(context, view, eligibility, events, () -> {});
-    work = new LeaderWork(host, new ThreadTaskLauncher(threads.threads()), grace, grace);
+    WorkHost counting =
+        (WorkHost)
+            Proxy.newProxyInstance(
+                WorkHost.class.getClassLoader(),
+                new Class<?>[] {WorkHost.class},
+                (proxy, method, arguments) -> {
+                  executorTasks.addAndGet(method.getName().equals("execute") ? 1 : 0);
+                  return method.invoke(host, arguments);
+                });
+    work = new LeaderWork(counting, new ThreadTaskLauncher(threads.threads()), grace, grace);
   }
 
   static NodeView view(Role role, long term, Lease lease) {

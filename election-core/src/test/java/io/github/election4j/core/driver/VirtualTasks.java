@@ -69,22 +69,20 @@ final class VirtualTasks {
     }
 
     @Override
-    public OwnThread prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
-      return new ScriptedRun(job, task, leadership, onEnd);
+    public OwnThread prepare(Runnable body, Leadership run, Runnable onEnd) {
+      return new ScriptedRun(job, body, onEnd);
     }
   }
 
   private final class ScriptedRun extends FakeTaskThread {
 
     private final Job job;
-    private final LeadershipTask task;
-    private final Leadership leadership;
+    private final Runnable task;
 
-    ScriptedRun(Job job, LeadershipTask task, Leadership leadership, Runnable onEnd) {
+    ScriptedRun(Job job, Runnable task, Runnable onEnd) {
       super(onEnd);
       this.job = job;
       this.task = task;
-      this.leadership = leadership;
     }
 
     @Override
@@ -97,12 +95,8 @@ final class VirtualTasks {
 
     private void finish(boolean fails) {
       job.running = false;
-      try {
-        if (fails) {
-          task.run(leadership);
-        }
-      } catch (Exception escaped) {
-        throw new AssertionError("the tracker must take the failure", escaped);
+      if (fails) {
+        task.run();
       }
     }
 

@@ -48,6 +48,6 @@ class OperatorMessagesTest {
     String many =
         OperatorMessages.handOver(
             IntStream.range(0, 50).mapToObj(job -> Optional.of(job + "x".repeat(9_000))).toList());
-    assertTrue(many.length() < 600 && many.endsWith(" and 45 more to finish."), many);
+    assertTrue(many.length() < 600 && many.endsWith(" and others to finish."), many);
   }
 }

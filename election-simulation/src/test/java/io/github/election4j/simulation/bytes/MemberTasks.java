@@ -7,7 +7,6 @@ package io.github.election4j.simulation.bytes;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 
 import io.github.election4j.Leadership;
-import io.github.election4j.LeadershipTask;
 import io.github.election4j.core.driver.FakeTaskThread;
 import io.github.election4j.internal.work.TaskLauncher;
 import java.util.ArrayList;
@@ -46,7 +45,7 @@ final class MemberTasks implements TaskLauncher {
   }
 
   @Override
-  public OwnThread prepare(LeadershipTask task, Leadership leadership, Runnable onEnd) {
+  public OwnThread prepare(Runnable body, Leadership leadership, Runnable onEnd) {
     return new TaskRun(leadership, onEnd);
   }
 

@@ -8,7 +8,6 @@ import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import io.github.election4j.Leadership;
-import io.github.election4j.LeadershipTask;
 import io.github.election4j.Registration;
 import io.github.election4j.Role;
 import io.github.election4j.ScheduledRun;
@@ -98,13 +97,12 @@ public final class JobProcess implements TaskLauncher {
   }
 
   private TaskLauncher launcherOf(Job job) {
-    return (task, leadership, onEnd) -> new JobThread(job, task, leadership, onEnd);
+    return (task, leadership, onEnd) -> new JobThread(job, task, onEnd);
   }
 
   /** The task of {@code whileLeader}, which a hand-over waits for too. */
   @Override
-  public TaskLauncher.OwnThread prepare(
-      LeadershipTask task, Leadership leadership, Runnable onEnd) {
+  public TaskLauncher.OwnThread prepare(Runnable task, Leadership leadership, Runnable onEnd) {
     JobTenure tenure = tenures.getLast();
     return new FakeTaskThread(onEnd) {
       @Override
@@ -308,14 +306,12 @@ public final class JobProcess implements TaskLauncher {
     long endedAt = NEVER;
     long scheduledNanos;
 
-    private final LeadershipTask task;
-    private final Leadership leadership;
+    private final Runnable task;
 
-    JobThread(Job job, LeadershipTask task, Leadership leadership, Runnable onEnd) {
+    JobThread(Job job, Runnable task, Runnable onEnd) {
       super(onEnd);
       this.job = job;
       this.task = task;
-      this.leadership = leadership;
     }
 
     @Override
@@ -328,8 +324,8 @@ public final class JobProcess implements TaskLauncher {
     private void call(Body next) {
       body = Optional.of(next);
       try {
-        task.run(leadership);
-      } catch (Exception thrown) {
+        task.run();
+      } catch (RuntimeException thrown) {
         require(false, Invariant.RUN_HAS_LEASE, this, "lets an exception escape: " + thrown);
       }
     }

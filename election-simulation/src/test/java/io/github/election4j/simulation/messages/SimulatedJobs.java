@@ -133,16 +133,7 @@ final class SimulatedJobs implements TaskLauncher.Borrowed {
     process.platform().runAfter(random.nextLong(heartbeatNanos()), this::endInterrupted);
   }
 
-  @Override
-  public void interruptAsync() {
-    interrupt();
-  }
-
-  @Override
-  public void awaitInterrupt() {}
-
-  @Override
-  public boolean isCurrentThread() {
+  boolean isCurrentThread() {
     return current;
   }
 

@@ -5,7 +5,6 @@
 package io.github.election4j.simulation.messages;
 
 import io.github.election4j.Leadership;
-import io.github.election4j.LeadershipTask;
 import io.github.election4j.core.driver.FakeTaskThread;
 import io.github.election4j.internal.work.TaskLauncher;
 import java.util.ArrayList;
@@ -30,9 +29,13 @@ final class SimulatedTasks implements TaskLauncher {
   }
 
   @Override
-  public TaskLauncher.OwnThread prepare(
-      LeadershipTask task, Leadership leadership, Runnable onEnd) {
-    return new SimulatedTask(leadership.term(), onEnd);
+  public TaskLauncher.OwnThread prepare(Runnable body, Leadership run, Runnable onEnd) {
+    return new SimulatedTask(run, onEnd);
+  }
+
+  @Override
+  public List<Leadership> currentRuns() {
+    return running.stream().filter(SimulatedTask::isCurrentThread).map(task -> task.run).toList();
   }
 
   /** Whether a run of this term or of an earlier one has not ended. */
@@ -59,12 +62,14 @@ final class SimulatedTasks implements TaskLauncher {
 
   private final class SimulatedTask extends FakeTaskThread {
 
+    private final Leadership run;
     private final long term;
     private Optional<SimulatedJobs> loop = Optional.empty();
 
-    SimulatedTask(long term, Runnable onEnd) {
+    SimulatedTask(Leadership run, Runnable onEnd) {
       super(onEnd);
-      this.term = term;
+      this.run = run;
+      term = run.term();
     }
 
     @Override
@@ -83,8 +88,7 @@ final class SimulatedTasks implements TaskLauncher {
       process.output(() -> endAfter(process.node().taskNanos()));
     }
 
-    @Override
-    public boolean isCurrentThread() {
+    boolean isCurrentThread() {
       return loop.filter(SimulatedJobs::isCurrentThread).isPresent();
     }
 

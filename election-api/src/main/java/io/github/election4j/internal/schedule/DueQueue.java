@@ -1,0 +1,81 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The jobs that wait for a time, in the order of that time. Each operation costs at most the
+ * logarithm of their number. Ticks are ordered by the wall clock and delays by the monotonic clock,
+ * so a change of the offset between the clocks reorders nothing.
+ */
+final class DueQueue<J> {
+
+  private record Entry<J, T>(J job, T time, long number) {}
+
+  private final Map<J, Runnable> removals = new HashMap<>();
+  private final NavigableSet<Entry<J, Instant>> byWall = newSet(Comparator.<Instant>naturalOrder());
+
+  /** Compares differences, because the monotonic clock may overflow. */
+  private final NavigableSet<Entry<J, Long>> byNanos =
+      newSet((one, other) -> Long.signum(one - other));
+
+  private long numbers;
+
+  private <T> NavigableSet<Entry<J, T>> newSet(Comparator<T> times) {
+    return new TreeSet<>(
+        Comparator.<Entry<J, T>, T>comparing(Entry::time, times).thenComparingLong(Entry::number));
+  }
+
+  void addAt(J job, Instant wall) {
+    add(byWall, new Entry<>(job, wall, numbers++));
+  }
+
+  void addAt(J job, long nanos) {
+    add(byNanos, new Entry<>(job, nanos, numbers++));
+  }
+
+  private <T> void add(Set<Entry<J, T>> set, Entry<J, T> entry) {
+    remove(entry.job());
+    set.add(entry);
+    removals.put(entry.job(), () -> set.remove(entry));
+  }
+
+  void remove(J job) {
+    Runnable removal = removals.remove(job);
+    if (removal != null) {
+      removal.run();
+    }
+  }
+
+  /** Zero or less if a job is due; {@link Long#MAX_VALUE} if there is no job. */
+  long nanosUntilFirst(Now now) {
+    return Math.min(
+        nanosUntilDelay(now),
+        byWall.isEmpty() ? Long.MAX_VALUE : now.nanosUntil(byWall.first().time()));
+  }
+
+  private long nanosUntilDelay(Now now) {
+    return byNanos.isEmpty() ? Long.MAX_VALUE : byNanos.first().time() - now.nanos();
+  }
+
+  /** Removes and returns the jobs whose time has come. */
+  List<J> takeDue(Now now) {
+    List<J> due = new ArrayList<>();
+    while (nanosUntilFirst(now) <= 0) {
+      due.add((nanosUntilDelay(now) <= 0 ? byNanos : byWall).first().job());
+      remove(due.getLast());
+    }
+    return due;
+  }
+}
