@@ -8,27 +8,39 @@ import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs tasks that may block in their order, and {@code afterBatch} when none is left. It borrows a
- * thread of the host while it has tasks, and holds no thread otherwise.
+ * thread of the host while it has work, and holds no thread otherwise.
+ *
+ * <p>If more work is about to come, the thread waits for it. That saves the wake-ups of the timer
+ * and of the pool, which are half of the CPU time of a short run.
  */
 final class BatchWorker {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final WorkHost host;
   private final String name;
   private final Runnable afterBatch;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
+  private volatile Optional<Thread> parked = Optional.empty();
 
-  /** The wake-ups that are scheduled, from the earliest. Confined to the tasks. */
+  // Confined to the tasks.
+
+  /** The wake-ups that the host has scheduled, from the earliest. */
   private final Deque<Long> wakeUps = new ArrayDeque<>();
+
+  private OptionalLong wantedNanos = OptionalLong.empty();
+  private boolean expectsTask;
 
   BatchWorker(WorkHost host, String name, Runnable afterBatch) {
     this.host = host;
@@ -39,29 +51,39 @@ final class BatchWorker {
   /** Never blocks. For any thread. */
   void submit(Runnable task) {
     tasks.add(task);
+    parked.ifPresent(LockSupport::unpark);
     borrowIfIdle();
   }
 
-  /** Runs {@code afterBatch} again by this time. Only for the tasks and {@code afterBatch}. */
+  /** Runs {@code afterBatch} again by this time. Each run of {@code afterBatch} must ask anew. */
   void wakeAt(long atNanos) {
-    if (wakeUps.isEmpty() || atNanos - wakeUps.getFirst() < 0) {
-      wakeUps.addFirst(atNanos);
-      host.wakeAt(atNanos, () -> submit(() -> wakeUps.remove(atNanos)));
+    if (wantedNanos.isEmpty() || atNanos - wantedNanos.getAsLong() < 0) {
+      wantedNanos = OptionalLong.of(atNanos);
     }
+  }
+
+  /** Says that another thread may submit a task soon. Only for {@code afterBatch}. */
+  void expectTask() {
+    expectsTask = true;
   }
 
   private void borrowIfIdle() {
     if (!tasks.isEmpty() && busy.compareAndSet(false, true)) {
-      host.executeBlocking(name, this::runBatch);
+      host.executeBlocking(name, this::runBatches);
     }
   }
 
-  private void runBatch() {
+  private void runBatches() {
     try {
-      for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-        task.run();
-      }
-      afterBatch.run();
+      do {
+        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
+          task.run();
+        }
+        wantedNanos = OptionalLong.empty();
+        expectsTask = false;
+        afterBatch.run();
+      } while (awaitWork());
+      wantedNanos.ifPresent(this::scheduleWakeUp);
     } catch (RuntimeException | Error failure) {
       host.wakeAt(host.nanoTime() + RETRY_NANOS, () -> submit(() -> {}));
       String text = "Internal error in the scheduler of jobs; please report it";
@@ -69,6 +91,26 @@ final class BatchWorker {
     } finally {
       busy.set(false);
       borrowIfIdle();
+    }
+  }
+
+  /** Returns whether this thread should run another batch. */
+  private boolean awaitWork() {
+    long nanos = wantedNanos.isEmpty() ? Long.MAX_VALUE : wantedNanos.getAsLong() - host.nanoTime();
+    if (nanos > MAX_PARK_NANOS && !expectsTask) {
+      return false;
+    }
+    parked = Optional.of(Thread.currentThread());
+    // The queue is read after that write, so a task that is added later unparks this thread.
+    boolean waited = !tasks.isEmpty() || host.tryPark(Math.min(nanos, MAX_PARK_NANOS));
+    parked = Optional.empty();
+    return waited;
+  }
+
+  private void scheduleWakeUp(long atNanos) {
+    if (wakeUps.isEmpty() || atNanos - wakeUps.getFirst() < 0) {
+      wakeUps.addFirst(atNanos);
+      host.wakeAt(atNanos, () -> submit(() -> wakeUps.remove(atNanos)));
     }
   }
 }

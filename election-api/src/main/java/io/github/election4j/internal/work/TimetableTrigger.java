@@ -112,7 +112,10 @@ final class TimetableTrigger implements RunRegistry.Holder {
     Group group = held.get();
     for (Action<Job> action : timetable.poll(now)) {
       switch (action) {
-        case Action.Start<Job> start -> start.job().start(group, start.scheduledTime());
+        case Action.Start<Job> start -> {
+          start.job().start(group, start.scheduledTime());
+          worker.expectTask();
+        }
         case Action.Warn<Job> warn -> {
           String job = "Job '" + warn.job().name + "' ";
           host.log(

@@ -38,6 +38,11 @@ public interface WorkHost {
   /** Runs a short task on any thread, not before a time of {@link #nanoTime}. */
   void wakeAt(long atNanos, Runnable task);
 
+  /** Parks a thread of {@link #executeBlocking}, or returns false if the host cannot spare it. */
+  default boolean tryPark(long nanos) {
+    return false;
+  }
+
   /** Repeated lines with the same {@code topic} may be counted instead of written. */
   void log(Level level, long term, String topic, String text, Optional<Throwable> cause);
 

@@ -97,6 +97,11 @@ final class DriverWorkHost implements WorkHost {
   }
 
   @Override
+  public boolean tryPark(long nanos) {
+    return context.scheduler().tryParkWorker(nanos);
+  }
+
+  @Override
   public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
     context.log().inTerm(term).log(level, topic, text, cause);
   }

@@ -57,6 +57,14 @@ public interface Scheduler {
     }
   }
 
+  /**
+   * Parks the calling worker until it is unparked or the time is over. Returns false at once if
+   * enough workers are parked, because the threads must not grow with the number of elections.
+   */
+  default boolean tryParkWorker(long nanos) {
+    return false;
+  }
+
   /** Drops the delayed tasks, and ends the threads when the other tasks have run. */
   void shutdown();
 }

@@ -16,9 +16,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
@@ -34,10 +36,12 @@ import java.util.function.BooleanSupplier;
 final class SystemScheduler implements Scheduler {
 
   private static final long WORKER_KEEP_ALIVE_SECONDS = 2;
+  private static final int MAX_PARKED_WORKERS = 2;
   private static final String IDLE_WORKER = "election-worker";
 
   private final ScheduledThreadPoolExecutor timer;
   private final ThreadPoolExecutor workers;
+  private final Semaphore parking = new Semaphore(MAX_PARKED_WORKERS);
   private final Queue<BooleanSupplier> periodic = new ConcurrentLinkedQueue<>();
   private final BlockingQueue<Runnable> handedOver = new LinkedTransferQueue<>();
   private volatile boolean shutDown;
@@ -194,6 +198,16 @@ final class SystemScheduler implements Scheduler {
             worker.setName(IDLE_WORKER);
           }
         });
+  }
+
+  @Override
+  public boolean tryParkWorker(long nanos) {
+    if (!parking.tryAcquire()) {
+      return false;
+    }
+    LockSupport.parkNanos(nanos);
+    parking.release();
+    return true;
   }
 
   @Override
