@@ -4,7 +4,7 @@
  */
 package io.github.election4j.internal.work;
 
-import java.lang.System.Logger.Level;
+import io.github.election4j.internal.work.WorkHost.Level;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The tasks and jobs of one member. The methods with the names of {@link Election}'s implement
+ * The tasks and jobs of one member. The methods with the names of {@code Election}'s implement
  * those. For any thread, except for the last section.
  */
 public final class LeaderWork {

@@ -6,7 +6,7 @@ package io.github.election4j.internal.work;
 
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.TaskStatus;
-import java.lang.System.Logger.Level;
+import io.github.election4j.internal.work.WorkHost.Level;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -8,7 +8,7 @@ import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
-import java.lang.System.Logger.Level;
+import io.github.election4j.internal.work.WorkHost.Level;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;

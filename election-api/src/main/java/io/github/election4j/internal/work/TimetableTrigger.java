@@ -14,7 +14,7 @@ import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.internal.schedule.Timetable;
 import io.github.election4j.internal.schedule.Timetable.Action;
 import io.github.election4j.internal.work.RunRegistry.Group;
-import java.lang.System.Logger.Level;
+import io.github.election4j.internal.work.WorkHost.Level;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;

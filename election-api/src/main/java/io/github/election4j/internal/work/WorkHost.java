@@ -9,12 +9,17 @@ import io.github.election4j.Leadership;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.internal.schedule.Now;
-import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** What {@link LeaderWork} needs of its member. For any thread, except for the reports. */
 public interface WorkHost {
+
+  /** Named as the levels of {@code System.Logger}. */
+  enum Level {
+    INFO,
+    WARNING
+  }
 
   long nanoTime();
 

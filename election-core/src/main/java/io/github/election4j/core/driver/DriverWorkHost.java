@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Connects {@link LeaderWork} with the executor, the view and the machine of one driver. */
+/** Connects {@code LeaderWork} with the executor, the view and the machine of one driver. */
 final class DriverWorkHost implements WorkHost {
 
   private final DriverContext context;

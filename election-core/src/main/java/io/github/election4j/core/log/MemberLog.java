@@ -7,6 +7,7 @@ package io.github.election4j.core.log;
 import io.github.election4j.core.log.LogLine.Source;
 import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.internal.settings.ReplicaIds;
+import io.github.election4j.internal.work.WorkHost;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Map;
@@ -180,8 +181,8 @@ public final class MemberLog {
     addOrCount(topic, lineOf(Level.WARNING, () -> line, Optional.of(cause)));
   }
 
-  public void log(Level level, String topic, String line, Optional<Throwable> cause) {
-    addOrCount(topic, lineOf(level, () -> line, cause));
+  public void log(WorkHost.Level level, String topic, String line, Optional<Throwable> cause) {
+    addOrCount(topic, lineOf(Level.valueOf(level.name()), () -> line, cause));
   }
 
   public void tryWarning(String line, Throwable cause) {

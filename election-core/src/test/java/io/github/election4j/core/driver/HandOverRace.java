@@ -75,7 +75,7 @@ public final class HandOverRace implements IntFunction<Optional<String>> {
     while (!over) {
       try {
         if (!calls.runJob("call", job -> work(job.term()))) {
-          Thread.yield();
+          LockSupport.parkNanos(1_000);
         }
       } catch (JobCutShortException graceWasOver) {
         // Even this job must not work after a release.
@@ -96,7 +96,7 @@ public final class HandOverRace implements IntFunction<Optional<String>> {
     long end = System.nanoTime() + Await.TIMEOUT.toNanos();
     while (!done.getAsBoolean()) {
       assertTrue(System.nanoTime() - end < 0, "the hand-over is stuck");
-      Thread.yield();
+      LockSupport.parkNanos(1_000);
     }
   }
 

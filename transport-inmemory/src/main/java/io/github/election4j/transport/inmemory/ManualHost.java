@@ -61,7 +61,8 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
 
   @Override
   public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
-    InMemoryLog.logger().log(level, PlainText.line(text), cause.orElse(null));
+    InMemoryLog.logger()
+        .log(System.Logger.Level.valueOf(level.name()), PlainText.line(text), cause.orElse(null));
   }
 
   @Override
