@@ -72,6 +72,9 @@ module io.github.election4j {
   exports io.github.election4j.internal.log to
       io.github.election4j.core,
       io.github.election4j.transport.socket;
+  exports io.github.election4j.internal.records to
+      io.github.election4j.core,
+      io.github.election4j.transport.inmemory;
   exports io.github.election4j.internal.report to
       io.github.election4j.cli,
       io.github.election4j.core;

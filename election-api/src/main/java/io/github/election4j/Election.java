@@ -84,7 +84,8 @@ import java.util.function.Supplier;
  * #whileLeader(LeadershipTask, OnFailure)}, {@link #runIfLeader}, {@link #schedule}, {@link
  * #runJobIfLeader}, {@link #eligible} and {@link #awaitStop()} throw {@link
  * UnsupportedOperationException}, {@link #timing()} returns {@link ElectionSettings.Timing#LOCAL},
- * {@link #runsCutShort()} returns 0, and {@link #tasks()} returns {@link TaskStatus#NONE}.
+ * {@link #runsCutShort()} returns 0, {@link #jobs()} is empty, and {@link #tasks()} returns {@link
+ * TaskStatus#NONE}.
  *
  * @since 0.1
  */
@@ -415,20 +416,24 @@ public interface Election extends AutoCloseable {
    * <ul>
    *   <li>Different jobs do not wait for each other, and runs of the same job never overlap.
    *   <li>If a tick passes while no leader is active, or while the previous run is still in
-   *       progress, the job runs late. Several missed ticks result in a single run. Ticks before
-   *       this call are not caught up.
-   *   <li>A hand-over waits for the runs in progress, and the other jobs continue meanwhile. Runs
-   *       are interrupted after nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace
-   *       period}, which defaults to 15 s for scheduled jobs.
-   *   <li>If the lease is lost, the run is interrupted immediately. A run is not repeated if it was
-   *       interrupted or its process crashed.
+   *       progress, the job runs late. Several missed ticks result in a single run. A new job or a
+   *       changed schedule runs no tick from before this call.
+   *   <li>A hand-over waits for the runs in progress. Jobs that are known to be short continue
+   *       meanwhile, and the next leader runs the ticks of the others. Runs are interrupted after
+   *       nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace period}, which
+   *       defaults to 15 s for scheduled jobs.
+   *   <li>If the lease is lost, the run is interrupted immediately.
+   *   <li>The next leader logs a warning for each run that was interrupted or whose process
+   *       crashed. It repeats the run only with {@link Schedule#atLeastOnceWithin}.
    *   <li>If a run throws, the exception is logged and counted in {@link #tasks()}, and the
    *       schedule continues.
    * </ul>
    *
-   * <p>Members neither store nor exchange information about their jobs, so a tick can be missed or
-   * run twice around a network partition, or if the members' clocks differ. Use {@link
-   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm.
+   * <p>The members keep one record for each job in memory, which {@link #jobs()} returns. A
+   * majority holds the record of a tick before its run starts. So while a majority of the voters
+   * keeps its memory, a tick starts at most once, and no tick is lost without a warning. Use {@link
+   * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
+   * a restart of all members.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
    *     unique among the scheduled jobs of this election. An election can have up to 10,000
@@ -442,6 +447,19 @@ public interface Election extends AutoCloseable {
   default Registration schedule(String name, Schedule schedule, ScheduledJob job) {
     throw new UnsupportedOperationException(
         "this engine does not support schedule; use the current version of election-core");
+  }
+
+  /**
+   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. Any
+   * member can answer, even one that has no jobs itself, because the leader sends its records to
+   * all members. They may be about a second old. A job that is no longer scheduled anywhere
+   * disappears at the latest a day after its next tick. Never blocks or throws, even after {@link
+   * #close()}.
+   *
+   * @return the jobs, sorted by name; unmodifiable
+   */
+  default List<JobStatus> jobs() {
+    return List.of();
   }
 
   /**

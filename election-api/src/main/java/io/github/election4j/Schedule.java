@@ -32,20 +32,23 @@ public final class Schedule {
   private final Function<Instant, Optional<Instant>> ticks;
   private final Optional<Duration> delay;
   private final Duration initialDelay;
+  private final Optional<Duration> repeatWindow;
 
   private Schedule(
       String description,
       Function<Instant, Optional<Instant>> ticks,
       Optional<Duration> delay,
-      Duration initialDelay) {
+      Duration initialDelay,
+      Optional<Duration> repeatWindow) {
     this.description = description;
     this.ticks = ticks;
     this.delay = delay;
     this.initialDelay = initialDelay;
+    this.repeatWindow = repeatWindow;
   }
 
   private static Schedule ofTicks(String description, Function<Instant, Optional<Instant>> ticks) {
-    return new Schedule(description, ticks, Optional.empty(), Duration.ZERO);
+    return new Schedule(description, ticks, Optional.empty(), Duration.ZERO, Optional.empty());
   }
 
   /**
@@ -135,9 +138,11 @@ public final class Schedule {
   /** Whether a tick only repeats the local time of the tick before, because summer time ends. */
   private static boolean isRepeatedTime(UnaryOperator<ZonedDateTime> next, ZonedDateTime tick) {
     ZonedDateTime first = tick.withEarlierOffsetAtOverlap();
+    if (first.isEqual(tick)) {
+      return false;
+    }
     ZonedDateTime oneShiftLater = tick.plus(Duration.between(first, tick));
-    return !first.isEqual(tick)
-        && apply(next, first.minusNanos(1)).filter(first::isEqual).isPresent()
+    return apply(next, first.minusNanos(1)).filter(first::isEqual).isPresent()
         && apply(next, tick).filter(following -> !following.isAfter(oneShiftLater)).isEmpty();
   }
 
@@ -151,7 +156,11 @@ public final class Schedule {
   public static Schedule fixedDelay(Duration delay) {
     requireNonNull(delay, "delay");
     return new Schedule(
-        "with a delay of " + delay, after -> Optional.empty(), Optional.of(delay), Duration.ZERO);
+        "with a delay of " + delay,
+        after -> Optional.empty(),
+        Optional.of(delay),
+        Duration.ZERO,
+        Optional.empty());
   }
 
   /**
@@ -163,7 +172,38 @@ public final class Schedule {
    * @return the changed schedule
    */
   public Schedule withInitialDelay(Duration time) {
-    return new Schedule(description, ticks, delay, requireNonNull(time, "time"));
+    return new Schedule(description, ticks, delay, requireNonNull(time, "time"), repeatWindow);
+  }
+
+  /**
+   * Returns a copy of this schedule whose unfinished runs are repeated. A leader runs the latest
+   * tick again if that tick is younger than the given time, and no member knows that its run has
+   * ended. A run that throws has ended, but an interrupted run has not. The repeated run has the
+   * same {@link ScheduledRun#scheduledTime()}.
+   *
+   * <p>The job must tolerate a second run of a tick. The members remember nothing after a restart
+   * of all, so the leader then repeats even a tick that has finished. For the same reason, the
+   * first deployment of the job runs its latest tick, if that is young enough. After three starts
+   * that ended in a crash of their leader, the tick is given up with a warning, because the job may
+   * be the cause.
+   *
+   * <p>A schedule with a fixed delay cannot have this option. It begins each leadership with a run.
+   *
+   * @param time how long after a tick its run may be repeated; more than 0, and at most 100 years
+   * @return the changed schedule
+   */
+  public Schedule atLeastOnceWithin(Duration time) {
+    return new Schedule(
+        description, ticks, delay, initialDelay, Optional.of(requireNonNull(time, "time")));
+  }
+
+  /**
+   * Returns the value of {@link #atLeastOnceWithin}.
+   *
+   * @return how long after a tick its run may be repeated; empty if no run is repeated
+   */
+  public Optional<Duration> repeatWindow() {
+    return repeatWindow;
   }
 
   /**
@@ -176,7 +216,20 @@ public final class Schedule {
   public Optional<Instant> next(Instant after) {
     delay.ifPresent(time -> requireValid("delay", time));
     requireValid("initial delay", initialDelay);
+    repeatWindow.ifPresent(this::requireValidWindow);
     return ticks.apply(requireNonNull(after, "after"));
+  }
+
+  private void requireValidWindow(Duration time) {
+    if (delay.isPresent()) {
+      throw new IllegalArgumentException(
+          "atLeastOnceWithin needs a schedule with ticks. Remove it, because a job with a fixed"
+              + " delay runs again in each leadership");
+    }
+    if (!time.isPositive() || time.compareTo(MAX_TIME) > 0) {
+      throw new IllegalArgumentException(
+          "atLeastOnceWithin is " + time + "; expected more than 0, and at most 100 years");
+    }
   }
 
   private static void requireValid(String name, Duration time) {
@@ -207,6 +260,8 @@ public final class Schedule {
   /** Returns a human-readable description, whose format may change. */
   @Override
   public String toString() {
-    return initialDelay.isZero() ? description : description + ", after " + initialDelay;
+    return description
+        + (initialDelay.isZero() ? "" : ", after " + initialDelay)
+        + repeatWindow.map(time -> ", at least once within " + time).orElse("");
   }
 }

@@ -6,8 +6,10 @@ package io.github.election4j.spi;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Handles the requests that a transport receives. Implemented by the engine. A transport may call
@@ -46,6 +48,21 @@ public interface RequestHandler {
    */
   default void receive(Request request, Origin origin, Answer answer) {
     answer.workOut(() -> handle(request, origin));
+  }
+
+  /**
+   * Accepts an envelope and returns without blocking. Only an {@link EnvelopeTransport} calls this
+   * method. By default a handler accepts no envelopes.
+   *
+   * @param request the envelope, already checked by the codec; not null
+   * @param origin the source of the envelope; not null
+   * @return the reply, on any thread. If the result fails with {@link
+   *     UnsupportedOperationException}, the transport reports the same to the caller. Any other
+   *     failure is a refusal
+   */
+  default CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+    return CompletableFuture.failedFuture(
+        new UnsupportedOperationException("this member accepts no envelopes"));
   }
 
   /**

@@ -7,12 +7,15 @@ package io.github.election4j.spi;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.spi.RequestHandler.Origin;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -36,6 +39,10 @@ public final class ServedHandler {
   private static final RequestHandler NOT_YET = refusing("this member is still starting");
   private static final RequestHandler CLOSED = refusing("this member is closed");
 
+  /** Envelopes are larger than requests, and a leader sends one at a time. */
+  private static final int MAX_ENVELOPES = 32;
+
+  private final AtomicInteger envelopes = new AtomicInteger();
   private final AtomicReference<RequestHandler> handler = new AtomicReference<>(NOT_YET);
   private final Set<Handling> underWay = ConcurrentHashMap.newKeySet();
 
@@ -91,6 +98,32 @@ public final class ServedHandler {
   }
 
   /**
+   * Passes an envelope to the handler, as {@link RequestHandler#exchange} does. Never throws.
+   *
+   * @param request the envelope; not null
+   * @param origin the source of the envelope; not null
+   * @return the reply. The result fails with {@link RequestRefusedException} before {@link #serve}
+   *     and after {@link #close}, and if too many envelopes wait for their replies
+   */
+  public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+    CompletableFuture<Envelope> reply = new CompletableFuture<>();
+    if (envelopes.incrementAndGet() > MAX_ENVELOPES) {
+      reply.completeExceptionally(
+          new RequestRefusedException("this member has too many envelopes"));
+    } else {
+      try {
+        reply = current().exchange(request, origin);
+      } catch (RuntimeException | Error failed) {
+        reply.completeExceptionally(
+            new RequestRefusedException("the member failed to process the envelope: " + failed));
+      }
+    }
+    CompletableFuture<?> unused =
+        reply.whenComplete((result, failure) -> envelopes.decrementAndGet());
+    return reply;
+  }
+
+  /**
    * Reports a permanent failure of the transport to the handler, if there is one: see {@link
    * RequestHandler#failed}. Blocks for as long as that method does.
    *
@@ -126,8 +159,16 @@ public final class ServedHandler {
   }
 
   private static RequestHandler refusing(String reason) {
-    return (request, origin) -> {
-      throw new RequestRefusedException(reason);
+    return new RequestHandler() {
+      @Override
+      public Reply handle(Request request, Origin origin) throws RequestRefusedException {
+        throw new RequestRefusedException(reason);
+      }
+
+      @Override
+      public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+        return CompletableFuture.failedFuture(new RequestRefusedException(reason));
+      }
     };
   }
 }

@@ -29,6 +29,8 @@ final class MessageKind {
   static final int ORDER_REPLY = 0x32;
   static final int PEERS_REPLY = 0x33;
 
+  static final int ENVELOPE = 0x41;
+
   private MessageKind() {}
 
   static int of(Message message) {

@@ -51,14 +51,61 @@ public final class WireCodec {
    * @return a new array of at most {@link WireLimits#MAX_MESSAGE_BYTES} bytes
    */
   public byte[] encode(Message message) {
+    WireWriter out = writeFrameHeader(MessageKind.of(message));
+    new MessageWriter(out).write(message);
+    return out.toByteArray();
+  }
+
+  /**
+   * Encodes an envelope. Only {@link #decodeEnvelope} accepts the result.
+   *
+   * @param envelope the envelope; not null
+   * @return a new array of at most {@link WireLimits#MAX_MESSAGE_BYTES} bytes
+   */
+  public byte[] encodeEnvelope(Envelope envelope) {
+    byte[] body = envelope.body();
+    WireWriter out = writeFrameHeader(MessageKind.ENVELOPE);
+    out.writeText(envelope.sender());
+    out.writeShort(envelope.kind());
+    out.writeInt(body.length);
+    out.writeBytes(body);
+    return out.toByteArray();
+  }
+
+  private WireWriter writeFrameHeader(int kind) {
     WireWriter out = new WireWriter();
     out.writeBytes(MAGIC);
     out.writeByte(PROTOCOL_VERSION);
-    out.writeByte(MessageKind.of(message));
+    out.writeByte(kind);
     out.writeShort(groupName.length);
     out.writeBytes(groupName);
-    new MessageWriter(out).write(message);
-    return out.toByteArray();
+    return out;
+  }
+
+  /**
+   * Decodes an envelope that fills the array.
+   *
+   * @param bytes one whole envelope; not null, not changed, and not kept
+   * @return the envelope
+   * @throws WireFormatException as {@link #decode(byte[])}, and if the bytes are another message
+   */
+  public Envelope decodeEnvelope(byte[] bytes) throws WireFormatException {
+    requireSize(bytes.length);
+    WireReader in = new WireReader(bytes, 0, bytes.length);
+    if (readFrameHeader(in) != MessageKind.ENVELOPE) {
+      throw new WireFormatException(Fault.WRONG_KIND, "message is no envelope; expected one");
+    }
+    try {
+      String sender = in.readName("sender");
+      int kind = in.readShort();
+      long length =
+          WireLimits.requireRange("length of envelope", in.readInt(), 0, Envelope.MAX_BODY_BYTES);
+      Envelope envelope = new Envelope(sender, kind, in.readBytes((int) length));
+      in.requireEnd();
+      return envelope;
+    } catch (IllegalArgumentException outOfBounds) {
+      throw WireFormatException.badValue(outOfBounds);
+    }
   }
 
   /**

@@ -9,6 +9,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 /**
  * Reads big-endian fields from untrusted bytes. Each read is checked against the remaining bytes,
@@ -58,6 +59,11 @@ final class WireReader {
   }
 
   /** Reads a name. The constructor of the message checks its characters. */
+  byte[] readBytes(int count) throws WireFormatException {
+    int start = advance(count);
+    return Arrays.copyOfRange(bytes, start, start + count);
+  }
+
   String readName(String what) throws WireFormatException {
     return readBounded(what, WireLimits.MAX_NAME_BYTES);
   }

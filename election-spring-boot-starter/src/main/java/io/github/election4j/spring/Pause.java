@@ -32,7 +32,7 @@ record Pause(Election election, boolean wasEligible) {
     return new Pause(election, wasEligible);
   }
 
-  /** A {@code ManualElection} lacks these gauges. Its {@code eligible} waits for the tasks. */
+  /** An application's own implementation of {@code Election} may lack these gauges. */
   private static boolean isSet(Election election, String gauge, boolean otherwise) {
     Long value = election.namedCounters().byName().get(gauge);
     return value == null ? otherwise : value == 1;

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -31,6 +32,7 @@ final class DueQueue<J> {
       newSet((one, other) -> Long.signum(one - other));
 
   private long numbers;
+  private OptionalLong ticksPausedUntil = OptionalLong.empty();
 
   private <T> NavigableSet<Entry<J, T>> newSet(Comparator<T> times) {
     return new TreeSet<>(
@@ -58,11 +60,16 @@ final class DueQueue<J> {
     }
   }
 
+  /** No tick counts as due before this time. */
+  void pauseTicksUntil(long nanos) {
+    ticksPausedUntil = OptionalLong.of(nanos);
+  }
+
   /** Zero or less if a job is due; {@link Long#MAX_VALUE} if there is no job. */
   long nanosUntilFirst(Now now) {
-    return Math.min(
-        nanosUntilDelay(now),
-        byWall.isEmpty() ? Long.MAX_VALUE : now.nanosUntil(byWall.first().time()));
+    long untilTick = byWall.isEmpty() ? Long.MAX_VALUE : now.nanosUntil(byWall.first().time());
+    long pauseNanos = ticksPausedUntil.orElse(now.nanos()) - now.nanos();
+    return Math.min(nanosUntilDelay(now), Math.max(untilTick, pauseNanos));
   }
 
   private long nanosUntilDelay(Now now) {

@@ -4,10 +4,16 @@
  */
 package io.github.election4j.internal.schedule;
 
+import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.JobRecord;
+import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.wire.PlainText;
 import java.time.Instant;
-import java.util.Set;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The names of the scheduled jobs of one election, and the checks of a new job. Thread-safe. */
@@ -15,19 +21,21 @@ public final class JobNames {
 
   private static final int MAX_JOBS = 10_000;
 
-  private static final int MAX_NAME_LENGTH = 256;
+  private final Map<String, Schedule> names = new ConcurrentHashMap<>();
 
-  private final Set<String> names = ConcurrentHashMap.newKeySet();
-
-  /** Checks a new job, and reserves its name. Calls the function of its schedule once. */
+  /** Checks a new job, and reserves its name. Calls the function of its schedule. */
   public void add(String name, Schedule schedule, Instant now) {
-    if (name.isBlank() || name.length() > MAX_NAME_LENGTH) {
-      String start = name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
+    if (name.isBlank() || name.length() > JobRecord.MAX_NAME_LENGTH) {
+      String start = name.substring(0, Math.min(name.length(), JobRecord.MAX_NAME_LENGTH));
       throw refusal(start, "expected a name of 1 to 256 characters that is not blank");
     }
     boolean runs;
     try {
-      runs = schedule.next(now).isPresent() || schedule.delay().isPresent();
+      // The last tick of a job may still have to be repeated.
+      runs =
+          schedule.next(now).isPresent()
+              || schedule.delay().isPresent()
+              || schedule.repeatWindow().map(now::minus).flatMap(schedule::next).isPresent();
     } catch (RuntimeException invalid) {
       String cause = invalid instanceof IllegalArgumentException ? invalid.getMessage() : null;
       throw new IllegalArgumentException(
@@ -39,7 +47,7 @@ public final class JobNames {
     if (names.size() >= MAX_JOBS) {
       throw refusal(name, "the election already has " + MAX_JOBS + " jobs, which is the limit");
     }
-    if (!names.add(name)) {
+    if (names.putIfAbsent(name, schedule) != null) {
       throw refusal(name, "another job has that name; give each job a name of its own");
     }
   }
@@ -58,5 +66,39 @@ public final class JobNames {
 
   public boolean isEmpty() {
     return names.isEmpty();
+  }
+
+  public boolean contains(String name) {
+    return names.containsKey(name);
+  }
+
+  /** Implements {@code Election.jobs}: the jobs of this member, and those of others on record. */
+  public List<JobStatus> list(RecordStore store, Instant now) {
+    Map<String, JobStatus> jobs = new TreeMap<>();
+    store
+        .all(now)
+        .filter(
+            record ->
+                contains(record.name())
+                    || record.nextTick().isPresent()
+                    || record.running().isPresent())
+        .forEach(record -> jobs.put(record.name(), record));
+    names.forEach(
+        (name, schedule) -> jobs.computeIfAbsent(name, absent -> unrecorded(name, schedule, now)));
+    return List.copyOf(jobs.values());
+  }
+
+  private static JobStatus unrecorded(String name, Schedule schedule, Instant now) {
+    Optional<Instant> next;
+    try {
+      next = schedule.next(now);
+    } catch (RuntimeException reportedByTheLeader) {
+      next = Optional.empty();
+    }
+    return JobRecord.of(name, schedule.toString(), now, next);
+  }
+
+  public int size() {
+    return names.size();
   }
 }

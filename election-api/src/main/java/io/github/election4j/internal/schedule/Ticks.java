@@ -20,7 +20,7 @@ import java.util.Optional;
 final class Ticks {
 
   /** A greater change of the offset between the two clocks counts as a setting of the clock. */
-  private static final Duration MAX_SLEW = Duration.ofMinutes(1);
+  static final Duration MAX_SLEW = Duration.ofMinutes(1);
 
   private static final int MAX_SPANS = 64;
 
@@ -37,12 +37,18 @@ final class Ticks {
     }
   }
 
+  /** A tick that is due, and the tick after it. */
+  record Due(Instant tick, Optional<Instant> following) {}
+
   private final Schedule schedule;
 
   /** In the order in which they ran. */
   private final List<Span> done = new ArrayList<>();
 
   private Optional<Instant> next = Optional.empty();
+
+  /** Whether {@link #next} runs even if a later tick is due by then. */
+  private boolean pinned;
 
   Ticks(Schedule schedule) {
     this.schedule = schedule;
@@ -60,8 +66,7 @@ final class Ticks {
 
   /** Treats the ticks up to {@code covered} as done, because another process was responsible. */
   void planAfter(Instant covered, Now now) {
-    // Empty first, so that a function that throws leaves no tick that would be tried for ever.
-    next = Optional.empty();
+    pinned = false;
     Instant own = covered;
     if (!done.isEmpty()) {
       // A last tick in the future means that the clock was set back since its run.
@@ -71,19 +76,40 @@ final class Ticks {
     next = firstAfter(own.isAfter(covered) ? own : covered);
   }
 
-  /** Returns the latest tick that is due, and skips the earlier ones. {@link #next} must be due. */
-  Instant take(Now now) {
-    Instant first = next.orElseThrow();
-    next = Optional.empty();
-    Instant tick = recentTick(first, now.wall());
+  /** Makes a tick the next one, even if it has run in this process. */
+  void repeat(Instant tick) {
+    next = Optional.of(tick);
+  }
+
+  /** Lets the latest of the ticks up to {@code wall} run, if any, before any later tick does. */
+  void pinLatest(Instant wall) {
+    if (next.filter(tick -> !tick.isAfter(wall)).isPresent()) {
+      next = Optional.of(latestDue(wall).tick());
+      pinned = true;
+    }
+  }
+
+  /** Returns the latest tick that is due, which stands for the earlier ones. One must be due. */
+  Due latestDue(Instant wall) {
+    Instant tick = next.orElseThrow();
     Optional<Instant> following = firstAfter(tick);
-    while (following.filter(time -> !time.isAfter(now.wall())).isPresent()) {
+    if (!pinned && following.filter(time -> !time.isAfter(wall)).isPresent()) {
+      tick = recentTick(following.get(), wall);
+      following = firstAfter(tick);
+    }
+    while (!pinned && following.filter(time -> !time.isAfter(wall)).isPresent()) {
       tick = following.orElseThrow();
       following = firstAfter(tick);
     }
-    next = following;
-    markDone(tick, now);
-    return tick;
+    return new Due(tick, following);
+  }
+
+  void onStarted(Due due, Now now) {
+    next = due.following();
+    pinned = false;
+    if (done.isEmpty() || !done.getLast().contains(due.tick())) {
+      markDone(due.tick(), now);
+    }
   }
 
   /**

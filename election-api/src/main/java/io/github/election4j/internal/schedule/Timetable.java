@@ -6,200 +6,380 @@ package io.github.election4j.internal.schedule;
 
 import static java.util.Objects.requireNonNull;
 
+import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.RecordLeader;
+import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.records.Replication;
+import io.github.election4j.internal.schedule.RunRecorder.Claim;
+import io.github.election4j.internal.schedule.StartedRun.Cause;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Decides which scheduled jobs of one member start, and when. The caller reports what happens, and
- * then calls {@link #poll}. It reads no clock and starts no thread. Not thread-safe.
+ * Decides which scheduled jobs of one member start, and when (design, section 10). The caller
+ * reports what happens, and then calls {@link #poll}. It reads no clock and starts no thread. Not
+ * thread-safe.
  *
- * <p>Members exchange nothing about their jobs. Instead, each leader is responsible for the ticks
- * up to its last sign of life, and its successor for all later ticks.
+ * <p>A job with ticks passes through these states. {@link TickPlanner} finds its next tick. The job
+ * then waits in the {@link DueQueue}. When the tick is due, {@link RunRecorder} <em>claims</em> it,
+ * and the run starts once a majority holds that record. A job with a fixed delay needs neither a
+ * plan nor a claim.
  *
  * <p>The methods call the functions of the application's schedules, so they must not run on a
  * thread that a lease depends on.
  */
-public final class Timetable<J> {
+public final class Timetable {
 
   /** A leader polls at least this often, so that it notices when the wall clock is set. */
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
-  public sealed interface Action<J> {
+  private static final long START_RETRY_NANOS = Duration.ofMillis(10).toNanos();
 
-    /** Start a run, and report its end to {@link Timetable#onRunEnded}. */
-    record Start<J>(J job, Instant scheduledTime) implements Action<J> {}
+  /** Carries out the decisions. No method may call the timetable. */
+  public interface Runner extends RunLog {
 
-    /** Log that a job does not run as scheduled. {@code text} follows the job's name. */
-    record Warn<J>(J job, String text) implements Action<J> {}
+    /** Returns false if the run cannot start now. Otherwise {@code onRunEnded} must follow. */
+    boolean tryStart(StartedRun run);
 
-    /** Poll again after this time at the latest. */
-    record Wait<J>(long nanos) implements Action<J> {}
-
-    /** Let the hand-over complete. No run is under way, and none starts in this leadership. */
-    record Release<J>() implements Action<J> {}
+    /** Lets the hand-over complete. No run is under way, and none starts in this leadership. */
+    void release();
   }
 
-  private final Map<J, JobState> jobs = new LinkedHashMap<>();
+  private final RecordStore store;
+  private final Replication replication;
+  private final LegacyMembers legacy;
+  private final Runner runner;
+  private final RunRecorder recorder;
+  private final Map<String, JobState> jobs = new LinkedHashMap<>();
 
-  /** The jobs whose run began in this leadership, from the oldest run. */
-  private final Set<JobState> running = new LinkedHashSet<>();
+  /** The runs under way in this process, from the oldest. A run may outlive its job or its term. */
+  private final Map<String, StartedRun> running = new LinkedHashMap<>();
 
-  private final DueQueue<J> queue = new DueQueue<>();
+  private Optional<Tenure> tenure = Optional.empty();
 
-  /** The jobs that are due, but that the hand-over does not allow to start. */
-  private final Set<J> deferred = new LinkedHashSet<>();
-
-  private final List<Action<J>> actions = new ArrayList<>();
-  private boolean leading;
-  private Optional<Drain> drain = Optional.empty();
-  private Instant latestWall = Instant.MIN;
-
-  /** Adds a job that was registered at {@code addedNanos}. Earlier ticks are not caught up. */
-  public void add(J job, Schedule schedule, long addedNanos, Now now) {
-    JobState state = new JobState(schedule, addedNanos);
-    jobs.put(job, state);
-    if (leading) {
-      callSchedule(job, () -> state.lead(OptionalLong.empty(), now));
-      queue.addAt(job, now.nanos());
-    }
-  }
-
-  /** Removes a job. Its run, if any, needs no call of {@link #onRunEnded}. */
-  public void remove(J job, long nowNanos) {
-    onRunEnded(job, nowNanos);
-    jobs.remove(job);
-    queue.remove(job);
-    deferred.remove(job);
-  }
-
-  /** Begins a leadership. {@code predecessorNanos} is the last sign of life of another leader. */
-  public void lead(OptionalLong predecessorNanos, Now now) {
-    stop();
-    leading = true;
-    latestWall = now.wall();
-    jobs.forEach((job, state) -> callSchedule(job, () -> state.lead(predecessorNanos, now)));
-    jobs.keySet().forEach(job -> queue.addAt(job, now.nanos()));
-  }
-
-  /** Begins a hand-over, which interrupts the remaining runs at {@code deadlineNanos}. */
-  public void beginHandOver(long nowNanos, long deadlineNanos) {
-    drain = Optional.of(new Drain(running, nowNanos, deadlineNanos));
+  public Timetable(
+      RecordStore store, Replication replication, LegacyMembers legacy, Runner runner) {
+    this.store = store;
+    this.replication = replication;
+    this.legacy = legacy;
+    this.runner = runner;
+    recorder = new RunRecorder(store, replication, runner);
   }
 
   /**
-   * Notes that the hand-over waits for nothing but the runs of this leadership. Until then the jobs
-   * continue, because the successor could not run their ticks.
+   * How far apart the batches of ticks are at least, with so many jobs: 20 ms with 10,000. If their
+   * ticks are spread evenly, a message and a wake-up for each would double the leader's CPU time.
    */
-  public void onTasksEnded(long nowNanos) {
-    drain.ifPresent(handOver -> handOver.onTasksEnded(nowNanos));
+  public static long batchNanos(int jobs) {
+    return jobs * 2_000L;
   }
 
-  /** Ends the leadership. No run starts until the next call of {@link #lead}. */
-  public void stop() {
-    leading = false;
-    drain = Optional.empty();
-    running.clear();
+  /** Adds a job whose name and schedule {@link JobNames} has accepted. */
+  public void add(String name, Schedule schedule, long addedNanos, Now now) {
+    JobState job = new JobState(name, schedule, addedNanos);
+    jobs.put(name, job);
+    replication.onJobAdded();
+    tenure.ifPresent(own -> own.plan(job, now));
   }
 
-  public void onRunEnded(J job, long nowNanos) {
-    JobState state = jobs.get(job);
-    if (state != null) {
-      state.onRunEnded(nowNanos);
-      running.remove(state);
-      queue.addAt(job, nowNanos);
-      drain.ifPresent(handOver -> handOver.onRunEnded(state, nowNanos));
+  /** Removes a job. If it has a run, {@link #onRunEnded} must still follow. */
+  public void remove(String name) {
+    JobState job = requireNonNull(jobs.remove(name));
+    tenure.ifPresent(
+        own -> {
+          own.withdraw(job);
+          recorder.onRemoved(name, own.term);
+        });
+  }
+
+  /** Begins an active leadership. */
+  public void lead(long term, long gainedNanos, Now now) {
+    stop(now);
+    Tenure begun = new Tenure(term, gainedNanos, now);
+    tenure = Optional.of(begun);
+    for (JobState job : jobs.values()) {
+      job.onLeadershipBegun();
+      begun.plan(job, now);
     }
   }
 
-  /** Returns what the caller must do now, in order. */
-  public List<Action<J>> poll(Now now) {
-    if (leading) {
-      if (now.wall().isBefore(latestWall)) {
-        jobs.forEach((job, state) -> callSchedule(job, () -> state.onClockSetBack(now)));
-        jobs.keySet().forEach(job -> queue.addAt(job, now.nanos()));
+  /** Must follow when {@link Replication#update} says that a read has ended. */
+  public void onRead() {
+    recorder.onRead(
+        replication.writer().orElseThrow(),
+        name ->
+            running.containsKey(name)
+                && tenure.filter(own -> own.runs.contains(running.get(name))).isEmpty());
+  }
+
+  /** Begins a hand-over, which interrupts the remaining runs at {@code interruptNanos}. */
+  public void beginHandOver(long nowNanos, long interruptNanos) {
+    tenure.ifPresent(
+        own -> own.handOver = Optional.of(new HandOver(own.runs, nowNanos, interruptNanos)));
+  }
+
+  /** The hand-over now waits for nothing but the scheduled runs of this leadership. */
+  public void onOtherWorkEnded() {
+    tenure.flatMap(own -> own.handOver).ifPresent(HandOver::onOtherWorkEnded);
+  }
+
+  /** Ends the leadership, if there is one. No run starts until the next call of {@link #lead}. */
+  public void stop(Now now) {
+    tenure.ifPresent(own -> own.end(now));
+    tenure = Optional.empty();
+  }
+
+  public void onRunEnded(StartedRun run, Outcome outcome, Now now) {
+    running.remove(run.name(), run);
+    Optional<JobState> job = Optional.ofNullable(jobs.get(run.name()));
+    recorder.onEnded(run, outcome, job.flatMap(state -> state.schedule.delay()), now);
+    if (outcome != Outcome.INTERRUPTED) {
+      job.ifPresent(
+          state -> state.setLastDuration(Duration.ofNanos(now.nanos() - run.started().nanos())));
+    }
+    tenure.ifPresent(own -> own.onRunEnded(run, job, outcome, now));
+  }
+
+  /** Starts what is due, and returns the time after which to poll again at the latest. */
+  public long poll(Now now) {
+    return tenure.map(own -> own.poll(now)).orElse(JobState.NEVER);
+  }
+
+  /** The state that lasts for one active leadership and its hand-over. */
+  private final class Tenure {
+
+    private final long term;
+    private final long gainedNanos;
+    private final DueQueue<JobState> queue = new DueQueue<>();
+
+    /** In the order of their positions. */
+    private final SequencedMap<JobState, Claim> claims = new LinkedHashMap<>();
+
+    /** The runs under way that have started in this leadership, from the oldest. */
+    private final Set<StartedRun> runs = new LinkedHashSet<>();
+
+    /** Empty until the records are read. */
+    private Optional<TickPlanner> planner = Optional.empty();
+
+    private Optional<HandOver> handOver = Optional.empty();
+    private boolean hasLegacyVoter;
+    private Instant latestWall;
+
+    Tenure(long term, long gainedNanos, Now now) {
+      this.term = term;
+      this.gainedNanos = gainedNanos;
+      latestWall = now.wall();
+    }
+
+    long poll(Now now) {
+      Optional<RecordLeader> leader = replication.writer().filter(own -> own.term() == term);
+      if (leader.isPresent() && planner.isEmpty()) {
+        planAfterRead(leader.get(), now);
+      } else if (now.wall().isBefore(latestWall.minus(Ticks.MAX_SLEW))) {
+        jobs.values().forEach(job -> plan(job, now));
       }
       latestWall = now.wall();
-      long waitNanos = startDueJobs(now);
-      if (drain.isPresent() && drain.get().haveTasksEnded() && running.isEmpty()) {
-        waitNanos = Math.min(waitNanos, releaseIfComplete(drain.get(), now));
+      hasLegacyVoter = leader.map(RecordLeader::hasLegacyVoter).orElse(hasLegacyVoter);
+      int claimed = claims.size();
+      for (JobState job : queue.takeDue(now)) {
+        callSchedule(job, () -> onDue(job, leader, now));
       }
-      if (leading) {
-        actions.add(new Action.Wait<>(waitNanos));
+      if (claims.size() > claimed) {
+        queue.pauseTicksUntil(now.nanos() + batchNanos(jobs.size()));
+      }
+      while (!claims.isEmpty()
+          && leader
+              .filter(own -> own.isCommitted(claims.firstEntry().getValue().position()))
+              .isPresent()) {
+        Map.Entry<JobState, Claim> first = claims.pollFirstEntry();
+        startClaimed(first.getKey(), first.getValue(), now);
+      }
+      long waitNanos = MAX_WAIT_NANOS;
+      if (handOver.filter(HandOver::hasOtherWorkEnded).isPresent()
+          && runs.isEmpty()
+          && leader.isPresent()) {
+        waitNanos = releaseIfComplete(handOver.get(), leader.get(), now);
+      }
+      return Math.min(waitNanos, queue.nanosUntilFirst(now));
+    }
+
+    private void planAfterRead(RecordLeader leader, Now now) {
+      planner = Optional.of(new TickPlanner(store, leader, legacy, runner, gainedNanos));
+      for (JobState job : jobs.values()) {
+        plan(job, now);
+        if (job.nanosUntilReady(now) <= 0 && !running.containsKey(job.name)) {
+          // A tick that has come during the read is this leader's own, and replaces no missed one.
+          callSchedule(job, () -> job.ticks.pinLatest(now.wallAt(gainedNanos)));
+        }
+      }
+      leader.onDoubtRecorded();
+    }
+
+    void plan(JobState job, Now now) {
+      if (!job.hasTicks()) {
+        enqueue(job, now);
+      } else if (planner.isPresent()) {
+        withdraw(job);
+        callSchedule(
+            job,
+            () -> {
+              planner.get().plan(job, !running.containsKey(job.name), now);
+              enqueue(job, now);
+            });
       }
     }
-    List<Action<J>> result = List.copyOf(actions);
-    actions.clear();
-    return result;
-  }
 
-  /** Returns the time until the next job is due. */
-  private long startDueJobs(Now now) {
-    Set<J> candidates = new LinkedHashSet<>(deferred);
-    candidates.addAll(queue.takeDue(now));
-    deferred.clear();
-    long waitNanos = MAX_WAIT_NANOS;
-    for (J job : candidates) {
-      JobState state = requireNonNull(jobs.get(job));
-      if (state.nanosUntilDue(now) > 0) {
-        state.enqueue(job, queue, now);
-        continue;
+    /** Files a job under the time at which it is due. A job never overlaps itself. */
+    private void enqueue(JobState job, Now now) {
+      if (running.containsKey(job.name)) {
+        return;
       }
-      long untilNanos =
-          drain
-              .map(handOver -> handOver.nanosUntilAllowed(state, running.stream().findFirst(), now))
-              .orElse(0L);
+      long untilNanos = job.nanosUntilReady(now);
+      if (untilNanos > 0 || !job.hasTicks()) {
+        queue.addAt(job, now.nanos() + Math.max(0, untilNanos));
+      } else if (planner.isPresent()) {
+        job.ticks.next().ifPresent(tick -> queue.addAt(job, tick));
+      }
+    }
+
+    /** Takes a job out of the queue, and retracts its claim. */
+    void withdraw(JobState job) {
+      queue.remove(job);
+      Optional.ofNullable(claims.remove(job)).ifPresent(recorder::retract);
+    }
+
+    private void onDue(JobState job, Optional<RecordLeader> leader, Now now) {
+      if (job.hasTicks() && (planner.isEmpty() || job.overdueTick(now).isEmpty())) {
+        // Only the initial delay has ended.
+        enqueue(job, now);
+        return;
+      }
+      long untilNanos = nanosUntilAllowed(job, now);
       if (untilNanos > 0) {
-        deferred.add(job);
-        waitNanos = Math.min(waitNanos, untilNanos);
+        retryAfter(job, untilNanos, now);
+      } else if (job.hasTicks()) {
+        leader.ifPresent(
+            own -> claims.put(job, recorder.claim(own, job, job.ticks.latestDue(now.wall()), now)));
       } else {
-        callSchedule(job, () -> start(job, state, now));
-        // In a hand-over, this run may allow a job that the loop has passed.
-        waitNanos = drain.isPresent() ? 0 : waitNanos;
+        StartedRun run = new StartedRun(job.name, Cause.DELAY, term, now.wall(), now);
+        if (tryStart(job, run, now)) {
+          recorder.onStarted(job, run);
+        }
       }
     }
-    return Math.min(waitNanos, queue.nanosUntilFirst(now));
-  }
 
-  private void start(J job, JobState state, Now now) {
-    actions.add(new Action.Start<>(job, state.start(now)));
-    running.add(state);
-    drain.ifPresent(handOver -> handOver.onRunStarted(state));
-  }
-
-  private long releaseIfComplete(Drain handOver, Now now) {
-    long untilNanos = handOver.nanosUntilComplete(jobs.values(), now);
-    if (untilNanos <= 0) {
-      jobs.forEach((job, state) -> state.overdueTick(now).ifPresent(tick -> skip(job, tick)));
-      actions.add(new Action.Release<>());
-      stop();
+    private long nanosUntilAllowed(JobState job, Now now) {
+      return handOver.isEmpty()
+          ? 0
+          : handOver.get().nanosUntilAllowed(job, job.knownDuration(store.find(job.name)), now);
     }
-    return untilNanos;
-  }
 
-  private void skip(J job, Instant tick) {
-    actions.add(
-        new Action.Warn<>(
-            job, "skips its run of " + tick + ", which could not start during the hand-over."));
-  }
+    private void retryAfter(JobState job, long nanos, Now now) {
+      if (nanos != JobState.NEVER) {
+        queue.addAt(job, now.nanos() + nanos);
+      }
+    }
 
-  /** A function that throws must not stop the other jobs. */
-  private void callSchedule(J job, Runnable call) {
-    try {
-      call.run();
-    } catch (Throwable failure) {
-      actions.add(
-          new Action.Warn<>(
-              job,
-              "does not run again in this leadership, because its schedule failed: " + failure));
+    private void startClaimed(JobState job, Claim claim, Now now) {
+      // A hand-over may have begun since the claim. A legacy successor would not run the tick.
+      long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
+      if (untilNanos <= 0 && tryStart(job, claim.run(), now)) {
+        job.ticks.onStarted(claim.due(), now);
+      } else {
+        recorder.retract(claim);
+        retryAfter(job, untilNanos > 0 ? untilNanos : JobState.NEVER, now);
+      }
+    }
+
+    private boolean tryStart(JobState job, StartedRun run, Now now) {
+      boolean started = runner.tryStart(run);
+      if (started) {
+        running.put(job.name, run);
+        runs.add(run);
+      } else {
+        retryAfter(job, START_RETRY_NANOS, now);
+      }
+      return started;
+    }
+
+    void onRunEnded(StartedRun run, Optional<JobState> job, Outcome outcome, Now now) {
+      runs.remove(run);
+      handOver.ifPresent(ending -> ending.onRunEnded(run));
+      if (job.isPresent() && run.term() == term) {
+        job.get().onRunEnded(now.nanos());
+      }
+      if (outcome == Outcome.INTERRUPTED && handOver.isEmpty()) {
+        // The run's tick may have to be repeated.
+        job.ifPresent(state -> plan(state, now));
+      } else {
+        job.ifPresent(state -> enqueue(state, now));
+      }
+    }
+
+    /** Returns the time after which to ask again. */
+    private long releaseIfComplete(HandOver ending, RecordLeader leader, Now now) {
+      if (hasLegacyVoter) {
+        if (ending.tryBeginPause(now)) {
+          jobs.values().stream()
+              .filter(job -> !claims.containsKey(job))
+              .forEach(job -> enqueue(job, now));
+          return 0;
+        }
+        long untilClear =
+            jobs.values().stream()
+                .mapToLong(job -> LegacyMembers.nanosUntilClear(job.ticks, now))
+                .max()
+                .orElse(0);
+        long pauseNanos = Math.min(untilClear, ending.nanosLeftOfPause(now));
+        if (pauseNanos > 0 || !claims.isEmpty()) {
+          return pauseNanos > 0 ? pauseNanos : MAX_WAIT_NANOS;
+        }
+      }
+      List.copyOf(claims.keySet()).forEach(this::withdraw);
+      // Without the flush, the successor would take the last runs for unfinished.
+      if (leader.flush()) {
+        stop(now);
+        runner.release();
+      }
+      return MAX_WAIT_NANOS;
+    }
+
+    void end(Now now) {
+      List.copyOf(claims.keySet()).forEach(this::withdraw);
+      recorder.onLeadershipEnded();
+      if (handOver.isPresent() && hasLegacyVoter) {
+        for (JobState job : jobs.values()) {
+          job.overdueTick(now)
+              .ifPresent(
+                  tick ->
+                      runner.warn(
+                          job.name,
+                          "could not start its run of "
+                              + tick
+                              + " during the hand-over. The tick is lost if the next leader keeps"
+                              + " no records."));
+        }
+      }
+    }
+
+    /** A function that throws must not stop the other jobs. */
+    private void callSchedule(JobState job, Runnable call) {
+      try {
+        call.run();
+      } catch (Throwable failure) {
+        queue.remove(job);
+        runner.warn(
+            job.name,
+            "does not run again in this leadership, because its schedule failed: " + failure);
+      }
     }
   }
 }

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 final class BatchWorker {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-  private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final WorkHost host;
   private final String name;
@@ -33,6 +33,9 @@ final class BatchWorker {
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
   private volatile Optional<Thread> parked = Optional.empty();
+
+  /** When the next batch begins at the latest; empty during a batch. */
+  private volatile OptionalLong nextBatchNanos = OptionalLong.empty();
 
   // Confined to the tasks.
 
@@ -51,6 +54,20 @@ final class BatchWorker {
   /** Never blocks. For any thread. */
   void submit(Runnable task) {
     tasks.add(task);
+    wake();
+  }
+
+  /** Like {@link #submit}, but wakes no thread if a batch begins within this time anyway. */
+  void submitWithin(long nanos, Runnable task) {
+    tasks.add(task);
+    // Read after the task is added. The worker clears it, and then takes the tasks.
+    OptionalLong next = nextBatchNanos;
+    if (next.isEmpty() || next.getAsLong() - host.nanoTime() > nanos) {
+      wake();
+    }
+  }
+
+  private void wake() {
     parked.ifPresent(LockSupport::unpark);
     borrowIfIdle();
   }
@@ -76,12 +93,14 @@ final class BatchWorker {
   private void runBatches() {
     try {
       do {
+        nextBatchNanos = OptionalLong.empty();
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
           task.run();
         }
         wantedNanos = OptionalLong.empty();
         expectsTask = false;
         afterBatch.run();
+        nextBatchNanos = wantedNanos;
       } while (awaitWork());
       wantedNanos.ifPresent(this::scheduleWakeUp);
     } catch (RuntimeException | Error failure) {

@@ -159,7 +159,10 @@ public final class CallTrigger {
         return;
       }
       try {
-        cutShort = outcomes.onJobEnded(run, job, thrown, job.isPresent() || borrowed.isPresent());
+        cutShort =
+            outcomes
+                .onJobEnded(run, job, thrown, job.isPresent() || borrowed.isPresent())
+                .cutShort();
       } finally {
         close();
       }

@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.ElectionCounters;
 import io.github.election4j.ElectionHealth;
+import io.github.election4j.JobStatus;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.NamedCounters;
@@ -16,10 +17,13 @@ import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.internal.schedule.LegacyMembers;
 import io.github.election4j.internal.work.RunRegistry.Group;
+import io.github.election4j.wire.Envelope;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The tasks and jobs of one member. The methods with the names of {@code Election}'s implement
@@ -35,6 +39,7 @@ public final class LeaderWork {
   private final TaskTrigger tasks;
   private final CallTrigger calls;
   private final TimetableTrigger jobs;
+  private final LegacyMembers legacy = new LegacyMembers();
 
   /**
    * {@code jobGrace} is the grace period of scheduled runs, and {@code taskGrace} of all others.
@@ -44,7 +49,7 @@ public final class LeaderWork {
     outcomes = new Outcomes(host);
     tasks = new TaskTrigger(host, registry, launcher, outcomes);
     calls = new CallTrigger(host, registry, launcher, outcomes);
-    jobs = new TimetableTrigger(host, registry, launcher, outcomes);
+    jobs = new TimetableTrigger(host, registry, launcher, outcomes, legacy);
   }
 
   public Registration whileLeader(LeadershipTask task) {
@@ -65,6 +70,15 @@ public final class LeaderWork {
     return jobs.add(name, requireNonNull(schedule, "schedule"), requireNonNull(job, "job"));
   }
 
+  public List<JobStatus> jobs() {
+    return jobs.list();
+  }
+
+  /** Answers an envelope. The host must have verified that it comes from its stated sender. */
+  public CompletableFuture<Envelope> answer(Envelope request) {
+    return jobs.answer(request);
+  }
+
   public CallTrigger calls() {
     return calls;
   }
@@ -80,7 +94,8 @@ public final class LeaderWork {
   /** The member's counters together with those of its tasks. */
   public NamedCounters addTo(ElectionCounters counters) {
     return NamedCounters.of(counters, status(), runsCutShort())
-        .with("task-working", isWorking() ? 1 : 0);
+        .with("task-working", isWorking() ? 1 : 0)
+        .with("job-runs-unfinished", outcomes.runsUnfinished());
   }
 
   /** Adds failures and hanging runs to the detail, and keeps the condition. */
@@ -152,6 +167,21 @@ public final class LeaderWork {
   /** Must follow each change of the lease other than a renewal, once readers can see it. */
   public void onLeaseChanged() {
     registry.onLeaseChanged();
+  }
+
+  /** Must follow each change of {@link WorkHost#members}. */
+  public void onMembersChanged() {
+    jobs.onMembersChanged();
+  }
+
+  /** Another process than before has replied under this id. */
+  public void onPeerRestarted(String id) {
+    jobs.onPeerRestarted(id);
+  }
+
+  /** Takes the signs of life of other leaders. */
+  public LegacyMembers legacy() {
+    return legacy;
   }
 
   /** Asks for {@link WorkHost#onWorkEnded}, after the lease of this term was given up. */

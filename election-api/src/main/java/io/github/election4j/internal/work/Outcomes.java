@@ -5,6 +5,7 @@
 package io.github.election4j.internal.work;
 
 import io.github.election4j.JobCutShortException;
+import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.TaskStatus;
 import io.github.election4j.internal.work.WorkHost.Level;
 import java.util.Map;
@@ -18,7 +19,11 @@ final class Outcomes {
   /** Bounds {@link #failedJobs} if an application gives each run a name of its own. */
   private static final int MAX_FAILED_JOBS = 1_024;
 
+  /** {@code cutShort} is the exception for the caller of a job that was interrupted. */
+  record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
+
   private final WorkHost host;
+  private final AtomicLong unfinished = new AtomicLong();
   private final AtomicLong failures = new AtomicLong();
   private final AtomicLong cutShort = new AtomicLong();
   private volatile Optional<Throwable> lastFailure = Optional.empty();
@@ -49,20 +54,27 @@ final class Outcomes {
   }
 
   /**
-   * Takes the end of a call or a scheduled run. If it was cut short, returns the exception for its
-   * caller. {@code tracked} says whether the outcome counts for {@link TaskStatus#failing()}.
+   * Takes the end of a call or a scheduled run. {@code tracked} says whether the outcome counts for
+   * {@link TaskStatus#failing()}.
    */
-  Optional<JobCutShortException> onJobEnded(
-      Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
+  Result onJobEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
     boolean failed = thrown.filter(run::isFailure).isPresent();
     if (!failed && (thrown.isPresent() || run.isCutShort())) {
-      return Optional.of(onCutShort(run, job, thrown));
+      return new Result(Outcome.INTERRUPTED, Optional.of(onCutShort(run, job, thrown)));
     }
     if (tracked) {
       setFailing(job, run.term(), failed);
     }
     thrown.ifPresent(failure -> onFailure(run, job, failure));
-    return Optional.empty();
+    return new Result(failed ? Outcome.FAILED : Outcome.SUCCEEDED, Optional.empty());
+  }
+
+  void onUnfinished() {
+    unfinished.incrementAndGet();
+  }
+
+  long runsUnfinished() {
+    return unfinished.get();
   }
 
   private JobCutShortException onCutShort(

@@ -29,7 +29,7 @@ abstract class Registered implements Registration {
   /** Follows {@link #execute}, or the failure to start a thread. The run is still registered. */
   abstract void onReturned(Run run, Optional<Throwable> thrown);
 
-  /** Follows each {@link #launch}, even if the run could not start. On any thread. */
+  /** Follows each {@link #launch} that has returned true, or is about to. On any thread. */
   abstract void onEnded(Run run);
 
   /** Called once, on the thread that closes the registration. */
@@ -55,7 +55,8 @@ abstract class Registered implements Registration {
     latest = Optional.of(run);
     // Read after the write of latest: close() finds this run, or this thread finds the close.
     if (!group.tryRegister(run) || isCancelled()) {
-      end(group, run);
+      run.markEnded();
+      group.unregister(run);
       return false;
     }
     try {

@@ -65,6 +65,9 @@ final class RunRegistry {
 
     /** The hand-over now waits for nothing but the runs that have started under the hold. */
     void onOtherRunsEnded();
+
+    /** The lease or the grace period has ended before the hold was released. */
+    void onHoldLost();
   }
 
   /** Scheduled runs have their own grace period, so each term has two groups. */
@@ -225,7 +228,17 @@ final class RunRegistry {
 
     boolean mayStart() {
       // In this order, because a hand-over may begin between the two reads of the lease.
-      return leadership.isValid() || (leadership.isHandingOver() && holder.isPresent());
+      return leadership.isValid()
+          || (leadership.isHandingOver() && holder.isPresent() && !isPastInterrupts());
+    }
+
+    private boolean isPastInterrupts() {
+      return phase == Phase.INTERRUPTED || phase == Phase.OVERRAN;
+    }
+
+    /** Whether the hold lasts, and no other member can be active. */
+    boolean isHeld() {
+      return (leadership.isValid() || leadership.isHandingOver()) && holder.isPresent();
     }
 
     /** Only the last run of an ended leadership gives the executor work. */
@@ -269,7 +282,7 @@ final class RunRegistry {
 
     // ---- in the executor
 
-    /** Takes the hold. It lasts until {@link #release}, and at most until the interrupts. */
+    /** Takes the hold. It lasts until {@link #release}, and at most for the grace period. */
     void hold(Holder taker) {
       holder = Optional.of(taker);
     }
@@ -279,8 +292,9 @@ final class RunRegistry {
       if (phase == Phase.LEADING) {
         beginGrace(handsOver);
       }
-      if (phase == Phase.HANDING_OVER && !handsOver) {
+      if (!handsOver) {
         interruptAll();
+        dropHold();
       }
       retireIfDone();
     }
@@ -295,7 +309,7 @@ final class RunRegistry {
       long interruptNanos = (long) (graceNanos * INTERRUPT_FRACTION);
       timers =
           List.of(
-              host.executeAfter(interruptNanos, this::onInterruptDue),
+              host.executeAfter(interruptNanos, this::interruptAll),
               host.executeAfter(graceNanos, () -> onGraceOver(now)));
       if (handsOver) {
         holder.ifPresent(taker -> taker.onHandOverBegun(now + interruptNanos));
@@ -303,17 +317,18 @@ final class RunRegistry {
       }
     }
 
-    private void onInterruptDue() {
+    private void interruptAll() {
       if (phase == Phase.HANDING_OVER) {
-        interruptAll();
-        review();
+        // Before the runs are read: a thread that registers a run later finds this phase.
+        phase = Phase.INTERRUPTED;
+        interrupt(run -> true);
       }
     }
 
-    private void interruptAll() {
-      phase = Phase.INTERRUPTED;
+    private void dropHold() {
+      Optional<Holder> dropped = holder;
       holder = Optional.empty();
-      interrupt(run -> true);
+      dropped.ifPresent(Holder::onHoldLost);
     }
 
     private void interrupt(Predicate<Run> due) {
@@ -324,10 +339,9 @@ final class RunRegistry {
     }
 
     private void onGraceOver(long sinceNanos) {
-      if (phase == Phase.HANDING_OVER) {
-        // With a grace period of 0, both timers are due together.
-        interruptAll();
-      }
+      // With a grace period of 0, both timers are due together.
+      interruptAll();
+      dropHold();
       phase = Phase.OVERRAN;
       if (hasRuns()) {
         host.onOverrun(new TaskOverrun(key.term(), Duration.ofNanos(host.nanoTime() - sinceNanos)));

@@ -120,10 +120,10 @@ final class TaskTrigger {
       if (!isCancelled() && !busy) {
         endDelay();
         failed.remove(this);
-        busy = true;
         failure = Optional.empty();
         launchedNanos = host.nanoTime();
         started = launch(registry.groupOf(leadership, false), Optional.empty());
+        busy = started;
       }
     }
 
@@ -151,7 +151,7 @@ final class TaskTrigger {
     private void afterRun(Run run) {
       busy = false;
       backoff.ifPresent(delays -> delays.onRunEnded(host.nanoTime() - launchedNanos));
-      if (onlyOnce && started) {
+      if (onlyOnce) {
         tasks.remove(this);
       }
       if (failure.isPresent() && !isCancelled() && host.holdsLease(run.term())) {

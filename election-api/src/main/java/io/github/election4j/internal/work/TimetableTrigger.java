@@ -4,26 +4,39 @@
  */
 package io.github.election4j.internal.work;
 
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.JobStatus;
+import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Leadership;
 import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
+import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.schedule.JobNames;
+import io.github.election4j.internal.schedule.LegacyMembers;
 import io.github.election4j.internal.schedule.Now;
+import io.github.election4j.internal.schedule.StartedRun;
 import io.github.election4j.internal.schedule.Timetable;
-import io.github.election4j.internal.schedule.Timetable.Action;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.internal.work.WorkHost.Level;
+import io.github.election4j.wire.Envelope;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Starts the runs that the {@link Timetable} chooses.
  *
  * <p>The timetable calls functions of the application, and a thousand runs may start at once. So it
  * is confined to {@link #worker}, which no lease depends on, and the executor only sends it events.
+ * The same holds for the records of the jobs.
  */
 final class TimetableTrigger implements RunRegistry.Holder {
 
@@ -32,21 +45,38 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final TaskLauncher launcher;
   private final Outcomes outcomes;
   private final JobNames names = new JobNames();
+  private final RecordStore store = new RecordStore(names::contains);
   private final BatchWorker worker;
+  private final RecordExchange exchange;
+
+  /** False until this member has a job or gets an envelope. The worker has no work until then. */
+  private volatile boolean inUse;
 
   /** The latest leadership, until it has a hold. Only the executor writes it. */
-  private volatile Optional<Leadership> unheld = Optional.empty();
+  private volatile Optional<Gain> unheld = Optional.empty();
 
   // Confined to the worker.
-  private final Timetable<Job> timetable = new Timetable<>();
+  private final Replication replication;
+  private final Timetable timetable;
+  private final Map<String, Job> jobs = new HashMap<>();
   private Optional<Group> held = Optional.empty();
 
-  TimetableTrigger(WorkHost host, RunRegistry registry, TaskLauncher launcher, Outcomes outcomes) {
+  private record Gain(Leadership leadership, long nanos) {}
+
+  TimetableTrigger(
+      WorkHost host,
+      RunRegistry registry,
+      TaskLauncher launcher,
+      Outcomes outcomes,
+      LegacyMembers legacy) {
     this.host = host;
     this.registry = registry;
     this.launcher = launcher;
     this.outcomes = outcomes;
     worker = new BatchWorker(host, "jobs", this::poll);
+    replication = new Replication(store, legacy::onLegacyLeader);
+    timetable = new Timetable(store, replication, legacy, new Runner());
+    exchange = new RecordExchange(host, worker, replication, () -> update(host.now()));
   }
 
   // ---- for any thread
@@ -55,7 +85,12 @@ final class TimetableTrigger implements RunRegistry.Holder {
     Now added = host.now();
     names.add(name, schedule, added.wall());
     Job job = new Job(name, work);
-    worker.submit(() -> timetable.add(job, schedule, added.nanos(), host.now()));
+    inUse = true;
+    worker.submit(
+        () -> {
+          jobs.put(name, job);
+          timetable.add(name, schedule, added.nanos(), host.now());
+        });
     // Read after the name was added. The executor writes it, and then reads the names.
     if (unheld.isPresent()) {
       host.execute(this::holdIfLeading);
@@ -67,25 +102,47 @@ final class TimetableTrigger implements RunRegistry.Holder {
     return names.isEmpty();
   }
 
+  List<JobStatus> list() {
+    return names.list(store, host.now().wall());
+  }
+
+  CompletableFuture<Envelope> answer(Envelope request) {
+    inUse = true;
+    return exchange.answer(request);
+  }
+
+  void onMembersChanged() {
+    if (inUse) {
+      worker.submit(() -> {});
+    }
+  }
+
+  void onPeerRestarted(String id) {
+    if (inUse) {
+      worker.submit(() -> replication.onPeerRestarted(id));
+    }
+  }
+
   // ---- in the executor
 
   void onLeadershipGained(Leadership leadership) {
-    unheld = Optional.of(leadership);
+    unheld = Optional.of(new Gain(leadership, host.nanoTime()));
     holdIfLeading();
   }
 
   /** An election without scheduled jobs takes no hold, so its hand-over waits for no worker. */
   private void holdIfLeading() {
-    unheld = unheld.filter(leadership -> host.holdsLease(leadership.term()));
-    if (unheld.isPresent() && !isEmpty()) {
-      Group group = registry.groupOf(unheld.get(), true);
+    Optional<Gain> gain = unheld.filter(latest -> host.holdsLease(latest.leadership().term()));
+    if (gain.isEmpty()) {
       unheld = Optional.empty();
+    } else if (!isEmpty()) {
+      unheld = Optional.empty();
+      Group group = registry.groupOf(gain.get().leadership(), true);
       group.hold(this);
-      OptionalLong predecessorNanos = host.predecessorNanos();
       worker.submit(
           () -> {
             held = Optional.of(group);
-            timetable.lead(predecessorNanos, host.now());
+            timetable.lead(group.leadership.term(), gain.get().nanos(), host.now());
           });
     }
   }
@@ -98,32 +155,71 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
   @Override
   public void onOtherRunsEnded() {
-    worker.submit(() -> timetable.onTasksEnded(host.nanoTime()));
+    worker.submit(timetable::onOtherWorkEnded);
+  }
+
+  @Override
+  public void onHoldLost() {
+    worker.submit(() -> {});
   }
 
   // ---- on the worker
 
+  private Members update(Now now) {
+    Members members = host.members();
+    // After the members were read, so that the claims of a term are retracted before the next read.
+    if (held.isPresent() && !held.get().isHeld()) {
+      held = Optional.empty();
+      timetable.stop(now);
+    }
+    if (replication.update(members, now.nanos(), now.wall())) {
+      timetable.onRead();
+    }
+    return members;
+  }
+
   private void poll() {
     Now now = host.now();
-    // Without the lease the ticks stay due, for this member if it leads next.
-    if (held.isEmpty() || !held.get().mayStart()) {
-      return;
+    Members members = update(now);
+    long waitNanos = timetable.poll(now);
+    waitNanos = Math.min(waitNanos, exchange.poll(members, now.nanos()));
+    if (waitNanos != Long.MAX_VALUE) {
+      worker.wakeAt(now.nanos() + Math.max(0, waitNanos));
     }
-    Group group = held.get();
-    for (Action<Job> action : timetable.poll(now)) {
-      switch (action) {
-        case Action.Start<Job> start -> {
-          start.job().start(group, start.scheduledTime());
-          worker.expectTask();
-        }
-        case Action.Warn<Job> warn -> {
-          String job = "Job '" + warn.job().name + "' ";
-          host.log(
-              Level.WARNING, group.leadership.term(), job, job + warn.text(), Optional.empty());
-        }
-        case Action.Wait<Job> wait -> worker.wakeAt(now.nanos() + wait.nanos());
-        case Action.Release<Job> ignored -> group.release();
-      }
+  }
+
+  private final class Runner implements Timetable.Runner {
+
+    @Override
+    public boolean tryStart(StartedRun run) {
+      worker.expectTask();
+      return requireNonNull(jobs.get(run.name())).tryStart(held.orElseThrow(), run);
+    }
+
+    @Override
+    public void release() {
+      held.orElseThrow().release();
+    }
+
+    @Override
+    public void inform(String name, String text) {
+      log(Level.INFO, name, text);
+    }
+
+    @Override
+    public void warn(String name, String text) {
+      log(Level.WARNING, name, text);
+    }
+
+    @Override
+    public void onUnfinished(String name, String text) {
+      outcomes.onUnfinished();
+      warn(name, text);
+    }
+
+    private void log(Level level, String name, String text) {
+      String job = "Job '" + name + "' ";
+      host.log(level, host.leadership().term(), job, job + text, Optional.empty());
     }
   }
 
@@ -131,7 +227,10 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
     private final String name;
     private final ScheduledJob work;
-    private volatile Instant scheduledTime = Instant.EPOCH;
+    private volatile Optional<StartedRun> current = Optional.empty();
+
+    /** The outcome of {@link #current}, from its thread to {@link #onEnded}. */
+    private volatile Outcome outcome = Outcome.FAILED;
 
     Job(String name, ScheduledJob work) {
       super(launcher);
@@ -139,34 +238,44 @@ final class TimetableTrigger implements RunRegistry.Holder {
       this.work = work;
     }
 
-    void start(Group group, Instant time) {
-      scheduledTime = time;
-      launch(group, Optional.of(name));
+    boolean tryStart(Group group, StartedRun run) {
+      current = Optional.of(run);
+      outcome = Outcome.FAILED;
+      return launch(group, Optional.of(name));
     }
 
     @Override
     void execute(Run run) throws Exception {
       if (!run.isCutShort()) {
-        work.run(new JobRun(run, scheduledTime));
+        work.run(new JobRun(run, current.orElseThrow().scheduledTime()));
       }
     }
 
     @Override
     void onReturned(Run run, Optional<Throwable> thrown) {
-      outcomes.onJobEnded(run, Optional.of(name), thrown, true);
+      outcome = outcomes.onJobEnded(run, Optional.of(name), thrown, true).outcome();
     }
 
     @Override
     void onEnded(Run run) {
-      long nowNanos = host.nanoTime();
-      worker.submit(() -> timetable.onRunEnded(this, nowNanos));
+      StartedRun ended = current.orElseThrow();
+      Outcome how = outcome;
+      Now now = host.now();
+      long slackNanos =
+          ended.cause() == StartedRun.Cause.TICK ? Timetable.batchNanos(names.size()) : 0;
+      worker.submitWithin(slackNanos, () -> timetable.onRunEnded(ended, how, now));
     }
 
     @Override
     void onCancelled() {
-      names.remove(name);
       outcomes.forgetJob(name);
-      worker.submit(() -> timetable.remove(this, host.nanoTime()));
+      // Before the name is free, so that the worker removes this job before it adds another.
+      worker.submit(
+          () -> {
+            jobs.remove(name);
+            timetable.remove(name);
+          });
+      names.remove(name);
     }
   }
 

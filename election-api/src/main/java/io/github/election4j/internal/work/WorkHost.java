@@ -8,9 +8,11 @@ import io.github.election4j.ElectionEvent.TaskOverrun;
 import io.github.election4j.Leadership;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
+import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.schedule.Now;
+import io.github.election4j.wire.Envelope;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /** What {@link LeaderWork} needs of its member. For any thread, except for the reports. */
 public interface WorkHost {
@@ -57,8 +59,10 @@ public interface WorkHost {
   /** Whether the member has a lease in this term and has not given it up. It may have expired. */
   boolean holdsLease(long term);
 
-  /** When another leader was last known to be alive. Called in the executor. */
-  OptionalLong predecessorNanos();
+  Members members();
+
+  /** As {@code EnvelopeTransport.exchange}, with a timeout that the host chooses. */
+  CompletableFuture<Envelope> exchange(String peer, Envelope request);
 
   // ---- reports, in the executor
 

@@ -6,33 +6,46 @@ package io.github.election4j.core.driver;
 
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionEvent.TaskOverrun;
+import io.github.election4j.Leader;
 import io.github.election4j.Leadership;
+import io.github.election4j.Member;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.core.driver.context.DriverContext;
 import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.internal.work.WorkHost;
+import io.github.election4j.spi.EnvelopeTransport;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.wire.Envelope;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Connects {@code LeaderWork} with the executor, the view and the machine of one driver. */
 final class DriverWorkHost implements WorkHost {
+
+  /** An envelope is far larger than a heartbeat, and no lease depends on it. */
+  private static final Duration MIN_ENVELOPE_TIMEOUT = Duration.ofSeconds(1);
 
   private final DriverContext context;
   private final PublishedView view;
   private final TaskEligibility eligibility;
   private final Consumer<ElectionEvent> events;
   private final Runnable onRunsEnded;
-  private final Predecessor predecessor;
+  private final Transport transport;
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   DriverWorkHost(
       DriverContext context,
       PublishedView view,
+      Transport transport,
       TaskEligibility eligibility,
       Consumer<ElectionEvent> events,
       Runnable onRunsEnded) {
@@ -41,12 +54,7 @@ final class DriverWorkHost implements WorkHost {
     this.eligibility = eligibility;
     this.events = events;
     this.onRunsEnded = onRunsEnded;
-    predecessor = new Predecessor(context.settings().timing().heartbeatInterval().toNanos());
-  }
-
-  /** Called before the machine takes the input. */
-  void onInput(Input input, long nowNanos) {
-    predecessor.onInput(input, view.current(), nowNanos);
+    this.transport = transport;
   }
 
   @Override
@@ -117,8 +125,32 @@ final class DriverWorkHost implements WorkHost {
   }
 
   @Override
-  public OptionalLong predecessorNanos() {
-    return predecessor.aliveNanos();
+  public Members members() {
+    NodeView current = view.current();
+    return new Members(
+        context.log().member(),
+        current.term(),
+        current.leader().map(Leader::id),
+        current.cluster().configuration());
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(String peer, Envelope request) {
+    if (!(transport instanceof EnvelopeTransport envelopes)) {
+      return CompletableFuture.failedFuture(
+          new UnsupportedOperationException("the transport has no envelopes"));
+    }
+    Duration rpcTimeout = context.settings().timing().rpcTimeout();
+    Duration timeout =
+        rpcTimeout.compareTo(MIN_ENVELOPE_TIMEOUT) > 0 ? rpcTimeout : MIN_ENVELOPE_TIMEOUT;
+    return view.current()
+        .cluster()
+        .configuration()
+        .member(peer)
+        .map(
+            member ->
+                envelopes.exchange(Member.of(member.id(), member.address()), request, timeout))
+        .orElseGet(() -> CompletableFuture.failedFuture(new IOException(peer + " is no member")));
   }
 
   @Override

@@ -34,8 +34,11 @@ import io.github.election4j.core.machine.RepetitionRules;
 import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.StartOptions;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.VoteRecord;
 import java.time.Duration;
@@ -110,7 +113,7 @@ public final class GroupDriver {
   private final PendingRequests requests;
   private final PendingCommands commands = new PendingCommands();
   private final Eligibility eligibility;
-  private final DriverWorkHost workHost;
+  private final ClusterWatch watch;
   private final LeaderWork work;
   private final LeadershipLifecycle lifecycle;
 
@@ -180,9 +183,12 @@ public final class GroupDriver {
     eligibility = new Eligibility(context::submit, listener::onEligibilityChanged);
     TaskEligibility tasks =
         new TaskEligibility(context, eligibility, view::current, () -> times().timing());
-    workHost = new DriverWorkHost(context, view, tasks, this::announce, this::checkInactive);
+    WorkHost workHost =
+        new DriverWorkHost(
+            context, view, outputs.transport(), tasks, this::announce, this::checkInactive);
     Duration jobGrace = Duration.ofNanos(machineSettings.longestGraceNanos());
     work = new LeaderWork(workHost, outputs.launcher(), settings.handOver().taskGrace(), jobGrace);
+    watch = new ClusterWatch(work, view.current(), settings.timing().heartbeatInterval().toNanos());
     lifecycle = new LeadershipLifecycle(view, work, outputs.events(), listener, platform);
   }
 
@@ -417,6 +423,13 @@ public final class GroupDriver {
         });
   }
 
+  /** Answers an envelope whose sender is verified. It takes no step. */
+  CompletableFuture<Envelope> exchange(Envelope request) {
+    return hasEnded()
+        ? CompletableFuture.failedFuture(new RequestRefusedException(PendingRequests.ENDED))
+        : work.answer(request);
+  }
+
   /** Notes whether the transport has evidence that a peer's process is gone. */
   void setGone(String peer, boolean gone) {
     if (gone) {
@@ -487,7 +500,7 @@ public final class GroupDriver {
   private void step(Input input) {
     long now = platform.nanoTime();
     Lease before = view.current().lease();
-    workHost.onInput(input, now);
+    watch.onInput(input, now);
     List<Effect> effects = machine.step(input, now);
     if (effects.stream().anyMatch(GroupDriver::isExpiry)) {
       stretcher.onLeaseExpired(now);
@@ -531,6 +544,7 @@ public final class GroupDriver {
       // The machine may hold a longer lease than readers see, and would lead without being active.
       submit(new Input.LeaseExpired(next.term()));
     }
+    watch.onPublished(view.current());
     campaigns.onPublished(next);
     context.listener().onPublished(next);
   }

@@ -10,8 +10,11 @@ import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.Speaker;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerRequest;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Takes what a transport reports about peers, for one driver. For the transport's threads. */
@@ -38,8 +41,18 @@ public final class PeerHandler {
       boolean proved = origin.speaker() instanceof Speaker.Proved;
       driver.receive(request, new Input.Caller(origin.address(), proved), answer);
     } else {
-      answer.refuse(reportWrongSpeaker(request, origin));
+      listener.onSpeakerRefused(request, origin.address());
+      answer.refuse(reportWrongSpeaker(request.header().sender().id(), origin));
     }
+  }
+
+  /** As {@link RequestHandler#exchange}. */
+  public CompletableFuture<Envelope> exchange(Envelope request, RequestHandler.Origin origin) {
+    if (maySpeakFor(origin.speaker(), request.sender())) {
+      return driver.exchange(request);
+    }
+    String reason = reportWrongSpeaker(request.sender(), origin);
+    return CompletableFuture.failedFuture(new RequestRefusedException(reason));
   }
 
   /**
@@ -52,13 +65,11 @@ public final class PeerHandler {
         || (speaker instanceof Speaker.Proved proved && proved.memberIds().contains(sender));
   }
 
-  /** Counts and logs the refusal, and returns its reason. */
-  private String reportWrongSpeaker(PeerRequest request, RequestHandler.Origin origin) {
+  /** Logs the refusal, and returns its reason. */
+  private String reportWrongSpeaker(String sender, RequestHandler.Origin origin) {
     String reason =
         "a request in the name of member '%s' came from %s at %s"
-            .formatted(
-                request.header().sender().id(), describe(origin.speaker()), origin.address());
-    listener.onSpeakerRefused(request, origin.address());
+            .formatted(sender, describe(origin.speaker()), origin.address());
     if (warned.compareAndSet(false, true)) {
       log.warning(
           "other speaker",

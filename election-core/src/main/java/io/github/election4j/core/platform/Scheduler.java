@@ -5,6 +5,7 @@
 package io.github.election4j.core.platform;
 
 import io.github.election4j.core.log.MemberLog;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -48,6 +49,8 @@ public interface Scheduler {
     }
     try {
       executeBlocking(name, loader, task);
+    } catch (RejectedExecutionException shutDown) {
+      // The last election has ended, so nothing waits for the task.
     } catch (RuntimeException | Error noThread) {
       log.tryWarning(
           "no thread",

@@ -12,6 +12,7 @@ import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionListener;
 import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
+import io.github.election4j.JobStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Member;
@@ -156,6 +157,11 @@ final class DefaultElection implements Election {
   public Registration schedule(String name, Schedule schedule, ScheduledJob job) {
     blocking.requireRunning();
     return work.schedule(name, schedule, job);
+  }
+
+  @Override
+  public List<JobStatus> jobs() {
+    return work.jobs();
   }
 
   @Override

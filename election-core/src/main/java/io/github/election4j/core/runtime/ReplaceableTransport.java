@@ -5,10 +5,12 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
@@ -23,10 +26,14 @@ import java.util.function.Function;
  * The transport of an election, which stays the same for its users when a replica moves to another
  * address. No method that a step calls takes the lock.
  */
-final class ReplaceableTransport implements NonBlockingTransport {
+final class ReplaceableTransport implements NonBlockingTransport, EnvelopeTransport {
 
-  /** The open transport, and the sums of the counters of those before it. */
-  private record Current(NonBlockingTransport transport, Map<String, Long> earlier) {}
+  /**
+   * The open transport as it was given and as it is used, and the sums of the counters of those
+   * before it.
+   */
+  private record Current(
+      Transport given, NonBlockingTransport transport, Map<String, Long> earlier) {}
 
   private final Function<Transport, NonBlockingTransport> adapter;
   private volatile Current current;
@@ -39,7 +46,7 @@ final class ReplaceableTransport implements NonBlockingTransport {
   /** {@code adapter} is applied to each transport that blocks. */
   ReplaceableTransport(Transport first, Function<Transport, NonBlockingTransport> adapter) {
     this.adapter = adapter;
-    current = new Current(adapt(first), Map.of());
+    current = new Current(first, adapt(first), Map.of());
   }
 
   private NonBlockingTransport adapt(Transport transport) {
@@ -64,7 +71,7 @@ final class ReplaceableTransport implements NonBlockingTransport {
         next.close();
         return;
       }
-      current = new Current(adapt(next), counters());
+      current = new Current(next, adapt(next), counters());
       serve(handler);
     } finally {
       lock.unlock();
@@ -79,6 +86,18 @@ final class ReplaceableTransport implements NonBlockingTransport {
   @Override
   public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
     current.transport().send(member, request, timeout, receiver);
+  }
+
+  boolean carriesEnvelopes() {
+    return current.given() instanceof EnvelopeTransport;
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    return current.given() instanceof EnvelopeTransport envelopes
+        ? envelopes.exchange(member, request, timeout)
+        : CompletableFuture.failedFuture(
+            new UnsupportedOperationException("the transport has no envelopes"));
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.wire.ControlRequest;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -26,6 +27,7 @@ final class RequestRouter implements RequestHandler {
   private final BlockingDriver blocking;
   private final PeerHandler peers;
   private final AdminHandler admin;
+  private final ReplaceableTransport transport;
 
   RequestRouter(DefaultElection election) {
     Components parts = election.parts();
@@ -33,6 +35,7 @@ final class RequestRouter implements RequestHandler {
     blocking = parts.blocking();
     peers = new PeerHandler(parts.driver(), parts.settings(), parts.monitor(), parts.log());
     admin = new AdminHandler(election);
+    transport = parts.transport();
   }
 
   @Override
@@ -70,6 +73,17 @@ final class RequestRouter implements RequestHandler {
       Thread.currentThread().interrupt();
       throw new RequestRefusedException("the member is closing");
     }
+  }
+
+  /**
+   * A wrapper of the application may pass envelopes in, but not out. This member must then not look
+   * like one that keeps records, because it would send none as the leader.
+   */
+  @Override
+  public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+    return transport.carriesEnvelopes()
+        ? peers.exchange(request, origin)
+        : RequestHandler.super.exchange(request, origin);
   }
 
   @Override

@@ -4,8 +4,11 @@
  */
 package io.github.election4j.core.driver;
 
+import static org.junit.jupiter.api.Assertions.fail;
+
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionSettings;
+import io.github.election4j.Leader;
 import io.github.election4j.Role;
 import io.github.election4j.core.app.TestThreads;
 import io.github.election4j.core.driver.context.DriverContext;
@@ -19,9 +22,13 @@ import io.github.election4j.core.platform.Clock;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.internal.work.WorkHost;
+import io.github.election4j.spi.Transport;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -30,6 +37,10 @@ import java.util.function.Consumer;
 final class TestWork {
 
   private static final long LEASE_NANOS = Duration.ofHours(1).toNanos();
+
+  private static final Configuration ALONE =
+      new Configuration(
+          ConfigurationId.FIRST, List.of(new ConfigurationMember("a", "a", 1, true, 0)));
 
   final PublishedView view;
   final SerialExecutor executor;
@@ -61,7 +72,8 @@ final class TestWork {
             new Eligibility(input -> {}, reasons -> {}),
             view::current,
             ElectionSettings.DEFAULTS::timing);
-    DriverWorkHost host = new DriverWorkHost(context, view, eligibility, events, () -> {});
+    DriverWorkHost host =
+        new DriverWorkHost(context, view, unusedTransport(), eligibility, events, () -> {});
     WorkHost counting =
         (WorkHost)
             Proxy.newProxyInstance(
@@ -78,9 +90,9 @@ final class TestWork {
     return new NodeView(
         role,
         term,
-        Optional.empty(),
+        Optional.of(new Leader("a", "a", term)).filter(self -> role == Role.LEADER),
         lease,
-        new NodeView.Cluster(Configuration.NONE, Optional.empty()));
+        new NodeView.Cluster(ALONE, Optional.empty()));
   }
 
   private void publish(Role role, long term, Lease lease) {
@@ -119,5 +131,13 @@ final class TestWork {
           publish(Role.CLOSED, view.current().term(), Lease.NONE);
           work.close();
         });
+  }
+
+  private static Transport unusedTransport() {
+    return (Transport)
+        Proxy.newProxyInstance(
+            Transport.class.getClassLoader(),
+            new Class<?>[] {Transport.class},
+            (proxy, method, arguments) -> fail("a sole voter calls nobody"));
   }
 }

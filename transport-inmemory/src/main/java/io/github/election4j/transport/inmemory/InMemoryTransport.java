@@ -7,14 +7,15 @@ package io.github.election4j.transport.inmemory;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.Speaker;
-import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.transport.inmemory.FateSource.Direction;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.WireCodec;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -36,7 +38,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** One member's end of an {@link InMemoryNetwork}. */
-final class InMemoryTransport implements Transport {
+final class InMemoryTransport implements EnvelopeTransport {
 
   /** How long {@link #close} waits for handlers; less than the second that it may take in all. */
   private static final Duration CLOSE_LIMIT = Duration.ofMillis(900);
@@ -53,6 +55,7 @@ final class InMemoryTransport implements Transport {
   private final Set<InMemoryTransport> connected = ConcurrentHashMap.newKeySet();
 
   private final Set<Thread> handling = ConcurrentHashMap.newKeySet();
+  private final Set<CompletableFuture<Envelope>> exchanges = ConcurrentHashMap.newKeySet();
   private volatile Optional<RequestHandler> handler = Optional.empty();
 
   /** Fails when this is closed, and every call with it. */
@@ -105,7 +108,12 @@ final class InMemoryTransport implements Transport {
     CompletableFuture<Reply> call = new CompletableFuture<>();
     if (!end.isDone()) {
       refuseIfNobodyIsThere(member);
-      send(member.address(), codec.encode(request), call);
+      byte[] bytes = codec.encode(request);
+      send(
+          member.address(),
+          (serving, origin) ->
+              codec.decodeReply(codec.encode(serving.handle(codec.decodeRequest(bytes), origin))),
+          call);
     }
     try {
       return (Reply)
@@ -120,30 +128,75 @@ final class InMemoryTransport implements Transport {
     }
   }
 
-  /** Sends a request, as often as it is to arrive. Each copy travels on a thread of its own. */
-  private void send(String to, byte[] request, CompletableFuture<Reply> call) {
-    String name = "election-inmemory-" + address() + "-to-" + to;
-    for (long delayNanos : network.nextFate(new Direction(address(), to))) {
-      network.start(name, () -> exchange(to, delayNanos, request, call));
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback only removes the call.
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    CompletableFuture<Envelope> call = new CompletableFuture<>();
+    call.orTimeout(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+    exchanges.add(call);
+    call.whenComplete((reply, failure) -> exchanges.remove(call));
+    try {
+      // Read after the call is in the set: close() writes, then looks into the set.
+      if (end.isDone()) {
+        throw new IOException("the transport of member '%s' is closed".formatted(memberId()));
+      }
+      refuseIfNobodyIsThere(member);
+      byte[] bytes = codec.encodeEnvelope(request);
+      send(
+          member.address(),
+          (serving, origin) -> await(serving.exchange(codec.decodeEnvelope(bytes), origin), call),
+          call);
+    } catch (IOException failed) {
+      call.completeExceptionally(failed);
+    }
+    return call;
+  }
+
+  /** Waits for the handler's reply, but no longer than the caller does. */
+  private Envelope await(CompletableFuture<Envelope> reply, CompletableFuture<Envelope> call)
+      throws RequestRefusedException {
+    try {
+      return (Envelope) CompletableFuture.anyOf(reply, call).join();
+    } catch (CompletionException failed) {
+      RequestRefusedException refused =
+          new RequestRefusedException(String.valueOf(failed.getCause()));
+      refused.initCause(failed.getCause());
+      throw refused;
     }
   }
 
-  /** The journey of a request and of its reply. The call waits on if anything is lost. */
-  private void exchange(String to, long delayNanos, byte[] request, CompletableFuture<Reply> call) {
+  /** Gives one message to the receiver's handler, and returns the reply. */
+  private interface Delivery<T> {
+    T to(RequestHandler serving, Origin origin) throws RequestRefusedException, WireFormatException;
+  }
+
+  /** Sends a message, as often as it is to arrive. Each copy travels on a thread of its own. */
+  private <T> void send(String to, Delivery<T> delivery, CompletableFuture<T> call) {
+    String name = "election-inmemory-" + address() + "-to-" + to;
+    for (long delayNanos : network.nextFate(new Direction(address(), to))) {
+      network.start(name, () -> carry(to, delayNanos, delivery, call));
+    }
+  }
+
+  /** The journey of a message and of its reply. The call waits on if anything is lost. */
+  private <T> void carry(
+      String to, long delayNanos, Delivery<T> delivery, CompletableFuture<T> call) {
     Optional<InMemoryTransport> receiver = network.travel(this, to, delayNanos);
     if (receiver.isEmpty()) {
       return;
     }
     try {
-      Optional<byte[]> reply = receiver.get().answer(request, this);
+      Optional<T> reply = receiver.get().answer(delivery, this);
       if (reply.isPresent() && receiver.get().reaches(this)) {
-        Reply decoded = (Reply) codec.decode(reply.get());
         answeredBy(receiver.get());
-        call.complete(decoded);
+        call.complete(reply.get());
       }
-    } catch (RequestRefusedException | WireFormatException refused) {
+    } catch (RequestRefusedException refused) {
       if (receiver.get().reaches(this)) {
-        call.completeExceptionally(new IOException("request refused: " + refused.getMessage()));
+        call.completeExceptionally(
+            refused.getCause() instanceof UnsupportedOperationException unsupported
+                ? unsupported
+                : new IOException("request refused: " + refused.getMessage()));
       }
     }
   }
@@ -155,15 +208,22 @@ final class InMemoryTransport implements Transport {
         && network.travel(this, caller.address(), Collections.min(delays)).orElse(null) == caller;
   }
 
-  private Optional<byte[]> answer(byte[] frame, InMemoryTransport caller)
-      throws RequestRefusedException, WireFormatException {
-    Request request = (Request) codec.decode(frame);
+  private <T> Optional<T> answer(Delivery<T> delivery, InMemoryTransport caller)
+      throws RequestRefusedException {
+    if (!caller.context.group().equals(context.group())) {
+      throw new RequestRefusedException(
+          "group is '%s'; expected '%s'".formatted(caller.context.group(), context.group()));
+    }
     Origin origin = new Origin(caller.address(), true, new Speaker.Greeted(caller.memberId()));
     return handle(
         serving -> {
           connected.add(caller);
           caller.connected.add(this);
-          return codec.encode(serving.handle(request, origin));
+          try {
+            return delivery.to(serving, origin);
+          } catch (WireFormatException unreadable) {
+            throw new RequestRefusedException(unreadable.toString());
+          }
         });
   }
 
@@ -243,6 +303,7 @@ final class InMemoryTransport implements Transport {
     end.completeExceptionally(
         new IOException(
             "the transport of member '%s' at '%s' is closed".formatted(memberId(), address())));
+    exchanges.forEach(call -> call.completeExceptionally(end.exceptionNow()));
     // A handler that closes its own transport is not waited for, neither here nor by another thread
     // that closes.
     handling.remove(Thread.currentThread());

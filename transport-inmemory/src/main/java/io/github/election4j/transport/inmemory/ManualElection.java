@@ -13,11 +13,13 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionListener;
 import io.github.election4j.ElectionStatus;
+import io.github.election4j.JobStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.Member;
 import io.github.election4j.MembershipRules;
+import io.github.election4j.NamedCounters;
 import io.github.election4j.NotLeaderException;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
@@ -25,9 +27,14 @@ import io.github.election4j.Role;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
+import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,8 +42,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -63,8 +70,8 @@ import java.util.function.Supplier;
  *
  * <ul>
  *   <li>Listeners run on the thread that causes the event, before the call that causes the event
- *       returns. There are no events for changes of the role or the members, and all counters are
- *       zero.
+ *       returns. There are no events for changes of the role or the members, and the counters of
+ *       elections and messages are zero.
  *   <li>A call that ends a leadership waits for the tasks, for at most the task grace period,
  *       unless the call is made from a task. The grace period is 10 s by default.
  *   <li>The delays of {@link OnFailure} do not apply: a failed task runs again at the next {@link
@@ -112,6 +119,7 @@ public final class ManualElection implements Election {
 
   private final Host host = new Host();
   private final LeaderWork work;
+  private final Configuration alone;
 
   /** Guards all fields below. Runs read the volatile ones without it. */
   private final ReentrantLock lock = new ReentrantLock();
@@ -130,7 +138,6 @@ public final class ManualElection implements Election {
   private volatile long endingTerm;
 
   private volatile long ledTerm;
-  private OptionalLong otherLedUntilNanos = OptionalLong.empty();
 
   private Optional<Leader> leader = Optional.empty();
   private long term;
@@ -185,6 +192,11 @@ public final class ManualElection implements Election {
           "taskGrace is %s; expected 0 to 1 hour".formatted(taskGrace));
     }
     this.id = requireNonNull(id, "id");
+    // Only a real member must have a valid name as its id.
+    String voter = WireLimits.isName(id) ? id : "manual";
+    alone =
+        new Configuration(
+            ConfigurationId.FIRST, List.of(new ConfigurationMember(voter, "", 1, true, 0)));
     work = new LeaderWork(host, new ThreadTaskLauncher(host), taskGrace, taskGrace);
     members = List.of(Member.of(id, id));
   }
@@ -290,7 +302,9 @@ public final class ManualElection implements Election {
 
   private void noteEndOfOtherLeader() {
     if (!isLeader() && leader.isPresent()) {
-      otherLedUntilNanos = OptionalLong.of(System.nanoTime());
+      // The imaginary leader keeps no records, so its ticks count as done.
+      work.legacy().onHeartbeat(OTHER, term, System.nanoTime());
+      work.legacy().onLegacyLeader(term);
     }
   }
 
@@ -486,6 +500,16 @@ public final class ManualElection implements Election {
   }
 
   @Override
+  public List<JobStatus> jobs() {
+    return work.jobs();
+  }
+
+  @Override
+  public NamedCounters namedCounters() {
+    return work.addTo(NO_COUNTS).with("not-eligible-application", locked(() -> eligible) ? 0 : 1);
+  }
+
+  @Override
   public long runsCutShort() {
     return work.runsCutShort();
   }
@@ -636,9 +660,17 @@ public final class ManualElection implements Election {
       return number > 0 && number == activeTerm;
     }
 
+    /** The records stay in this process, as those of a sole voter do. */
     @Override
-    public OptionalLong predecessorNanos() {
-      return otherLedUntilNanos;
+    public Members members() {
+      long led = ledTerm;
+      String voter = alone.members().getFirst().id();
+      return new Members(voter, led, led > 0 ? Optional.of(voter) : Optional.empty(), alone);
+    }
+
+    @Override
+    public CompletableFuture<Envelope> exchange(String peer, Envelope request) {
+      throw new IllegalStateException("a manual election has no peers");
     }
 
     @Override

@@ -9,11 +9,13 @@ import io.github.election4j.transport.socket.io.Deadline;
 import io.github.election4j.transport.socket.io.EventLoop;
 import io.github.election4j.transport.socket.log.Failures;
 import io.github.election4j.transport.socket.log.Log;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -34,7 +36,9 @@ public final class Call {
     void onTimeout(Call call);
   }
 
-  private final Request request;
+  /** Empty if the receiver is an {@link Exchange}. */
+  private final Optional<Request> request;
+
   private final long startNanos;
   private final Deadline deadline;
   private final ReplyReceiver receiver;
@@ -47,6 +51,16 @@ public final class Call {
   private volatile boolean timedOut;
 
   public Call(Request request, Duration timeout, ReplyReceiver receiver, EventLoop loop) {
+    this(Optional.of(request), timeout, receiver, loop);
+  }
+
+  public Call(
+      Envelope request, Duration timeout, CompletableFuture<Envelope> reply, EventLoop loop) {
+    this(Optional.empty(), timeout, new Exchange(request, reply), loop);
+  }
+
+  private Call(
+      Optional<Request> request, Duration timeout, ReplyReceiver receiver, EventLoop loop) {
     this.request = request;
     this.deadline = Deadline.after(loop, timeout);
     this.startNanos = loop.nanoTime();
@@ -111,7 +125,7 @@ public final class Call {
   }
 
   Request request() {
-    return request;
+    return request.orElseThrow();
   }
 
   ReplyReceiver receiver() {

@@ -209,10 +209,20 @@ public final class ClientStream implements OutboundConnection.Stream, Call.Liste
   }
 
   private void write(Call call) {
-    Frame.Kind kind = offersRepetition(call) ? Frame.Kind.REPEATED : Frame.Kind.REQUEST;
-    Frame request =
-        new Frame(
-            kind, CorrelationId.of(number, call.number()), local.codec().encode(call.request()));
+    long correlation = CorrelationId.of(number, call.number());
+    Frame request;
+    if (!(call.receiver() instanceof Exchange exchange)) {
+      Frame.Kind kind = offersRepetition(call) ? Frame.Kind.REPEATED : Frame.Kind.REQUEST;
+      request = new Frame(kind, correlation, local.codec().encode(call.request()));
+    } else if (connection.orElseThrow().takesEnvelopes()) {
+      request =
+          new Frame(
+              Frame.Kind.ENVELOPE, correlation, local.codec().encodeEnvelope(exchange.request()));
+    } else {
+      exchange.onUnsupported();
+      call.complete();
+      return;
+    }
     // Not isDone(): the last requests of a member that closes fail, and should still reach the
     // peer.
     if (!connection.orElseThrow().send(request, call::hasTimedOut)) {
@@ -240,7 +250,11 @@ public final class ClientStream implements OutboundConnection.Stream, Call.Liste
   @Override
   public void onFrame(Frame frame) throws IOException {
     Call call = calls.get(CorrelationId.call(frame.correlation()));
-    if (frame.kind() == Frame.Kind.REFUSED) {
+    if (call != null && call.receiver() instanceof Exchange exchange) {
+      onEnvelopeAnswered(call, exchange, frame);
+    } else if (frame.kind() == Frame.Kind.ENVELOPE && call == null) {
+      // The call has timed out.
+    } else if (frame.kind() == Frame.Kind.REFUSED) {
       if (frame.correlation() == 0) {
         throw new IOException("connection rejected: " + frame.reason());
       }
@@ -256,6 +270,20 @@ public final class ClientStream implements OutboundConnection.Stream, Call.Liste
         connection.orElseThrow().send(Frame.refused(frame.correlation(), "the call has ended"));
       }
     }
+  }
+
+  private void onEnvelopeAnswered(Call call, Exchange exchange, Frame frame)
+      throws ProtocolException {
+    if (frame.kind() == Frame.Kind.ENVELOPE) {
+      exchange.reply().complete(frame.envelope(local.codec()));
+    } else if (frame.kind() != Frame.Kind.REFUSED) {
+      throw new ProtocolException("frame is %s; expected ENVELOPE".formatted(frame.kind()));
+    } else if (frame.reason().equals(Exchange.UNSUPPORTED)) {
+      exchange.onUnsupported();
+    } else {
+      exchange.failed(new IOException("envelope refused: " + frame.reason()));
+    }
+    call.complete();
   }
 
   /** Returns false if the call has completed already. A wrong reply closes the connection, too. */

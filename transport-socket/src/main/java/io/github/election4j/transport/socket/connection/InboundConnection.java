@@ -17,6 +17,7 @@ import io.github.election4j.transport.socket.limit.ProtocolException;
 import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.log.Log;
 import io.github.election4j.transport.socket.tls.Proof;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -120,6 +121,8 @@ final class InboundConnection extends Connection implements Admission.Candidate 
       remove(route, true);
     } else if (frame.kind() == Frame.Kind.REFUSED) {
       repeatedReplies.remove(frame.correlation());
+    } else if (frame.kind() == Frame.Kind.ENVELOPE) {
+      onEnvelope(frame, route);
     } else {
       onRequest(frame, route);
     }
@@ -203,6 +206,32 @@ final class InboundConnection extends Connection implements Admission.Candidate 
             () -> releaseRequest(size));
     try {
       target.handler().receive(request, origin, answer);
+    } catch (RuntimeException | Error failed) {
+      answer.onHandlerFailed(failed);
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
+  private void onEnvelope(Frame frame, Route route) throws IOException {
+    RequestTarget target = route.target();
+    Envelope request = frame.envelope(target.local().codec());
+    long size = REQUEST_BYTES + frame.body().length;
+    Optional<Limit> exceeded = tryAcquireRequest(size);
+    if (exceeded.isPresent()) {
+      refuse(frame, exceeded.get());
+      return;
+    }
+    RequestHandler.Origin origin = route.stream().origin();
+    PendingRequest answer =
+        new PendingRequest(
+            frame.correlation(),
+            target,
+            origin,
+            Optional.empty(),
+            this::sendOrClose,
+            () -> releaseRequest(size));
+    try {
+      target.handler().exchange(request, origin).whenComplete(answer::onExchanged);
     } catch (RuntimeException | Error failed) {
       answer.onHandlerFailed(failed);
     }

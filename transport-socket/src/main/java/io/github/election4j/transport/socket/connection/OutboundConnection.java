@@ -80,6 +80,9 @@ final class OutboundConnection extends Connection {
   /** Whether the other side answers beats. Written before any call can be sent. */
   private boolean repeats;
 
+  /** Whether the other side reads envelopes. Written at the same time. */
+  private boolean takesEnvelopes;
+
   private Optional<IOException> refusal = Optional.empty();
 
   private Optional<OutboundConnection> successor = Optional.empty();
@@ -221,6 +224,7 @@ final class OutboundConnection extends Connection {
     first.onHello(frame);
     multiplexes = CorrelationId.agreesToShare(frame.correlation());
     repeats = CorrelationId.agreesToRepeat(frame.correlation());
+    takesEnvelopes = CorrelationId.agreesToEnvelopes(frame.correlation());
     completeHandshake(PeerKind.MEMBER);
     // Before first.open(), whose callbacks may add streams. Those send their hello in addStream.
     for (Stream other : List.copyOf(streams.values())) {
@@ -283,6 +287,10 @@ final class OutboundConnection extends Connection {
   /** Whether requests may be repeated. From any thread, once a stream is open. */
   boolean repeats() {
     return repeats;
+  }
+
+  boolean takesEnvelopes() {
+    return takesEnvelopes;
   }
 
   RepeatedCalls repeatedCalls() {

@@ -9,8 +9,10 @@ import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.log.Failures;
 import io.github.election4j.transport.socket.log.Log;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -89,6 +91,20 @@ final class PendingRequest implements RequestHandler.Answer {
       refuse(Failures.describe(refused));
     } catch (RuntimeException | Error failed) {
       onHandlerFailed(failed);
+    }
+  }
+
+  /** Takes the result of {@link RequestHandler#exchange}, of which one argument is null. */
+  void onExchanged(Envelope reply, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (reply != null) {
+      answer(
+          new Frame(
+              Frame.Kind.ENVELOPE, correlation, target.local().codec().encodeEnvelope(reply)));
+    } else if (cause instanceof UnsupportedOperationException) {
+      refuse(Exchange.UNSUPPORTED);
+    } else {
+      refuse(cause == null ? "the member gave no reply" : Failures.describe(cause));
     }
   }
 

@@ -32,6 +32,9 @@ public final class CorrelationId {
   /** Added in the answer to such a hello by a member that answers beats with echoes. */
   private static final long ECHOES = 1L << 33;
 
+  /** Added likewise by a member that reads envelopes. Others close the connection on that kind. */
+  private static final long ENVELOPES = 1L << 34;
+
   private CorrelationId() {}
 
   public static long of(int stream, long call) {
@@ -83,7 +86,7 @@ public final class CorrelationId {
    * gets its id back unchanged, and no repetition, because it would count every echo for all calls.
    */
   public static long ofAnswerTo(long hello) {
-    return expectsMember(hello) ? hello | ECHOES : hello;
+    return expectsMember(hello) ? hello | ECHOES | ENVELOPES : hello;
   }
 
   /** Whether the answer to a first hello lets further members use the connection. */
@@ -94,5 +97,10 @@ public final class CorrelationId {
   /** Whether the answer to a first hello lets requests be repeated on the connection. */
   public static boolean agreesToRepeat(long answer) {
     return (answer & ECHOES) != 0;
+  }
+
+  /** Whether the answer to a first hello lets envelopes be sent on the connection. */
+  public static boolean agreesToEnvelopes(long answer) {
+    return (answer & ENVELOPES) != 0;
   }
 }

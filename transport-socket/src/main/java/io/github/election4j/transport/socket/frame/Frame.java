@@ -7,6 +7,7 @@ package io.github.election4j.transport.socket.frame;
 import io.github.election4j.transport.socket.limit.Limit;
 import io.github.election4j.transport.socket.limit.ProtocolException;
 import io.github.election4j.transport.socket.log.Failures;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Message;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
@@ -61,7 +62,9 @@ public final class Frame {
     /** Makes the requests again whose correlation ids are its body. Its own id numbers it. */
     BEAT(5),
     /** Answers the beat of its id. The body is a bitmap of the positions that it confirms. */
-    ECHO(6);
+    ECHO(6),
+    /** The body is an envelope. Its reply has the same kind. Only for a peer that has agreed. */
+    ENVELOPE(7);
 
     private static final Kind[] BY_CODE = values();
 
@@ -74,7 +77,7 @@ public final class Frame {
 
     static Kind of(byte code) throws ProtocolException {
       if (code < 0 || code >= BY_CODE.length) {
-        throw new ProtocolException("frame has kind %d; expected 0 to 6".formatted(code));
+        throw new ProtocolException("frame has kind %d; expected 0 to 7".formatted(code));
       }
       return BY_CODE[code];
     }
@@ -151,6 +154,14 @@ public final class Frame {
   public Message message(WireCodec codec) throws ProtocolException {
     try {
       return codec.decode(body);
+    } catch (WireFormatException wrong) {
+      throw new ProtocolException(Failures.describe(wrong));
+    }
+  }
+
+  public Envelope envelope(WireCodec codec) throws ProtocolException {
+    try {
+      return codec.decodeEnvelope(body);
     } catch (WireFormatException wrong) {
       throw new ProtocolException(Failures.describe(wrong));
     }

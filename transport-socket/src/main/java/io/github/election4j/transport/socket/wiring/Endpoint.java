@@ -5,6 +5,7 @@
 package io.github.election4j.transport.socket.wiring;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
@@ -18,6 +19,7 @@ import io.github.election4j.transport.socket.io.Workers;
 import io.github.election4j.transport.socket.log.Log;
 import io.github.election4j.transport.socket.peer.PeerTable;
 import io.github.election4j.transport.socket.tls.PortTls;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -27,6 +29,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,7 +39,7 @@ import java.util.function.Consumer;
  * The transport of one member, on a {@link Port} that it may share. It hands the calls of other
  * threads to the event loop, and owns the member's life cycle.
  */
-public final class Endpoint implements NonBlockingTransport {
+public final class Endpoint implements NonBlockingTransport, EnvelopeTransport {
 
   /** How long {@link #close} lets handlers finish before it interrupts them. */
   private static final Duration HANDLER_GRACE = Duration.ofMillis(600);
@@ -96,12 +99,26 @@ public final class Endpoint implements NonBlockingTransport {
 
   @Override
   public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
+    send(member, new Call(request, requirePositive(timeout), receiver, loop));
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    CompletableFuture<Envelope> reply = new CompletableFuture<>();
+    send(member, new Call(request, requirePositive(timeout), reply, loop));
+    return reply;
+  }
+
+  private static Duration requirePositive(Duration timeout) {
     if (timeout.isNegative() || timeout.isZero()) {
       throw new IllegalArgumentException(
           "timeout is %d ms; expected more than 0"
               .formatted(TimeUnit.MILLISECONDS.convert(timeout)));
     }
-    Call call = new Call(request, timeout, receiver, loop);
+    return timeout;
+  }
+
+  private void send(Member member, Call call) {
     if (!peers.trySend(member, call)) {
       loop.execute(() -> sendOnLoop(member, call));
     }

@@ -8,14 +8,15 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsExchange;
 import io.github.election4j.Member;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.ServedHandler;
 import io.github.election4j.spi.Speaker;
-import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.WireCodec;
@@ -33,19 +34,24 @@ import java.net.http.HttpResponse.ResponseInfo;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLSession;
 
 /** A request is a POST to the other member; the response contains the reply. */
-final class HttpTransport implements Transport {
+final class HttpTransport implements EnvelopeTransport {
 
   /** The header with the id of the sender. */
   private static final String SENDER = "Election-Member";
 
+  /** Marks a POST whose body is an envelope. */
+  private static final String ENVELOPE = "Election-Envelope";
+
   private static final int OK = 200;
   private static final int BAD_REQUEST = 400;
+  private static final int NOT_IMPLEMENTED = 501;
   private static final int UNAVAILABLE = 503;
   private static final int NO_BODY = -1;
 
@@ -78,15 +84,11 @@ final class HttpTransport implements Transport {
       // Future.get ignores the interrupt if the response has already arrived.
       throw new InterruptedException("interrupted before the call");
     }
-    HttpRequest post =
-        HttpRequest.newBuilder(URI.create(member.address()))
-            .header(SENDER, context.self().id())
-            .POST(BodyPublishers.ofByteArray(codec.encode(request)))
-            .build();
     CompletableFuture<HttpResponse<byte[]>> response =
-        client.sendAsync(post, HttpTransport::boundedBody);
+        client.sendAsync(post(member, codec.encode(request)).build(), HttpTransport::boundedBody);
     try {
-      return replyOf(member, response.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
+      return codec.decodeReply(
+          bodyOf(member, response.get(timeout.toNanos(), TimeUnit.NANOSECONDS)));
     } catch (TimeoutException late) {
       throw new IOException(
           "no reply from %s within %d ms".formatted(member, timeout.toMillis()), late);
@@ -98,7 +100,38 @@ final class HttpTransport implements Transport {
     }
   }
 
-  private Reply replyOf(Member member, HttpResponse<byte[]> response) throws IOException {
+  @Override
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    HttpRequest post =
+        post(member, codec.encodeEnvelope(request))
+            .header(ENVELOPE, "true")
+            .timeout(timeout)
+            .build();
+    return client
+        .sendAsync(post, HttpTransport::boundedBody)
+        .thenApply(response -> envelopeOf(member, response))
+        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private Envelope envelopeOf(Member member, HttpResponse<byte[]> response) {
+    // A member that does not know envelopes takes the body for a malformed request.
+    if (response.statusCode() == NOT_IMPLEMENTED || response.statusCode() == BAD_REQUEST) {
+      throw new UnsupportedOperationException(member + " accepts no envelopes");
+    }
+    try {
+      return codec.decodeEnvelope(bodyOf(member, response));
+    } catch (IOException failed) {
+      throw new CompletionException(failed);
+    }
+  }
+
+  private HttpRequest.Builder post(Member member, byte[] body) {
+    return HttpRequest.newBuilder(URI.create(member.address()))
+        .header(SENDER, context.self().id())
+        .POST(BodyPublishers.ofByteArray(body));
+  }
+
+  private byte[] bodyOf(Member member, HttpResponse<byte[]> response) throws IOException {
     if (response.sslSession().isPresent()
         && !proved(response.sslSession().get()).memberIds().contains(member.id())) {
       throw new ForeignPeerException("another member answers for " + member, false);
@@ -106,7 +139,7 @@ final class HttpTransport implements Transport {
     if (response.statusCode() != OK) {
       throw new IOException("%s answers with %d".formatted(member, response.statusCode()));
     }
-    return codec.decodeReply(response.body());
+    return response.body();
   }
 
   /** Reads at most as many bytes as a reply can have. */
@@ -121,14 +154,20 @@ final class HttpTransport implements Transport {
     try (exchange) {
       try {
         byte[] body = exchange.getRequestBody().readNBytes(WireLimits.MAX_MESSAGE_BYTES + 1);
-        Reply reply = handler.handle(codec.decodeRequest(body), originOf(exchange));
-        byte[] bytes = codec.encode(reply);
+        Origin origin = originOf(exchange);
+        byte[] bytes =
+            exchange.getRequestHeaders().containsKey(ENVELOPE)
+                ? codec.encodeEnvelope(handler.exchange(codec.decodeEnvelope(body), origin).join())
+                : codec.encode(handler.handle(codec.decodeRequest(body), origin));
         exchange.sendResponseHeaders(OK, bytes.length);
         exchange.getResponseBody().write(bytes);
       } catch (WireFormatException malformed) {
         exchange.sendResponseHeaders(BAD_REQUEST, NO_BODY);
       } catch (RequestRefusedException refused) {
         exchange.sendResponseHeaders(UNAVAILABLE, NO_BODY);
+      } catch (CompletionException failed) {
+        boolean unsupported = failed.getCause() instanceof UnsupportedOperationException;
+        exchange.sendResponseHeaders(unsupported ? NOT_IMPLEMENTED : UNAVAILABLE, NO_BODY);
       }
     }
   }

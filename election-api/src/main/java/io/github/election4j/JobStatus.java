@@ -1,0 +1,129 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What a member knows about one {@linkplain Election#schedule scheduled job}, no matter which
+ * member has run it: see {@link Election#jobs()}. Immutable. All times are those of the wall clock
+ * of the member that ran the job.
+ *
+ * @since 0.1
+ */
+public interface JobStatus {
+
+  /**
+   * Returns the name under which the job was scheduled.
+   *
+   * @return the name
+   */
+  String name();
+
+  /**
+   * Returns a description of the schedule for people, whose format may change.
+   *
+   * @return the description
+   */
+  String schedule();
+
+  /**
+   * Returns when the job is due next. The time lies in the past if the job is overdue, for example
+   * while there is no leader or while the previous run continues.
+   *
+   * @return the time; empty if there is no further tick, or if a fixed delay has not begun
+   */
+  Optional<Instant> nextTick();
+
+  /**
+   * Returns the run that started last.
+   *
+   * @return the run, which may still be under way; empty if no run is known
+   */
+  Optional<Run> latestRun();
+
+  /**
+   * Returns the run under way. After a leader has crashed, its run remains here until the next
+   * leader is elected.
+   *
+   * @return the latest run, unless it has ended
+   */
+  Optional<Run> running();
+
+  /**
+   * Returns the outcome of the last run that is no longer under way.
+   *
+   * @return the outcome; empty if no run is known to have ended
+   */
+  Optional<Outcome> lastOutcome();
+
+  /**
+   * Returns when the last successful run ended.
+   *
+   * @return the time; empty if no success is known
+   */
+  Optional<Instant> lastSuccess();
+
+  /**
+   * Returns how long the last successful run took.
+   *
+   * @return the duration; empty if no success is known
+   */
+  Optional<Duration> lastSuccessDuration();
+
+  /**
+   * The start of one run.
+   *
+   * @since 0.1
+   */
+  interface Run {
+
+    /**
+     * Returns the value of {@link ScheduledRun#scheduledTime()}.
+     *
+     * @return the tick, or the start of a run that has no tick
+     */
+    Instant scheduledTime();
+
+    /**
+     * Returns when the run started.
+     *
+     * @return the time
+     */
+    Instant startTime();
+
+    /**
+     * Returns the member that started the run.
+     *
+     * @return the member's id
+     */
+    String memberId();
+
+    /**
+     * Returns the term in which that member led.
+     *
+     * @return the term
+     */
+    long term();
+  }
+
+  /**
+   * How a run has ended.
+   *
+   * @since 0.1
+   */
+  enum Outcome {
+    /** The job has returned within its leadership. */
+    SUCCEEDED,
+    /** The job has thrown an exception. */
+    FAILED,
+    /** The job was interrupted, or its lease ended before it returned. */
+    INTERRUPTED,
+    /** The leader has not reported the end, usually because it crashed or was cut off. */
+    UNKNOWN
+  }
+}

@@ -1,0 +1,146 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import io.github.election4j.JobStatus;
+import io.github.election4j.wire.PlainText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the cluster remembers about one job. Only a leader writes a record, and each write has a
+ * higher {@link Version}. So a merge keeps the record with the higher version, which makes merging
+ * idempotent and independent of the order.
+ */
+public record JobRecord(
+    String name,
+    String schedule,
+    Version version,
+    Plan plan,
+    Optional<Start> start,
+    Optional<Outcome> lastOutcome,
+    Optional<Success> success)
+    implements JobStatus {
+
+  public static final int MAX_NAME_LENGTH = 256;
+  static final int MAX_SCHEDULE_LENGTH = 96;
+
+  /** The term of the leader that wrote a record, and the number of the write in its process. */
+  public record Version(long term, long sequence) {
+
+    boolean isAfter(Version other) {
+      return term != other.term ? term > other.term : sequence > other.sequence;
+    }
+  }
+
+  /**
+   * Which ticks are left to run.
+   *
+   * @param covered no tick up to this time may start, except for {@code open}
+   * @param next the first tick after {@code covered}, by the schedule of the leader
+   * @param open the latest tick that has started, unless a run has ended since
+   * @param crashes how many starts of {@code open} have had an unknown outcome
+   */
+  public record Plan(Instant covered, Optional<Instant> next, Optional<Instant> open, int crashes) {
+
+    public Plan covering(Instant time, Optional<Instant> following) {
+      return new Plan(time, following, open, crashes);
+    }
+
+    public Plan withOpen(Optional<Instant> tick, int count) {
+      return new Plan(covered, next, tick, count);
+    }
+  }
+
+  /** The latest run. Once it has {@code ended}, {@code lastOutcome} is its outcome. */
+  public record Start(
+      Instant scheduledTime, Instant startTime, String memberId, long term, boolean ended)
+      implements JobStatus.Run {}
+
+  public record Success(Instant end, Duration duration) {}
+
+  public JobRecord {
+    schedule = schedule.substring(0, Math.min(schedule.length(), MAX_SCHEDULE_LENGTH));
+  }
+
+  /** The record of a job that has not run, and is due at {@code next}. */
+  public static JobRecord of(
+      String name, String schedule, Instant covered, Optional<Instant> next) {
+    return new JobRecord(
+        name,
+        schedule,
+        new Version(0, 0),
+        new Plan(covered, next, Optional.empty(), 0),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  JobRecord with(Version newer) {
+    return new JobRecord(name, schedule, newer, plan, start, lastOutcome, success);
+  }
+
+  public JobRecord with(String description, Plan changed) {
+    return new JobRecord(name, description, version, changed, start, lastOutcome, success);
+  }
+
+  public JobRecord with(Plan changed) {
+    return with(schedule, changed);
+  }
+
+  public JobRecord started(Start run) {
+    return new JobRecord(name, schedule, version, plan, Optional.of(run), lastOutcome, success);
+  }
+
+  /** Ends the latest run, if it is still under way. */
+  public JobRecord ended(Outcome outcome, Optional<Success> newSuccess) {
+    Optional<Start> ended =
+        start.map(run -> new Start(run.scheduledTime, run.startTime, run.memberId, run.term, true));
+    return new JobRecord(
+        name, schedule, version, plan, ended, Optional.of(outcome), newSuccess.or(() -> success));
+  }
+
+  @Override
+  public Optional<Instant> nextTick() {
+    return plan.next;
+  }
+
+  @Override
+  public Optional<Run> latestRun() {
+    return start.map(run -> run);
+  }
+
+  @Override
+  public Optional<Run> running() {
+    return start.filter(run -> !run.ended).map(run -> run);
+  }
+
+  @Override
+  public Optional<Instant> lastSuccess() {
+    return success.map(Success::end);
+  }
+
+  @Override
+  public Optional<Duration> lastSuccessDuration() {
+    return success.map(Success::duration);
+  }
+
+  @Override
+  public String toString() {
+    return PlainText.line(
+        "job '"
+            + name
+            + "' ("
+            + schedule
+            + ")"
+            + running()
+                .map(run -> ", running since " + run.startTime() + " on " + run.memberId())
+                .orElse("")
+            + lastOutcome.map(outcome -> ", last outcome " + outcome).orElse("")
+            + lastSuccess().map(time -> ", last success " + time).orElse("")
+            + nextTick().map(time -> ", next tick " + time).orElse(""));
+  }
+}

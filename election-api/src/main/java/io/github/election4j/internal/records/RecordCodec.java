@@ -1,0 +1,218 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import io.github.election4j.JobStatus.Outcome;
+import io.github.election4j.internal.records.JobRecord.Plan;
+import io.github.election4j.internal.records.JobRecord.Start;
+import io.github.election4j.internal.records.JobRecord.Success;
+import io.github.election4j.internal.records.JobRecord.Version;
+import io.github.election4j.internal.records.RecordMessage.Kind;
+import io.github.election4j.internal.records.RecordMessage.Memory;
+import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.WireLimits;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Puts a {@link RecordMessage} into an {@link Envelope}, as the manual's protocol page specifies.
+ */
+public final class RecordCodec {
+
+  /** The bytes that a message has for its records. */
+  static final int MAX_RECORDS_BYTES = Envelope.MAX_BODY_BYTES - 64;
+
+  /** The bytes of a record with all optional fields, apart from the characters of its texts. */
+  private static final int FIXED_BYTES = 128;
+
+  /** The order gives the codes on the wire, from 0. */
+  private static final List<Outcome> OUTCOMES =
+      List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.INTERRUPTED, Outcome.UNKNOWN);
+
+  /** The years of {@code LocalDate}, less a margin, so that no zone or addition overflows. */
+  private static final long MAX_SECONDS = 31_000_000_000_000_000L;
+
+  private interface Writer<T> {
+    void write(T value) throws IOException;
+  }
+
+  private interface Reader<T> {
+    T read() throws IOException;
+  }
+
+  private RecordCodec() {}
+
+  /** At least the number of bytes that a record takes in a message. */
+  static int sizeOf(JobRecord record) {
+    int member = record.start().map(run -> run.memberId().length()).orElse(0);
+    return FIXED_BYTES + sizeOf(record.name()) + sizeOf(record.schedule()) + member;
+  }
+
+  private static int sizeOf(String text) {
+    int bytes = 0;
+    for (int i = 0; i < text.length(); i++) {
+      bytes += text.charAt(i) > 0 && text.charAt(i) < 0x80 ? 1 : 3;
+    }
+    return bytes;
+  }
+
+  public static Envelope encode(String sender, RecordMessage message) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.writeLong(message.term());
+      out.writeLong(message.after());
+      out.writeLong(message.through());
+      out.writeLong(message.memory().configuration());
+      out.writeLong(message.memory().ledTerm());
+      out.writeShort(message.records().size());
+      for (JobRecord record : message.records()) {
+        write(out, record);
+      }
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return new Envelope(sender, message.kind().ordinal() + 1, bytes.toByteArray());
+  }
+
+  private static void write(DataOutputStream out, JobRecord record) throws IOException {
+    Writer<Instant> time =
+        instant -> {
+          out.writeLong(Math.clamp(instant.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS));
+          out.writeInt(instant.getNano());
+        };
+    out.writeUTF(record.name());
+    out.writeUTF(record.schedule());
+    out.writeLong(record.version().term());
+    out.writeLong(record.version().sequence());
+    time.write(record.plan().covered());
+    write(out, record.plan().next(), time);
+    write(out, record.plan().open(), time);
+    out.writeByte(record.plan().crashes());
+    write(
+        out,
+        record.start(),
+        run -> {
+          time.write(run.scheduledTime());
+          time.write(run.startTime());
+          out.writeUTF(run.memberId());
+          out.writeLong(run.term());
+          out.writeBoolean(run.ended());
+        });
+    write(out, record.lastOutcome(), outcome -> out.writeByte(OUTCOMES.indexOf(outcome)));
+    write(
+        out,
+        record.success(),
+        success -> {
+          time.write(success.end());
+          out.writeLong(success.duration().toNanos());
+        });
+  }
+
+  private static <T> void write(DataOutputStream out, Optional<T> value, Writer<T> writer)
+      throws IOException {
+    out.writeBoolean(value.isPresent());
+    if (value.isPresent()) {
+      writer.write(value.get());
+    }
+  }
+
+  /** Throws {@link UnsupportedOperationException} for a kind of a later release. */
+  public static RecordMessage decode(Envelope envelope) throws IOException {
+    if (envelope.kind() < 1 || envelope.kind() > Kind.values().length) {
+      throw new UnsupportedOperationException("unknown kind of envelope: " + envelope.kind());
+    }
+    DataInputStream in = new DataInputStream(new ByteArrayInputStream(envelope.body()));
+    long term = readCount(in, "term", WireLimits.MAX_TERM);
+    long after = readCount(in, "position", WireLimits.MAX_TERM);
+    long through = readCount(in, "position", WireLimits.MAX_TERM);
+    Memory memory =
+        new Memory(
+            readCount(in, "version", Long.MAX_VALUE), readCount(in, "term", WireLimits.MAX_TERM));
+    List<JobRecord> records = new ArrayList<>();
+    for (int count = in.readUnsignedShort(); count > 0; count--) {
+      records.add(readRecord(in, term));
+    }
+    require(in.available() == 0, "bytes after the last record");
+    return new RecordMessage(
+        Kind.values()[envelope.kind() - 1], term, after, through, memory, records);
+  }
+
+  private static JobRecord readRecord(DataInputStream in, long maxTerm) throws IOException {
+    Reader<Instant> time = () -> readInstant(in);
+    String name = in.readUTF();
+    String schedule = in.readUTF();
+    require(!name.isBlank() && name.length() <= JobRecord.MAX_NAME_LENGTH, "an invalid job name");
+    require(schedule.length() <= JobRecord.MAX_SCHEDULE_LENGTH, "too long a schedule");
+    return new JobRecord(
+        name,
+        schedule,
+        new Version(readCount(in, "term", maxTerm), readCount(in, "sequence", Long.MAX_VALUE)),
+        new Plan(time.read(), read(in, time), read(in, time), in.readUnsignedByte()),
+        read(
+            in,
+            () ->
+                new Start(
+                    time.read(),
+                    time.read(),
+                    readMember(in),
+                    readCount(in, "term", maxTerm),
+                    in.readBoolean())),
+        read(in, () -> readOutcome(in)),
+        read(
+            in,
+            () ->
+                new Success(
+                    time.read(), Duration.ofNanos(readCount(in, "duration", Long.MAX_VALUE)))));
+  }
+
+  private static <T> Optional<T> read(DataInputStream in, Reader<T> reader) throws IOException {
+    return in.readBoolean() ? Optional.of(reader.read()) : Optional.empty();
+  }
+
+  private static Instant readInstant(DataInputStream in) throws IOException {
+    long seconds = in.readLong();
+    int nanos = in.readInt();
+    require(
+        seconds >= -MAX_SECONDS && seconds <= MAX_SECONDS && nanos >= 0 && nanos < 1_000_000_000,
+        "an invalid time");
+    return Instant.ofEpochSecond(seconds, nanos);
+  }
+
+  private static String readMember(DataInputStream in) throws IOException {
+    String id = in.readUTF();
+    require(WireLimits.isName(id), "an invalid member id");
+    return id;
+  }
+
+  private static Outcome readOutcome(DataInputStream in) throws IOException {
+    int code = in.readUnsignedByte();
+    require(code < OUTCOMES.size(), "an unknown outcome");
+    return OUTCOMES.get(code);
+  }
+
+  private static long readCount(DataInputStream in, String what, long max) throws IOException {
+    long value = in.readLong();
+    if (value < 0 || value > max) {
+      throw new IOException(
+          "the records have the " + what + " " + value + "; expected 0 to " + max);
+    }
+    return value;
+  }
+
+  private static void require(boolean holds, String found) throws IOException {
+    if (!holds) {
+      throw new IOException("the records have " + found + "; see the limits of the protocol");
+    }
+  }
+}

@@ -1,0 +1,146 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import io.github.election4j.internal.records.JobRecord.Version;
+import io.github.election4j.internal.records.RecordMessage.Kind;
+import io.github.election4j.internal.records.RecordMessage.Memory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The records in one process. Each change gets the next <em>position</em>, so the store can list
+ * what has changed since a position. Only {@link #find} and {@link #all} are for any thread.
+ */
+public final class RecordStore {
+
+  static final long MAX_BYTES = 10_000_000;
+
+  /** The heap that a record takes apart from its texts. 10,000 jobs always fit. */
+  private static final int RECORD_BYTES = 600;
+
+  /** A rollback within this time still finds the record of a job that a deployment has removed. */
+  private static final Duration RETENTION = Duration.ofDays(1);
+
+  private record Entry(JobRecord record, long position) {}
+
+  private final Predicate<String> isScheduledHere;
+  private final Map<String, Entry> byName = new ConcurrentHashMap<>();
+  private final NavigableMap<Long, JobRecord> byPosition = new TreeMap<>();
+  private long position;
+  private long bytes;
+  private Memory memory = Memory.NONE;
+
+  /** The record of a job that this member has scheduled neither expires nor is evicted. */
+  public RecordStore(Predicate<String> isScheduledHere) {
+    this.isScheduledHere = isScheduledHere;
+  }
+
+  public Optional<JobRecord> find(String name) {
+    return Optional.ofNullable(byName.get(name)).map(Entry::record);
+  }
+
+  /** In no particular order. */
+  public Stream<JobRecord> all(Instant now) {
+    return byName.values().stream().map(Entry::record).filter(record -> !isExpired(record, now));
+  }
+
+  /** A copy, in the order of the changes. */
+  public List<JobRecord> inOrder() {
+    return List.copyOf(byPosition.values());
+  }
+
+  boolean isEmpty() {
+    return byPosition.isEmpty();
+  }
+
+  long position() {
+    return position;
+  }
+
+  Memory memory() {
+    return memory;
+  }
+
+  void setMemory(Memory vouched) {
+    memory = vouched;
+  }
+
+  /** Stores a change that this member has made as the leader of {@code term}. */
+  void write(JobRecord record, long term) {
+    merge(record.with(new Version(term, position + 1)));
+  }
+
+  void merge(JobRecord record) {
+    if (find(record.name()).filter(known -> !record.version().isAfter(known.version())).isEmpty()) {
+      Entry replaced = byName.put(record.name(), new Entry(record, ++position));
+      if (replaced != null) {
+        byPosition.remove(replaced.position());
+        bytes -= heapBytes(replaced.record());
+      }
+      byPosition.put(position, record);
+      bytes += heapBytes(record);
+      if (bytes > MAX_BYTES) {
+        // More than necessary, so that the next records do not each cause a pass.
+        removeIf(old -> bytes > MAX_BYTES / 10 * 9 && !isScheduledHere.test(old.name()));
+      }
+    }
+  }
+
+  private static int heapBytes(JobRecord record) {
+    return RECORD_BYTES + record.name().length() + record.schedule().length();
+  }
+
+  /**
+   * Removes expired records, and those that no write in {@code term} could replace. The latter
+   * exist only if terms have decreased, as when a new cluster has formed with a wrong clock.
+   */
+  void removeOutdated(long term, Instant now) {
+    removeIf(record -> record.version().term() > term || isExpired(record, now));
+  }
+
+  private boolean isExpired(JobRecord record, Instant now) {
+    Instant due = record.plan().next().orElse(record.plan().covered());
+    return now.minus(RETENTION).isAfter(due) && !isScheduledHere.test(record.name());
+  }
+
+  /** Tests the records from the one that has changed least recently. */
+  private void removeIf(Predicate<JobRecord> unwanted) {
+    for (Iterator<JobRecord> records = byPosition.values().iterator(); records.hasNext(); ) {
+      JobRecord record = records.next();
+      if (unwanted.test(record)) {
+        records.remove();
+        byName.remove(record.name());
+        bytes -= heapBytes(record);
+      }
+    }
+  }
+
+  /** A message with as many of the records after a position as fit, and without a memory. */
+  RecordMessage changesAfter(long after, Kind kind, long term) {
+    List<JobRecord> records = new ArrayList<>();
+    long through = position;
+    int size = 0;
+    for (Map.Entry<Long, JobRecord> entry : byPosition.tailMap(after, false).entrySet()) {
+      size += RecordCodec.sizeOf(entry.getValue());
+      if (size > RecordCodec.MAX_RECORDS_BYTES) {
+        through = entry.getKey() - 1;
+        break;
+      }
+      records.add(entry.getValue());
+    }
+    return new RecordMessage(kind, term, after, through, Memory.NONE, records);
+  }
+}

@@ -1,0 +1,173 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import io.github.election4j.internal.records.RecordMessage.Kind;
+import io.github.election4j.internal.records.RecordMessage.Memory;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * One member's part in keeping the records: as a follower it answers its leader, and as the elected
+ * leader it has a {@link RecordLeader}. It sends nothing until a member has a job. The caller
+ * reports what happens, and then calls {@link #update} and {@link #poll}. Not thread-safe.
+ */
+public final class Replication {
+
+  private static final long PROBE_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long SWEEP_NANOS = TimeUnit.HOURS.toNanos(1);
+
+  private final RecordStore store;
+  private final LongConsumer onLegacyLeader;
+  private Optional<RecordLeader> leader = Optional.empty();
+  private boolean wanted;
+
+  /** The term that {@link #held} and {@link #probe} belong to. */
+  private long term;
+
+  /** The position in the leader's store up to which this follower has all records. */
+  private long held;
+
+  private Probe probe = new Probe(0);
+  private long sweptNanos;
+
+  /** {@code onLegacyLeader} gets the term of each leader that turns out to keep no records. */
+  public Replication(RecordStore store, LongConsumer onLegacyLeader) {
+    this.store = store;
+    this.onLegacyLeader = onLegacyLeader;
+  }
+
+  /** This member has a job, so the cluster needs records. */
+  public void onJobAdded() {
+    wanted = true;
+  }
+
+  public void onPeerRestarted(String id) {
+    leader.ifPresent(own -> own.onRestarted(id));
+  }
+
+  /** Present while this member is the elected leader, and has read the records of the voters. */
+  public Optional<RecordLeader> writer() {
+    return leader.filter(own -> !own.isReading());
+  }
+
+  /** Takes the present state of the cluster. Returns whether a read has ended now. */
+  public boolean update(Members members, long nowNanos, Instant wall) {
+    if (members.term() != term) {
+      term = members.term();
+      held = 0;
+      probe = new Probe(term);
+      leader = Optional.empty();
+      sweptNanos = nowNanos - SWEEP_NANOS;
+    }
+    if (members.leader().isPresent() && nowNanos - sweptNanos >= SWEEP_NANOS) {
+      store.removeOutdated(term, wall);
+      sweptNanos = nowNanos;
+    }
+    if (!members.isLedBy(members.self())) {
+      leader = Optional.empty();
+    } else if (leader.isEmpty() && (wanted || !store.isEmpty())) {
+      leader = Optional.of(new RecordLeader(store, members.self(), term, nowNanos));
+    }
+    leader.ifPresent(own -> own.setConfiguration(members.configuration()));
+    return leader.isPresent() && leader.get().tryEndRead();
+  }
+
+  /**
+   * Answers a request of {@code sender}. {@link #update} must have had the same {@code members}.
+   */
+  public RecordMessage answer(String sender, RecordMessage request, Members members) {
+    if (request.kind() == Kind.PROBE) {
+      wanted |= members.configuration().names(sender);
+      return RecordMessage.of(Kind.PROBE, request.term(), 0);
+    }
+    // Safety: terms only rise. So a member that has answered a read confirms no later append of an
+    // earlier leader, which could then start a tick that the reader has not seen.
+    if (request.term() != term || !members.isLedBy(sender)) {
+      return RecordMessage.of(Kind.NOT_FOLLOWING, request.term(), 0);
+    }
+    probe.answered = true;
+    if (request.kind() == Kind.APPEND) {
+      return append(request);
+    }
+    RecordMessage some = store.changesAfter(request.after(), Kind.SOME_RECORDS, term);
+    return some.through() < store.position() ? some : some.with(Kind.LAST_RECORDS, store.memory());
+  }
+
+  private RecordMessage append(RecordMessage request) {
+    request.records().forEach(store::merge);
+    // A range that begins later leaves a gap, because this process has started since.
+    if (request.after() <= held) {
+      held = Math.max(held, request.through());
+      long version = request.memory().configuration();
+      if (version > 0) {
+        store.setMemory(new Memory(version, store.memory().ledTerm()));
+      }
+    }
+    return RecordMessage.of(Kind.APPENDED, term, held);
+  }
+
+  /** Ends a run of a leadership that is over. A later leader's record of that job prevails. */
+  public void writeLate(JobRecord record, long ledTerm) {
+    store.write(record, ledTerm);
+  }
+
+  /** Passes on the calls that are due, and returns the time until the next one. */
+  public long poll(Members members, long nowNanos, Consumer<Call> calls) {
+    if (leader.isPresent()) {
+      return leader.get().poll(nowNanos, calls);
+    }
+    if (members.leader().isEmpty()
+        || probe.answered
+        || probe.inFlight
+        || (!wanted && store.isEmpty())) {
+      return Long.MAX_VALUE;
+    }
+    long untilNanos =
+        probe.failedNanos.isEmpty()
+            ? 0
+            : PROBE_RETRY_NANOS - (nowNanos - probe.failedNanos.getAsLong());
+    if (untilNanos > 0) {
+      return untilNanos;
+    }
+    probe.inFlight = true;
+    calls.accept(new Call(members.leader().get(), RecordMessage.of(Kind.PROBE, term, 0), probe));
+    return Long.MAX_VALUE;
+  }
+
+  /** Finds out whether the leader of one term keeps records. Its silence would not tell. */
+  private final class Probe implements Call.Receiver {
+
+    private final long leaderTerm;
+    private boolean inFlight;
+    private boolean answered;
+    private OptionalLong failedNanos = OptionalLong.empty();
+
+    Probe(long leaderTerm) {
+      this.leaderTerm = leaderTerm;
+    }
+
+    @Override
+    public void onReply(RecordMessage reply, long nowNanos) {
+      answered = true;
+    }
+
+    @Override
+    public void onFailure(long nowNanos) {
+      inFlight = false;
+      failedNanos = OptionalLong.of(nowNanos);
+    }
+
+    @Override
+    public void onUnsupported() {
+      answered = true;
+      onLegacyLeader.accept(leaderTerm);
+    }
+  }
+}

@@ -1,0 +1,11 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+/**
+ * Keeps one record for each scheduled job in the memory of all members (design, section 10). The
+ * package is pure: it reads no clock, starts no thread and sends nothing itself. Read {@code
+ * Replication} first. What a record means for the runs of its job is decided in {@code
+ * internal.schedule}. Not part of the API.
+ */
+package io.github.election4j.internal.records;

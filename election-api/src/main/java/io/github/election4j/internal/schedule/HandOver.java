@@ -1,0 +1,90 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedSet;
+
+/**
+ * Decides which jobs may still start in a hand-over (design, section 10 rule 7). A job starts only
+ * if it is known to be short: beside work that was under way when the hand-over began, and that has
+ * already taken twice as long as the job does. So a poller continues beside a report, and the jobs
+ * cannot keep each other going.
+ */
+final class HandOver {
+
+  private final long beganNanos;
+  private final long interruptNanos;
+
+  /** The runs that were under way at the beginning and still are, from the oldest. */
+  private final SequencedSet<StartedRun> awaited;
+
+  private boolean otherWorkEnded;
+
+  /** When the pause for a legacy successor began. */
+  private OptionalLong pauseNanos = OptionalLong.empty();
+
+  HandOver(Collection<StartedRun> running, long nowNanos, long interruptNanos) {
+    awaited = new LinkedHashSet<>(running);
+    beganNanos = nowNanos;
+    this.interruptNanos = interruptNanos;
+  }
+
+  /** The member's tasks and calls have ended, and so have the runs of its earlier terms. */
+  void onOtherWorkEnded() {
+    otherWorkEnded = true;
+  }
+
+  boolean hasOtherWorkEnded() {
+    return otherWorkEnded;
+  }
+
+  void onRunEnded(StartedRun run) {
+    awaited.remove(run);
+  }
+
+  /** Zero or less if a job that is due may start; {@link JobState#NEVER} if it never will. */
+  long nanosUntilAllowed(JobState job, Optional<Duration> knownDuration, Now now) {
+    long neededNanos = 2 * knownDuration.map(Duration::toNanos).orElse(0L);
+    if (neededNanos < 0 || neededNanos >= interruptNanos - now.nanos()) {
+      return JobState.NEVER;
+    }
+    if (nanosLeftOfPause(now) > 0) {
+      return job.ticks
+              .next()
+              .filter(tick -> -now.nanosUntil(tick) < LegacyMembers.MARGIN_NANOS)
+              .isPresent()
+          ? 0
+          : JobState.NEVER;
+    }
+    if (knownDuration.isEmpty() || (awaited.isEmpty() && otherWorkEnded)) {
+      return JobState.NEVER;
+    }
+    long oldestNanos = awaited.isEmpty() ? beganNanos : awaited.getFirst().started().nanos();
+    return neededNanos - (now.nanos() - oldestNanos);
+  }
+
+  /** Begins the pause for a legacy successor, and returns false if it has begun before. */
+  boolean tryBeginPause(Now now) {
+    boolean begins = pauseNanos.isEmpty();
+    pauseNanos = begins ? OptionalLong.of(now.nanos()) : pauseNanos;
+    return begins;
+  }
+
+  /**
+   * Zero or less outside of the pause. In the pause, punctual ticks start however long they are.
+   */
+  long nanosLeftOfPause(Now now) {
+    return pauseNanos.isEmpty()
+        ? 0
+        : Math.min(
+            LegacyMembers.MAX_PAUSE_NANOS - (now.nanos() - pauseNanos.getAsLong()),
+            interruptNanos - now.nanos());
+  }
+}

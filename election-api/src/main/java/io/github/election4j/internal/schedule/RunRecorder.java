@@ -1,0 +1,191 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import io.github.election4j.JobStatus.Outcome;
+import io.github.election4j.internal.records.JobRecord;
+import io.github.election4j.internal.records.JobRecord.Plan;
+import io.github.election4j.internal.records.JobRecord.Start;
+import io.github.election4j.internal.records.JobRecord.Success;
+import io.github.election4j.internal.records.RecordLeader;
+import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.records.Replication;
+import io.github.election4j.internal.schedule.StartedRun.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Writes the starts and ends of runs into the records, and reports the runs that never ended. */
+final class RunRecorder {
+
+  /** A tick whose record is written, and whose run waits for a majority to hold that record. */
+  record Claim(StartedRun run, Ticks.Due due, long position, JobRecord before) {}
+
+  private final RecordStore store;
+  private final Replication replication;
+  private final RunLog log;
+
+  /** The writes for runs that have not waited for the read of the present term. */
+  private final List<Runnable> deferred = new ArrayList<>();
+
+  RunRecorder(RecordStore store, Replication replication, RunLog log) {
+    this.store = store;
+    this.replication = replication;
+    this.log = log;
+  }
+
+  private Optional<RecordLeader> leaderOf(long term) {
+    return replication.writer().filter(leader -> leader.term() == term);
+  }
+
+  /**
+   * {@code continuesHere} tells the jobs whose run of an earlier term continues in this process.
+   */
+  void onRead(RecordLeader leader, Predicate<String> continuesHere) {
+    for (JobRecord record : store.inOrder()) {
+      // A leader that has reported a run has also rewritten its record, with a later term.
+      Optional<Start> unreported =
+          record.start().filter(run -> run.term() == record.version().term());
+      if (unreported.isPresent() && !unreported.get().ended()) {
+        reportUnfinished(
+            leader,
+            record,
+            continuesHere.test(record.name()) ? Outcome.INTERRUPTED : Outcome.UNKNOWN);
+      } else if (unreported.isPresent()
+          && record.lastOutcome().equals(Optional.of(Outcome.INTERRUPTED))) {
+        reportUnfinished(leader, record, Outcome.INTERRUPTED);
+      }
+    }
+    List<Runnable> writes = List.copyOf(deferred);
+    deferred.clear();
+    writes.forEach(Runnable::run);
+  }
+
+  private void reportUnfinished(RecordLeader leader, JobRecord record, Outcome outcome) {
+    Start run = record.start().orElseThrow();
+    boolean crashed = outcome == Outcome.UNKNOWN;
+    log.onUnfinished(
+        record.name(),
+        "has an unfinished run of "
+            + run.scheduledTime()
+            + ": member "
+            + run.memberId()
+            + " started it in term "
+            + run.term()
+            + (crashed ? ", and has not reported its end." : ", and it was interrupted."));
+    Plan plan = record.plan();
+    int crashes = plan.crashes() + (crashed && plan.open().isPresent() ? 1 : 0);
+    leader.write(
+        record
+            .ended(outcome, Optional.empty())
+            .with(plan.withOpen(plan.open(), Math.min(crashes, Byte.MAX_VALUE))),
+        true);
+  }
+
+  void onLeadershipEnded() {
+    deferred.clear();
+  }
+
+  Claim claim(RecordLeader leader, JobState job, Ticks.Due due, Now now) {
+    StartedRun run = new StartedRun(job.name, Cause.TICK, leader.term(), due.tick(), now);
+    JobRecord before = recordOf(job, now);
+    Optional<Instant> tick = Optional.of(due.tick());
+    int crashes = before.plan().open().equals(tick) ? before.plan().crashes() : 0;
+    JobRecord claimed =
+        before
+            .with(new Plan(due.tick(), due.following(), tick, crashes))
+            .started(startOf(run, leader));
+    return new Claim(run, due, leader.write(claimed, true), before);
+  }
+
+  /** The run has not started and never will, so the tick is left to the next leader. */
+  void retract(Claim claim) {
+    write(claim.before(), claim.run().term(), true);
+  }
+
+  /** Takes the start of a run that has no tick. It does not wait for its record. */
+  void onStarted(JobState job, StartedRun run) {
+    Optional<RecordLeader> leader = leaderOf(run.term());
+    if (leader.isEmpty()) {
+      deferred.add(() -> onStarted(job, run));
+      return;
+    }
+    JobRecord record = recordOf(job, run.started());
+    Plan plan =
+        job.hasTicks()
+            ? record.plan()
+            : record.plan().covering(run.scheduledTime(), Optional.empty());
+    leader
+        .get()
+        .write(
+            record.with(job.description, plan).started(startOf(run, leader.get())),
+            run.cause() != Cause.DELAY);
+  }
+
+  /** {@code delay} is the fixed delay of the job, if it has one and is still scheduled. */
+  void onEnded(StartedRun run, Outcome outcome, Optional<Duration> delay, Now now) {
+    if (!deferred.isEmpty()) {
+      deferred.add(() -> onEnded(run, outcome, delay, now));
+      return;
+    }
+    Optional<JobRecord> record = store.find(run.name()).filter(known -> isRunning(known, run));
+    if (record.isPresent()) {
+      Plan plan = record.get().plan();
+      plan = outcome == Outcome.INTERRUPTED ? plan : plan.withOpen(Optional.empty(), 0);
+      plan = delay.isEmpty() ? plan : plan.covering(now.wall(), delay.map(now.wall()::plus));
+      Optional<Success> success =
+          outcome == Outcome.SUCCEEDED
+              ? Optional.of(
+                  new Success(now.wall(), Duration.ofNanos(now.nanos() - run.started().nanos())))
+              : Optional.empty();
+      write(
+          record.get().ended(outcome, success).with(plan), run.term(), run.cause() != Cause.DELAY);
+    }
+  }
+
+  /** The leader has closed a job's registration, so a later registration is a new job. */
+  void onRemoved(String name, long term) {
+    leaderOf(term)
+        .ifPresent(
+            leader ->
+                store
+                    .find(name)
+                    .ifPresent(
+                        record ->
+                            leader.write(
+                                record.with(
+                                    record
+                                        .plan()
+                                        .covering(record.plan().covered(), Optional.empty())),
+                                true)));
+  }
+
+  private static boolean isRunning(JobRecord record, StartedRun run) {
+    return record
+        .running()
+        .filter(
+            start -> start.term() == run.term() && start.startTime().equals(run.started().wall()))
+        .isPresent();
+  }
+
+  private JobRecord recordOf(JobState job, Now now) {
+    return store
+        .find(job.name)
+        .orElseGet(() -> JobRecord.of(job.name, job.description, job.added(now), Optional.empty()));
+  }
+
+  private static Start startOf(StartedRun run, RecordLeader leader) {
+    return new Start(run.scheduledTime(), run.started().wall(), leader.self(), run.term(), false);
+  }
+
+  private void write(JobRecord record, long term, boolean urgent) {
+    leaderOf(term)
+        .ifPresentOrElse(
+            leader -> leader.write(record, urgent), () -> replication.writeLate(record, term));
+  }
+}

@@ -1,0 +1,137 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import io.github.election4j.JobStatus;
+import io.github.election4j.internal.records.JobRecord;
+import io.github.election4j.internal.records.JobRecord.Plan;
+import io.github.election4j.internal.records.RecordLeader;
+import io.github.election4j.internal.records.RecordStore;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Decides from a job's record at which tick a leader continues, and records that plan (design,
+ * section 10 rules 5 and 6).
+ */
+final class TickPlanner {
+
+  /** The job may be what kills its process, so it must not take down leader after leader. */
+  private static final int MAX_CRASHES = 3;
+
+  private final RecordStore store;
+  private final RecordLeader leader;
+  private final RunLog log;
+  private final long gainedNanos;
+  private final OptionalLong legacyNanos;
+  private final boolean doubtful;
+
+  TickPlanner(
+      RecordStore store, RecordLeader leader, LegacyMembers legacy, RunLog log, long gainedNanos) {
+    this.store = store;
+    this.leader = leader;
+    this.log = log;
+    this.gainedNanos = gainedNanos;
+    legacyNanos = legacy.ranUntilNanos();
+    doubtful = leader.isDoubtful() && !legacy.wasPredecessor();
+  }
+
+  /** {@code mayRepeat} is false while a run of the job continues here, because it may yet end. */
+  void plan(JobState job, boolean mayRepeat, Now now) {
+    Optional<JobRecord> known = store.find(job.name);
+    Instant covered = coveredByRecord(job, known, now);
+    if (legacyNanos.isPresent()) {
+      covered = later(covered, unlessRepeatable(job, now.wallAt(legacyNanos.getAsLong()), now));
+    }
+    JobRecord record =
+        known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
+    if (doubtful) {
+      Instant doubted = unlessRepeatable(job, now.wallAt(gainedNanos), now);
+      Optional<Instant> skipped = job.schedule.next(covered).filter(tick -> !tick.isAfter(doubted));
+      if (skipped.isPresent()) {
+        log.onUnfinished(
+            job.name,
+            "skips its missed ticks from "
+                + skipped.get()
+                + ". Too few of the reachable voters remember whether an earlier leader has started"
+                + " them.");
+        record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
+        covered = doubted;
+      }
+    }
+    job.ticks.planAfter(covered, now);
+    Plan plan = record.plan().covering(covered, job.schedule.next(covered));
+    record = record.with(job.description, mayRepeat ? repeatIfDue(job, plan, now) : plan);
+    if (!known.equals(Optional.of(record))) {
+      leader.write(record, true);
+    }
+  }
+
+  private Instant coveredByRecord(JobState job, Optional<JobRecord> known, Now now) {
+    if (known.isEmpty()) {
+      // The job is new, or all members have forgotten it.
+      return unlessRepeatable(job, job.added(now), now);
+    }
+    Plan plan = known.get().plan();
+    if (isFromWrongClock(job, plan.covered(), now)) {
+      log.warn(
+          job.name,
+          "has a record up to "
+              + plan.covered()
+              + ", which is in the future. It continues from now, and may lose or repeat a tick."
+              + " Check the clocks of the members.");
+      return now.wall();
+    }
+    boolean isSameSchedule = job.schedule.next(plan.covered()).equals(plan.next());
+    return isSameSchedule ? plan.covered() : later(plan.covered(), job.added(now));
+  }
+
+  /** A clock that was a year ahead must not stop the job for a year. Skipping one tick is fine. */
+  private static boolean isFromWrongClock(JobState job, Instant covered, Now now) {
+    return covered.isAfter(now.wall().plus(Ticks.MAX_SLEW))
+        && job.schedule.next(now.wall()).filter(covered::isAfter).isPresent();
+  }
+
+  /** Limits a time up to which ticks are only assumed to be done, for {@code atLeastOnceWithin}. */
+  private static Instant unlessRepeatable(JobState job, Instant assumed, Now now) {
+    return job.schedule
+        .repeatWindow()
+        .map(now.wall()::minus)
+        .filter(assumed::isAfter)
+        .orElse(assumed);
+  }
+
+  /** Returns the plan, without its open tick if that is given up. */
+  private Plan repeatIfDue(JobState job, Plan plan, Now now) {
+    if (plan.open().isEmpty()
+        || job.schedule.repeatWindow().isEmpty()
+        || job.overdueTick(now).isPresent()) {
+      return plan;
+    }
+    Instant tick = plan.open().get();
+    String refusal;
+    if (plan.crashes() >= MAX_CRASHES) {
+      refusal =
+          MAX_CRASHES
+              + " leaders have ended without a report while they ran it. Check whether the job"
+              + " crashes its process.";
+    } else if (!tick.isAfter(now.wall().minus(job.schedule.repeatWindow().get()))) {
+      refusal = "the tick is older than the time of atLeastOnceWithin.";
+    } else if (!job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
+      refusal = "the schedule no longer has that tick.";
+    } else {
+      log.inform(job.name, "repeats its unfinished run of " + tick + ".");
+      job.ticks.repeat(tick);
+      return plan;
+    }
+    log.warn(job.name, "does not repeat its unfinished run of " + tick + ", because " + refusal);
+    return plan.withOpen(Optional.empty(), 0);
+  }
+
+  private static Instant later(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+}

@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.work;
+
+import io.github.election4j.internal.records.Call;
+import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordCodec;
+import io.github.election4j.internal.records.RecordMessage;
+import io.github.election4j.internal.records.Replication;
+import io.github.election4j.wire.Envelope;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+
+/**
+ * Carries the messages of a {@link Replication} between the worker and the host's transport. The
+ * transport's threads only queue their work, because a lease depends on them.
+ */
+final class RecordExchange {
+
+  private final WorkHost host;
+  private final BatchWorker worker;
+  private final Replication replication;
+
+  /** Updates the replication, and returns the members by which it was updated. */
+  private final Supplier<Members> update;
+
+  RecordExchange(
+      WorkHost host, BatchWorker worker, Replication replication, Supplier<Members> update) {
+    this.host = host;
+    this.worker = worker;
+    this.replication = replication;
+    this.update = update;
+  }
+
+  /** Answers an envelope whose sender the host has verified. For any thread. */
+  CompletableFuture<Envelope> answer(Envelope request) {
+    CompletableFuture<Envelope> reply = new CompletableFuture<>();
+    worker.submit(
+        () -> {
+          try {
+            RecordMessage message = RecordCodec.decode(request);
+            Members members = update.get();
+            reply.complete(
+                RecordCodec.encode(
+                    members.self(), replication.answer(request.sender(), message, members)));
+          } catch (IOException | RuntimeException refused) {
+            reply.completeExceptionally(refused);
+          }
+        });
+    return reply;
+  }
+
+  /** Sends what is due, and returns the time until the next call. On the worker. */
+  long poll(Members members, long nowNanos) {
+    return replication.poll(members, nowNanos, call -> send(members.self(), call));
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
+  private void send(String self, Call call) {
+    CompletableFuture<Envelope> reply;
+    try {
+      reply = host.exchange(call.peer(), RecordCodec.encode(self, call.request()));
+    } catch (RuntimeException | Error failure) {
+      reply = CompletableFuture.failedFuture(failure);
+    }
+    reply.whenComplete(
+        (envelope, failure) -> worker.submit(() -> onResult(call, envelope, failure)));
+    worker.expectTask();
+  }
+
+  private void onResult(Call call, Envelope reply, Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof UnsupportedOperationException) {
+      call.receiver().onUnsupported();
+      return;
+    }
+    Optional<RecordMessage> message = Optional.empty();
+    try {
+      if (reply != null && reply.sender().equals(call.peer())) {
+        message = Optional.of(RecordCodec.decode(reply));
+      }
+    } catch (IOException | UnsupportedOperationException unreadable) {
+      String text =
+          "Member " + call.peer() + " has sent records of jobs that cannot be read: " + unreadable;
+      host.log(
+          WorkHost.Level.WARNING,
+          call.request().term(),
+          "unreadable records",
+          text,
+          Optional.empty());
+    }
+    long nowNanos = host.nanoTime();
+    message.ifPresentOrElse(
+        read -> call.receiver().onReply(read, nowNanos), () -> call.receiver().onFailure(nowNanos));
+  }
+}

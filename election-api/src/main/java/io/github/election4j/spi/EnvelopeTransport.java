@@ -1,0 +1,39 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spi;
+
+import io.github.election4j.Member;
+import io.github.election4j.wire.Envelope;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A transport that also carries {@linkplain Envelope envelopes}. This interface is optional: the
+ * election works without it. But members whose transport lacks it keep no records of their
+ * {@linkplain io.github.election4j.Election#schedule scheduled jobs}, so a failover can lose or
+ * repeat a tick.
+ *
+ * <p>Such a transport passes the envelopes of other members to {@link RequestHandler#exchange},
+ * with the same {@link RequestHandler.Origin} as their requests. It must not let a request wait for
+ * the reply to an envelope.
+ *
+ * @since 0.1
+ */
+public interface EnvelopeTransport extends Transport {
+
+  /**
+   * Sends an envelope and returns without blocking. As with {@link #call}, an envelope may be lost,
+   * delayed, duplicated or reordered, and a reply counts only if it comes from the called member.
+   *
+   * @param member the member to send the envelope to; not null
+   * @param request the envelope; not null
+   * @param timeout how long to wait for the reply in total, including the time to connect; positive
+   * @return the reply, on any thread. The result fails with {@link UnsupportedOperationException}
+   *     if the other member is known not to accept envelopes, because it runs an older release or
+   *     its handler has said so. In all cases in which {@link #call} throws, the result fails with
+   *     another exception
+   */
+  CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout);
+}

@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.wire;
+
+import java.util.Arrays;
+import java.util.Objects;
+
+/**
+ * A message between two members whose content a transport need not understand: a kind and bytes.
+ * The engine uses envelopes for everything that is not part of the election itself, such as the
+ * records of scheduled jobs. Immutable.
+ *
+ * @see io.github.election4j.spi.EnvelopeTransport
+ * @since 0.1
+ */
+public final class Envelope {
+
+  /** The greatest length of a body, which is {@value} bytes. */
+  public static final int MAX_BODY_BYTES = 192 * 1_024;
+
+  private static final int MAX_KIND = 0xFFFF;
+
+  private final String sender;
+  private final int kind;
+  private final byte[] body;
+
+  /**
+   * Creates an envelope.
+   *
+   * @param sender the id of the member that sends it; not null
+   * @param kind tells the receiver how to read the body; 0 to 65,535
+   * @param body at most {@link #MAX_BODY_BYTES} bytes, which are copied; not null
+   * @throws IllegalArgumentException if an argument is out of bounds
+   */
+  public Envelope(String sender, int kind, byte[] body) {
+    this.sender = WireLimits.requireName("sender", sender);
+    this.kind = (int) WireLimits.requireRange("kind of envelope", kind, 0, MAX_KIND);
+    WireLimits.requireRange("length of envelope", body.length, 0, MAX_BODY_BYTES);
+    this.body = body.clone();
+  }
+
+  /**
+   * Returns the stated sender. The engine compares it with the caller that the transport reports.
+   *
+   * @return a member id
+   */
+  public String sender() {
+    return sender;
+  }
+
+  /**
+   * Returns the kind of the content.
+   *
+   * @return 0 to 65,535
+   */
+  public int kind() {
+    return kind;
+  }
+
+  /**
+   * Returns the content.
+   *
+   * @return a new array
+   */
+  public byte[] body() {
+    return body.clone();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Envelope envelope
+        && sender.equals(envelope.sender)
+        && kind == envelope.kind
+        && Arrays.equals(body, envelope.body);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(sender, kind, Arrays.hashCode(body));
+  }
+
+  @Override
+  public String toString() {
+    return "envelope of kind " + kind + " with " + body.length + " bytes from '" + sender + "'";
+  }
+}

@@ -1,0 +1,80 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import io.github.election4j.core.machine.Input;
+import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Sender;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tells {@link LeaderWork} what the steps reveal about the other members, for the records of its
+ * jobs. Confined to the executor.
+ */
+final class ClusterWatch {
+
+  private final LeaderWork work;
+  private final long heartbeatNanos;
+
+  /** The process that has replied last for each member. */
+  private final Map<String, Sender> processes = new HashMap<>();
+
+  private NodeView latest;
+
+  ClusterWatch(LeaderWork work, NodeView first, long heartbeatNanos) {
+    this.work = work;
+    latest = first;
+    this.heartbeatNanos = heartbeatNanos;
+  }
+
+  /** Called before the machine takes the input. */
+  void onInput(Input input, long nowNanos) {
+    switch (input) {
+      case Input.RequestReceived received
+          when received.request().header().term() >= latest.term() ->
+          onRequest(received.request(), nowNanos);
+      case Input.ReplyReceived received ->
+          onReply(received.peer(), received.reply().header().sender());
+      case Input.LeaderHeard beat -> work.legacy().onBeat(beat.heardNanos());
+      case Input.PeerSuspected suspected ->
+          work.legacy().onGone(suspected.peer(), heartbeatNanos, nowNanos);
+      case Input.ProcessDead dead -> work.legacy().onGone(dead.peer(), heartbeatNanos, nowNanos);
+      default -> {}
+    }
+  }
+
+  private void onRequest(PeerRequest request, long nowNanos) {
+    String sender = request.header().sender().id();
+    if (request instanceof PeerRequest.Heartbeat) {
+      work.legacy().onHeartbeat(sender, request.header().term(), nowNanos);
+    } else if (request instanceof PeerRequest.TimeoutNow) {
+      work.legacy().onGone(sender, heartbeatNanos, nowNanos);
+    }
+  }
+
+  private void onReply(String peer, Sender process) {
+    if (latest.cluster().configuration().names(peer)
+        && !process.equals(processes.put(peer, process))) {
+      work.onPeerRestarted(peer);
+    }
+  }
+
+  void onPublished(NodeView view) {
+    Configuration members = view.cluster().configuration();
+    boolean changed =
+        view.term() != latest.term()
+            || !view.leader().equals(latest.leader())
+            || !members.equals(latest.cluster().configuration());
+    latest = view;
+    if (changed) {
+      processes.keySet().removeIf(id -> !members.names(id));
+      work.onMembersChanged();
+    }
+  }
+}
