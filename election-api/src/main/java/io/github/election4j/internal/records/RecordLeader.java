@@ -33,20 +33,20 @@ public final class RecordLeader {
   private final RecordStore store;
   private final String self;
   private final long term;
-  private final long electedNanos;
+
   private final Map<String, Peer> peers = new LinkedHashMap<>();
   private Configuration configuration = Configuration.NONE;
   private boolean reading = true;
   private boolean doubtful;
+  private boolean flushing;
 
   /** The voters must get the records up to this position without delay. */
   private long urgentPosition;
 
-  RecordLeader(RecordStore store, String self, long term, long nowNanos) {
+  RecordLeader(RecordStore store, String self, long term) {
     this.store = store;
     this.self = self;
     this.term = term;
-    electedNanos = nowNanos;
   }
 
   public long term() {
@@ -57,13 +57,26 @@ public final class RecordLeader {
     return self;
   }
 
-  void setConfiguration(Configuration current) {
+  /** Takes the present configuration, and returns whether the read has ended now. */
+  boolean update(Configuration current, long nowNanos) {
+    // A predecessor that leaves may be removed before its answer arrives, and it knows the most.
+    if (!reading || !awaitsAnswer()) {
+      setConfiguration(current, nowNanos);
+    }
+    boolean ended = reading && tryEndRead();
+    if (ended) {
+      setConfiguration(current, nowNanos);
+    }
+    return ended;
+  }
+
+  private void setConfiguration(Configuration current, long nowNanos) {
     if (!current.equals(configuration)) {
       configuration = current;
       peers.keySet().removeIf(id -> !current.names(id));
       for (ConfigurationMember member : current.members()) {
         if (!member.id().equals(self)) {
-          Peer peer = peers.computeIfAbsent(member.id(), Peer::new);
+          Peer peer = peers.computeIfAbsent(member.id(), id -> new Peer(id, nowNanos));
           peer.voter = member.voter();
           peer.needsCall = true;
         }
@@ -101,10 +114,7 @@ public final class RecordLeader {
   // ---- reading
 
   /** Ends the read if enough voters have answered, and returns whether that has happened now. */
-  boolean tryEndRead() {
-    if (!reading) {
-      return false;
-    }
+  private boolean tryEndRead() {
     boolean selfRemembers = remembers(store.memory());
     int remembering = voters(peer -> peer.answer.filter(this::remembers).isPresent());
     boolean certain =
@@ -112,9 +122,7 @@ public final class RecordLeader {
             || ledPreviousTerm(store.memory())
             || voters(peer -> peer.answer.filter(this::ledPreviousTerm).isPresent()) > 0;
     int silent = voters(peer -> peer.answer.isEmpty() && !peer.legacy);
-    boolean heardAllReachable =
-        isMajority(voters(peer -> true) - silent, true)
-            && voters(peer -> peer.answer.isEmpty() && !peer.legacy && !peer.failed) == 0;
+    boolean heardAllReachable = isMajority(voters(peer -> true) - silent, true) && !awaitsAnswer();
     if (certain || heardAllReachable) {
       reading = false;
       // The silent voters may be a part of a majority that remembers a start which we have not
@@ -124,6 +132,10 @@ public final class RecordLeader {
       vouch();
     }
     return !reading;
+  }
+
+  private boolean awaitsAnswer() {
+    return voters(peer -> peer.answer.isEmpty() && !peer.legacy && !peer.failed) > 0;
   }
 
   /**
@@ -191,6 +203,11 @@ public final class RecordLeader {
 
   /** Sends all records at once. Returns true when a majority has them, or no voter can get them. */
   public boolean flush() {
+    if (!flushing) {
+      flushing = true;
+      // An earlier failure says little about now, so each voter gets another call.
+      peers.values().forEach(peer -> peer.failed = false);
+    }
     urgentPosition = store.position();
     return isCommitted(urgentPosition) || !awaitsAnyVoter(urgentPosition);
   }
@@ -218,6 +235,7 @@ public final class RecordLeader {
   private final class Peer implements Call.Receiver {
 
     private final String id;
+    private final long addedNanos;
     private boolean voter;
     private boolean legacy;
     private boolean inFlight;
@@ -231,7 +249,7 @@ public final class RecordLeader {
     /** Whether the peer must get a message even if no record has changed. */
     private boolean needsCall;
 
-    private long lastCallNanos = electedNanos - REPORT_NANOS;
+    private long lastCallNanos;
 
     /** The position in the peer's store up to which this leader has read. */
     private long read;
@@ -242,8 +260,10 @@ public final class RecordLeader {
     /** The position in this leader's store up to which the peer has confirmed. */
     private long held;
 
-    Peer(String id) {
+    Peer(String id, long nowNanos) {
       this.id = id;
+      addedNanos = nowNanos;
+      lastCallNanos = nowNanos - REPORT_NANOS;
     }
 
     long nanosUntilCall(long nowNanos) {
@@ -283,7 +303,7 @@ public final class RecordLeader {
 
     @Override
     public void onReply(RecordMessage reply, long nowNanos) {
-      tooEarly = reply.kind() == Kind.NOT_FOLLOWING && nowNanos - electedNanos < REPORT_NANOS;
+      tooEarly = reply.kind() == Kind.NOT_FOLLOWING && nowNanos - addedNanos < REPORT_NANOS;
       if (tooEarly) {
         inFlight = false;
         needsCall = true;

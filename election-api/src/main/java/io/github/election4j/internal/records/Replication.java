@@ -73,10 +73,9 @@ public final class Replication {
     if (!members.isLedBy(members.self())) {
       leader = Optional.empty();
     } else if (leader.isEmpty() && (wanted || !store.isEmpty())) {
-      leader = Optional.of(new RecordLeader(store, members.self(), term, nowNanos));
+      leader = Optional.of(new RecordLeader(store, members.self(), term));
     }
-    leader.ifPresent(own -> own.setConfiguration(members.configuration()));
-    return leader.isPresent() && leader.get().tryEndRead();
+    return leader.isPresent() && leader.get().update(members.configuration(), nowNanos);
   }
 
   /**

@@ -29,6 +29,14 @@ public final class StartedRun {
     this.started = started;
   }
 
+  /**
+   * This run, if it starts only at {@code nanos} after a wait for its record. The wall time stays,
+   * because it identifies the run in that record.
+   */
+  StartedRun delayedUntil(long nanos) {
+    return new StartedRun(name, cause, term, scheduledTime, new Now(nanos, started.wall()));
+  }
+
   public String name() {
     return name;
   }

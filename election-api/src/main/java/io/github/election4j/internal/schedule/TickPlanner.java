@@ -48,19 +48,22 @@ final class TickPlanner {
     }
     JobRecord record =
         known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
-    if (doubtful) {
-      Instant doubted = unlessRepeatable(job, now.wallAt(gainedNanos), now);
-      Optional<Instant> skipped = job.schedule.next(covered).filter(tick -> !tick.isAfter(doubted));
-      if (skipped.isPresent()) {
-        log.onUnfinished(
-            job.name,
-            "skips its missed ticks from "
-                + skipped.get()
-                + ". Too few of the reachable voters remember whether an earlier leader has started"
-                + " them.");
-        record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
-        covered = doubted;
-      }
+    Instant gained = now.wallAt(gainedNanos);
+    Optional<Instant> doubted =
+        doubtful
+            ? job.schedule.next(covered).filter(tick -> !tick.isAfter(gained))
+            : Optional.empty();
+    if (doubted.isPresent()) {
+      log.onUnfinished(
+          job.name,
+          (job.schedule.repeatWindow().isEmpty()
+                  ? "skips its ticks from "
+                  : "may repeat a tick from ")
+              + doubted.get()
+              + " until now. Too few of the reachable voters remember whether an earlier leader has"
+              + " started them.");
+      record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
+      covered = later(covered, unlessRepeatable(job, gained, now));
     }
     job.ticks.planAfter(covered, now);
     Plan plan = record.plan().covering(covered, job.schedule.next(covered));

@@ -291,7 +291,7 @@ public final class Timetable {
     private void startClaimed(JobState job, Claim claim, Now now) {
       // A hand-over may have begun since the claim. A legacy successor would not run the tick.
       long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
-      if (untilNanos <= 0 && tryStart(job, claim.run(), now)) {
+      if (untilNanos <= 0 && tryStart(job, claim.run().delayedUntil(now.nanos()), now)) {
         job.ticks.onStarted(claim.due(), now);
       } else {
         recorder.retract(claim);

@@ -111,7 +111,7 @@ final class DriverWorkHost implements WorkHost {
 
   @Override
   public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
-    context.log().inTerm(term).log(level, topic, text, cause);
+    context.listener().onWorkLog(level, term, topic, text, cause);
   }
 
   @Override

@@ -32,6 +32,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.explain.Caution;
 import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Observation;
 import io.github.election4j.spi.Observation.Activity;
@@ -281,6 +282,12 @@ public final class Monitor implements GroupListener {
   }
 
   // ---- from the driver
+
+  @Override
+  public void onWorkLog(
+      WorkHost.Level level, long term, String topic, String text, Optional<Throwable> cause) {
+    log.inTerm(term).log(level, topic, text, cause);
+  }
 
   @Override
   public void onEffect(Effect effect) {

@@ -87,9 +87,9 @@ public enum Invariant {
       "A scheduled job starts when it is due, whatever other jobs do, even during a hand-over"),
   JOB_DOES_NOT_OVERLAP(
       "A scheduled run overlaps no run of the same job, and no valid run of another member"),
-  TICK_RUNS_ONCE(
-      "A tick runs once, and of the missed ticks since the start of a process only the latest"
-          + " runs"),
+  TICK_RUNS_ONCE("A tick starts at most once, and no tick or run is lost without a warning"),
+  JOB_IS_ON_RECORD(
+      "Every member lists the runs of each job, and gets no more messages than it needs"),
   HAND_OVER_IS_NOT_PROLONGED("A hand-over ends soon after the runs that it must wait for"),
   TASKS_HAVE_GRACE(
       "An active leader that resigns lets its tasks end first, also without a successor"),

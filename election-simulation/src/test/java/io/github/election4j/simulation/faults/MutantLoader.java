@@ -8,6 +8,7 @@ import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.schedule.Timetable;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.simulation.bytes.SeedOutcome;
@@ -44,7 +45,10 @@ public final class MutantLoader extends ClassLoader {
 
   /** Of the API's module, no other package uses these, so they can be defined again. */
   private static final List<String> WORK =
-      List.of(Timetable.class.getPackageName() + ".", LeaderWork.class.getPackageName() + ".");
+      List.of(
+          Replication.class.getPackageName() + ".",
+          Timetable.class.getPackageName() + ".",
+          LeaderWork.class.getPackageName() + ".");
 
   /** One log for all copies, because it has a thread. */
   private static final String LOG = MemberLog.class.getPackageName() + ".";
@@ -64,6 +68,7 @@ public final class MutantLoader extends ClassLoader {
       List.of(
           Path.of("../election-core/src/main/java"),
           Path.of("../transport-socket/src/main/java"),
+          Path.of("../election-api/src/main/java/io/github/election4j/internal/records"),
           Path.of("../election-api/src/main/java/io/github/election4j/internal/schedule"),
           Path.of("../election-api/src/main/java/io/github/election4j/internal/work"));
 

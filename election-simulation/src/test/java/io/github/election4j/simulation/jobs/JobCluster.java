@@ -22,6 +22,7 @@ import io.github.election4j.simulation.messages.ClusterPlan;
 import io.github.election4j.simulation.messages.InvariantChecker;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
 import io.github.election4j.simulation.messages.SettingsPlan;
+import io.github.election4j.simulation.messages.SimulatedNetwork;
 import io.github.election4j.simulation.messages.SimulatedNode;
 import io.github.election4j.simulation.messages.SimulationPlan;
 import io.github.election4j.simulation.messages.Watch;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Members with disks and the default times, whose leader runs scheduled jobs through a story. */
 final class JobCluster extends Cluster {
@@ -42,7 +44,7 @@ final class JobCluster extends Cluster {
   private static final long PATIENCE_NANOS = 40 * SECOND;
   private static final int STEPS = 8;
 
-  /** {@link JobHistory} does not know which ticks a third setting of the clocks would hide. */
+  /** Three settings could move the clocks back by a minute, which the promise does not cover. */
   private static final int MAX_CLOCK_SETTINGS = 2;
 
   private final JobHistory history;
@@ -102,6 +104,11 @@ final class JobCluster extends Cluster {
     }
   }
 
+  @Override
+  public boolean refusesConnections() {
+    return !powerIsLost;
+  }
+
   /** The operating system closes the connections of a process. */
   @Override
   public void ended(SimulatedNode ended, Sender process) {
@@ -122,16 +129,22 @@ final class JobCluster extends Cluster {
         new ArrayList<>(
             List.of(this::restart, this::roll, this::resign, this::transfer, this::retireAll));
     if (random.nextBoolean()) {
-      steps.addAll(
-          List.of(
+      Stream.<Consumer<SimulatedNode>>of(
               this::crash,
               this::crash,
+              this::crashRepeatedly,
+              this::crashBesideLaggard,
+              this::crashBesideLaggard,
+              this::crashAll,
               this::losePower,
               this::freeze,
               this::freezeFollower,
+              this::freezeFollowers,
               this::isolate,
+              this::loseMessages,
               this::setClocks,
-              this::setClocks));
+              this::setClocks)
+          .forEach(fault -> steps.add(leader -> suffer(fault, leader)));
     }
     startAll();
     for (int step = 0; step < STEPS; step++) {
@@ -141,7 +154,7 @@ final class JobCluster extends Cluster {
       steps.get(random.nextInt(steps.size())).accept(leader());
     }
     leader();
-    pass(5 * SECOND);
+    pass(7 * SECOND);
   }
 
   private SimulatedNode leader() {
@@ -212,11 +225,25 @@ final class JobCluster extends Cluster {
 
   // ---- faults
 
+  private void suffer(Consumer<SimulatedNode> fault, SimulatedNode leader) {
+    history.beginFault("begins at leader " + leader.id());
+    fault.accept(leader);
+    leader();
+    history.endFault();
+  }
+
   private void maybeBeginHandOver(SimulatedNode leader) {
     if (random.nextInt(4) == 0) {
       leader.deliver(new Input.ResignRequested(Optional.empty()));
       pass(random.nextLong(SECOND));
     }
+  }
+
+  private List<SimulatedNode> followersOf(SimulatedNode leader) {
+    List<SimulatedNode> followers = new ArrayList<>(nodes());
+    followers.remove(leader);
+    Collections.shuffle(followers, random);
+    return followers;
   }
 
   private void crash(SimulatedNode leader) {
@@ -226,8 +253,58 @@ final class JobCluster extends Cluster {
     leader.start();
   }
 
+  /** As if a job killed each process that runs it. */
+  private void crashRepeatedly(SimulatedNode first) {
+    for (int crashes = 0; crashes < 4; crashes++) {
+      SimulatedNode leader = leader();
+      pass(SECOND / 4);
+      leader.crash();
+      leader.start();
+    }
+  }
+
+  /**
+   * Half of the followers miss some records. The leader then restarts without its memory, while the
+   * other half is unreachable. Those followers and the laggards are a majority that remembers.
+   */
+  private void crashBesideLaggard(SimulatedNode leader) {
+    List<SimulatedNode> followers = followersOf(leader);
+    List<SimulatedNode> laggards = followers.subList(0, followers.size() / 2);
+    List<SimulatedNode> informed = followers.subList(followers.size() / 2, followers.size());
+    pass(SECOND);
+    history.note("laggards:", laggards.stream().map(SimulatedNode::id).toList().toString());
+    laggards.forEach(node -> jobsOf(node).envelopes().isDeaf = true);
+    approachTick();
+    pass(random.nextLong(2 * SECOND));
+    leader.crash();
+    leader.start();
+    laggards.forEach(node -> jobsOf(node).envelopes().isDeaf = false);
+    boolean isolated = random.nextBoolean();
+    if (isolated) {
+      history.excuses.onMemoryUnreachable();
+    }
+    for (SimulatedNode node : informed) {
+      if (isolated) {
+        network().isolate(node.index());
+      } else {
+        nodes()
+            .forEach(other -> network().link(node.index(), other.index()).slow(100 * MILLISECOND));
+      }
+    }
+    pass(random.nextLong(2 * SECOND, 7 * SECOND));
+    informed.forEach(node -> network().reconnect(node.index()));
+    network().heal();
+  }
+
+  private void crashAll(SimulatedNode leader) {
+    history.note("all", "crash");
+    nodes().forEach(SimulatedNode::crash);
+    pass(random.nextLong(3 * SECOND));
+    startAll();
+    history.excuses.onMemoryLost();
+  }
+
   private void losePower(SimulatedNode leader) {
-    jobsOf(leader).onCutOff("loses power");
     powerIsLost = true;
     leader.crash();
     pass(random.nextLong(SECOND, 4 * SECOND));
@@ -235,40 +312,52 @@ final class JobCluster extends Cluster {
     leader.start();
   }
 
+  private void pause(List<SimulatedNode> frozen, long nanos) {
+    for (SimulatedNode node : frozen) {
+      history.note(node.id(), "freezes for %d ms".formatted(nanos / MILLISECOND));
+      node.pause(nanos);
+    }
+  }
+
   private void freeze(SimulatedNode leader) {
     maybeBeginHandOver(leader);
     long nanos = random.nextLong(4 * SECOND);
-    jobsOf(leader).onCutOff("freezes for %d ms".formatted(nanos / MILLISECOND));
-    history.onFrozen(jobsOf(leader), nanos);
-    leader.pause(nanos);
+    pause(List.of(leader), nanos);
     pass(nanos);
-    recover(leader);
   }
 
   /** The leader may send its release to this follower, and then waits long for the reply. */
   private void freezeFollower(SimulatedNode leader) {
-    SimulatedNode follower = anyOtherThan(leader);
     long nanos = random.nextLong(2 * SECOND);
-    history.note(follower.id(), "freezes for %d ms".formatted(nanos / MILLISECOND));
-    history.onFrozen(jobsOf(follower), nanos);
-    follower.pause(nanos);
+    pause(List.of(anyOtherThan(leader)), nanos);
     resign(leader);
+    pass(nanos);
+  }
+
+  private void freezeFollowers(SimulatedNode leader) {
+    long nanos = random.nextLong(5 * SECOND);
+    pause(followersOf(leader), nanos);
     pass(nanos);
   }
 
   private void isolate(SimulatedNode leader) {
     maybeBeginHandOver(leader);
-    jobsOf(leader).onCutOff("is isolated");
+    history.note(leader.id(), "is isolated");
     network().isolate(leader.index());
     pass(random.nextLong(5 * SECOND));
     network().reconnect(leader.index());
-    history.note(leader.id(), "is reconnected");
-    recover(leader);
   }
 
-  private void recover(SimulatedNode node) {
-    pass(2 * SECOND);
-    jobsOf(node).onRecovered();
+  private void loseMessages(SimulatedNode leader) {
+    history.note("all", "lose and duplicate messages");
+    for (SimulatedNetwork.Link link : network().links()) {
+      link.loss(random.nextDouble(0.5));
+      link.duplication(0.2);
+      link.slow(random.nextLong(50 * MILLISECOND));
+    }
+    maybeBeginHandOver(leader);
+    pass(random.nextLong(8 * SECOND));
+    network().heal();
   }
 
   private void setClocks(SimulatedNode leader) {

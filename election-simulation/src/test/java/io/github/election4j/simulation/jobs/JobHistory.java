@@ -6,75 +6,60 @@ package io.github.election4j.simulation.jobs;
 
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
+import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Timeline;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
+import io.github.election4j.simulation.jobs.JobProcess.JobThread;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The runs of scheduled jobs in all processes of a story, and their common wall clock. It decides
- * when a tick may be lost or repeated. Names that end in {@code At} are true times.
+ * The runs and warnings of all processes of a story, and their common wall clock. Names that end in
+ * {@code At} are true times, and ticks are wall times.
  */
 public final class JobHistory {
 
-  /** Longer than any message of these stories is under way. */
-  private static final long LATENCY_NANOS = 5 * MILLISECOND;
-
-  /** A leader notices within this time that its clock was set. */
-  private static final long POLL_NANOS = SECOND;
-
-  /** After a jump forwards of up to this length, the ticks that it has skipped count as done. */
-  private static final long SLEW_NANOS = 60 * SECOND;
+  /** After a fault, a lost envelope takes a second to fail, and another until it is repeated. */
+  private static final long RECOVERY_NANOS = 3 * SECOND;
 
   private static final long CHECK_NANOS = 23 * MILLISECOND;
   private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
-
-  private record Tick(String job, long wallNanos) {}
-
-  private record Interval(long from, long until) {
-
-    boolean contains(long time) {
-      return time >= from && time <= until;
-    }
-  }
-
-  /** A process that wakes up sends or reads heartbeats, which then look like a sign of life. */
-  private record Freeze(JobProcess process, boolean ofLeader, Interval ticks, long wokeAt) {
-
-    boolean hides(long tickAt, JobProcess successor) {
-      return (ofLeader || process.equals(successor))
-          && ticks.contains(tickAt)
-          && wokeAt <= successor.tenures.getLast().gainedAt;
-    }
-  }
+  private static final Pattern JOB_AND_TICK =
+      Pattern.compile("Job '(\\w+)' .*?(\\d{4}-[\\d:.T-]+Z)");
 
   private record Line(long at, String process, String text) {}
 
+  /** A warning that names a job and a tick. */
+  record Warning(String job, long tick, String text) {}
+
   final JobPlan plan;
   final Timeline timeline;
-
+  final Excuses excuses;
+  final List<Warning> warnings = new ArrayList<>();
   private final SplittableRandom random;
   private final List<JobProcess> processes = new ArrayList<>();
-  private final Map<Tick, JobTenure> ranIn = new HashMap<>();
-  private final Set<Tick> leftPending = new HashSet<>();
-  private final List<Freeze> freezes = new ArrayList<>();
+  private final Map<Job, List<JobThread>> runs = new HashMap<>();
   private final List<Line> lines = new ArrayList<>();
-
-  /** The wall times that the clocks showed before they were set. */
-  private final List<Interval> shownBefore = new ArrayList<>();
 
   /** The wall time minus the true time, without skew. */
   private long offsetNanos;
 
-  private long clockSetAt = -POLL_NANOS;
-  private long inactiveLeaderAt = -SECOND;
+  /** From this time on, no fault delays a tick. */
+  private long calmAt;
+
+  /** From the beginning of each fault to the end of the recovery. */
+  private final List<long[]> disturbances = new ArrayList<>();
+
+  private long faultBeganWall;
   private long digest;
 
   JobHistory(JobPlan plan, Timeline timeline, SplittableRandom random) {
@@ -82,6 +67,7 @@ public final class JobHistory {
     this.timeline = timeline;
     this.random = random;
     offsetNanos = plan.day().startNanos;
+    excuses = new Excuses(this, offsetNanos);
     timeline.after(CHECK_NANOS, this::checkProcesses);
   }
 
@@ -103,83 +89,90 @@ public final class JobHistory {
     return processes;
   }
 
+  Stream<JobTenure> tenures() {
+    return processes.stream().flatMap(process -> process.tenures.stream());
+  }
+
+  /** The runs of a job in all processes, from the first. */
+  List<JobThread> runsOf(Job job) {
+    return runs.computeIfAbsent(job, absent -> new ArrayList<>());
+  }
+
   long wallNanos() {
     return timeline.now() + offsetNanos;
   }
 
-  /** The number of different ticks that have run. */
-  int ticks() {
-    return ranIn.size();
+  long trueTimeOf(long tick) {
+    return tick - offsetNanos;
+  }
+
+  /** The number of runs that had a tick. */
+  long ticks() {
+    return plan.jobs().stream().filter(Job::hasTicks).mapToLong(job -> runsOf(job).size()).sum();
   }
 
   // ---- what happens
 
   void setClocks(long jumpNanos) {
-    long skippedNanos = jumpNanos > 0 && jumpNanos <= SLEW_NANOS ? jumpNanos : 0;
-    shownBefore.add(
-        new Interval(clockSetAt + offsetNanos, wallNanos() + skippedNanos + plan.skewNanos()));
+    excuses.onClocksSet(jumpNanos);
     offsetNanos += jumpNanos;
-    clockSetAt = timeline.now();
     processes.forEach(process -> process.platform.jumpWallClock(jumpNanos));
     note("all", "set their clocks by %d ms".formatted(jumpNanos / MILLISECOND));
   }
 
-  /** A jump forwards ends the lease in the leader's next step, which may be a lease away. */
-  boolean wasClockJustSet() {
-    return timeline.now() - clockSetAt <= 2 * SECOND;
+  void beginFault(String what) {
+    note("fault:", what);
+    disturbances.add(new long[] {timeline.now(), NEVER});
+    calmAt = NEVER;
+    faultBeganWall = wallNanos();
   }
 
-  void onFrozen(JobProcess process, long nanos) {
-    long now = timeline.now();
-    Interval ticks = new Interval(now - plan.skewNanos(), now + nanos + uncertaintyNanos());
-    freezes.add(new Freeze(process, process.leads(), ticks, now + nanos));
+  void endFault() {
+    note("fault", "ends");
+    calmAt = timeline.now() + RECOVERY_NANOS;
+    disturbances.getLast()[1] = calmAt;
+    excuses.onFault(faultBeganWall, wallNanos());
   }
 
-  /** Its followers cannot know that this leader has run no tick. */
-  void onInactiveLeaderEnded() {
-    inactiveLeaderAt = timeline.now();
-  }
-
-  /** A leader ends without having been able to start a tick, which its successor takes as done. */
-  void onLeftPending(Job job, long tick) {
-    leftPending.add(new Tick(job.name(), tick));
-  }
-
-  /** Returns false if the tick has run before, and nothing excuses the repetition. */
-  boolean onTickStarted(Job job, long tick, JobTenure tenure) {
-    JobTenure earlier = ranIn.put(new Tick(job.name(), tick), tenure);
-    return earlier == null
-        || wasShownBefore(tick)
-        || earlier.mayRepeat(job, tick - offsetNanos, plan.skewNanos());
+  void onWarning(String process, String text) {
+    note(process, "warns: " + text);
+    Matcher found = JOB_AND_TICK.matcher(text);
+    if (found.find()) {
+      warnings.add(
+          new Warning(found.group(1), JobPlan.nanosOf(Instant.parse(found.group(2))), text));
+    }
   }
 
   // ---- what the checks ask
 
-  /** How much later than a leader's last message its successor may place that message. */
-  long uncertaintyNanos() {
-    return plan.skewNanos() + LATENCY_NANOS;
+  boolean isInFault() {
+    return calmAt == NEVER;
   }
 
-  boolean wasShownBefore(long tick) {
-    return shownBefore.stream().anyMatch(shown -> shown.contains(tick));
+  boolean hadFault() {
+    return !disturbances.isEmpty();
   }
 
-  /** Whether a leader need not run a tick, because it has run or a setting of the clock hid it. */
-  boolean isSettled(Job job, long tick) {
-    return ranIn.containsKey(new Tick(job.name(), tick))
-        || wasShownBefore(tick)
-        || tick - offsetNanos <= clockSetAt + POLL_NANOS + plan.skewNanos();
+  long calmAt() {
+    return calmAt;
   }
 
-  /** Whether {@code successor} may take a tick from before its leadership as done. */
-  boolean mayLose(Job job, long tick, JobProcess successor) {
-    long tickAt = tick - offsetNanos;
-    return leftPending.contains(new Tick(job.name(), tick))
-        || tickAt <= inactiveLeaderAt + uncertaintyNanos()
-        || freezes.stream().anyMatch(freeze -> freeze.hides(tickAt, successor))
-        || processes.stream()
-            .flatMap(process -> process.tenures.stream())
-            .anyMatch(tenure -> tenure.mayLose(job, tickAt, uncertaintyNanos()));
+  boolean isCalm() {
+    return timeline.now() >= calmAt;
+  }
+
+  boolean wasCalmBetween(long fromAt, long untilAt) {
+    return disturbances.stream().noneMatch(times -> times[0] <= untilAt && times[1] >= fromAt);
+  }
+
+  /** Whether a warning names a tick of the job in a range, which includes both ends. */
+  boolean wasWarnedOf(Job job, long fromTick, long toTick) {
+    return warnings.stream()
+        .anyMatch(
+            warning ->
+                warning.job().equals(job.name())
+                    && warning.tick() >= fromTick
+                    && warning.tick() <= toTick);
   }
 
   // ---- the report
@@ -197,7 +190,7 @@ public final class JobHistory {
 
   /** A tick as the report shows times. */
   String describe(Job job, long tick) {
-    return job.name() + " of " + (tick - offsetNanos) / MILLISECOND + " ms";
+    return job.name() + " of " + trueTimeOf(tick) / MILLISECOND + " ms";
   }
 
   /** The plan and the last events. */

@@ -24,8 +24,28 @@ import java.util.random.RandomGenerator;
  *
  * @param skewNanos the greatest difference between the wall clocks of two processes
  * @param maxTaskEndNanos how long the task of {@code whileLeader} may take to stop
+ * @param legacyPercent how likely a process is to keep no records
+ * @param deployedAt the processes that start after this true time have the second version of the
+ *     application
  */
-record JobPlan(Day day, long skewNanos, long maxTaskEndNanos, List<Job> jobs) {
+record JobPlan(
+    Day day,
+    long skewNanos,
+    long maxTaskEndNanos,
+    int legacyPercent,
+    long deployedAt,
+    List<Job> jobs) {
+
+  /** The longest that a repeated tick can wait, for an initial delay or for a run that hangs. */
+  static final long LONGEST_WAIT_NANOS = 20 * SECOND;
+
+  /** The versions of the application that have a job. */
+  enum Versions {
+    BOTH,
+    ADDED,
+    BEFORE_CHANGE,
+    AFTER_CHANGE
+  }
 
   /** The default grace of scheduled runs. */
   static final Duration GRACE = Duration.ofSeconds(15);
@@ -67,7 +87,20 @@ record JobPlan(Day day, long skewNanos, long maxTaskEndNanos, List<Job> jobs) {
   }
 
   /** A run takes from {@code runNanos} to a quarter more. */
-  record Job(String name, Schedule schedule, Ticks ticks, long runNanos, Habit habit) {
+  record Job(
+      String name, Schedule schedule, Ticks ticks, long runNanos, Habit habit, Versions versions) {
+
+    long longestRunNanos() {
+      return runNanos + runNanos / 4;
+    }
+
+    long windowNanos() {
+      return schedule.repeatWindow().map(Duration::toNanos).orElse(0L);
+    }
+
+    boolean isChanged() {
+      return versions == Versions.BEFORE_CHANGE || versions == Versions.AFTER_CHANGE;
+    }
 
     boolean hasTicks() {
       return schedule.delay().isEmpty();
@@ -80,28 +113,84 @@ record JobPlan(Day day, long skewNanos, long maxTaskEndNanos, List<Job> jobs) {
     return Instant.EPOCH.until(time, ChronoUnit.NANOS);
   }
 
-  static JobPlan draw(RandomGenerator random) {
+  boolean hasLegacyMembers() {
+    return legacyPercent > 0;
+  }
+
+  /** The jobs of a process that starts now. After the deployment, a few processes have none. */
+  List<Job> drawDeployment(RandomGenerator random, long startedAt) {
+    if (startedAt <= deployedAt) {
+      return jobs.stream()
+          .filter(
+              job -> job.versions() == Versions.BOTH || job.versions() == Versions.BEFORE_CHANGE)
+          .toList();
+    }
+    return random.nextInt(8) == 0
+        ? List.of()
+        : jobs.stream().filter(job -> job.versions() != Versions.BEFORE_CHANGE).toList();
+  }
+
+  static JobPlan draw(RandomGenerator random, boolean mayHaveLegacyMembers) {
     Day day = Day.values()[random.nextInt(Day.values().length)];
+    int legacyPercent =
+        mayHaveLegacyMembers && random.nextInt(5) == 0 ? 50 * random.nextInt(1, 3) : 0;
+    boolean deploys = legacyPercent == 0 && random.nextInt(3) == 0;
     List<Job> jobs = new ArrayList<>();
     for (int count = random.nextInt(2, 6); jobs.size() < count; ) {
-      Shape shape = drawShape(random, day);
-      Schedule schedule =
-          random.nextInt(6) == 0
-              ? shape.schedule().withInitialDelay(Duration.ofMillis(random.nextLong(500, 6_000)))
-              : shape.schedule();
-      Habit habit =
-          switch (random.nextInt(8)) {
-            case 0, 1 -> Habit.THROWS;
-            case 2 -> Habit.IGNORES_INTERRUPTS;
-            default -> Habit.PLAIN;
-          };
-      jobs.add(new Job("job" + jobs.size(), schedule, shape.ticks(), shape.runNanos(), habit));
+      jobs.add(
+          drawJob(
+              random,
+              "job" + jobs.size(),
+              drawShape(random, day),
+              deploys && random.nextInt(3) == 0 ? Versions.ADDED : Versions.BOTH));
     }
+    if (deploys) {
+      // The two schedules have no tick in common.
+      Shape before = every(20 * SECOND, 10 * MILLISECOND);
+      Shape after = bySecond(6, 10 * MILLISECOND);
+      jobs.add(
+          new Job(
+              "changed",
+              before.schedule(),
+              before.ticks(),
+              before.runNanos(),
+              Habit.PLAIN,
+              Versions.BEFORE_CHANGE));
+      jobs.add(
+          new Job(
+              "changed",
+              after.schedule(),
+              after.ticks(),
+              after.runNanos(),
+              Habit.PLAIN,
+              Versions.AFTER_CHANGE));
+    }
+    long maxSkewNanos =
+        legacyPercent == 0 && random.nextInt(3) == 0 ? 5 * SECOND : 60 * MILLISECOND;
     return new JobPlan(
         day,
-        random.nextBoolean() ? 0 : random.nextLong(60 * MILLISECOND),
+        random.nextBoolean() ? 0 : random.nextLong(maxSkewNanos),
         (random.nextInt(4) == 0 ? 850 : 5) * MILLISECOND,
+        legacyPercent,
+        deploys ? random.nextLong(5 * SECOND, 30 * SECOND) : Long.MAX_VALUE,
         List.copyOf(jobs));
+  }
+
+  private static Job drawJob(RandomGenerator random, String name, Shape shape, Versions versions) {
+    Schedule schedule = shape.schedule();
+    if (random.nextInt(6) == 0) {
+      schedule = schedule.withInitialDelay(Duration.ofMillis(random.nextLong(500, 6_000)));
+    }
+    if (schedule.delay().isEmpty() && random.nextInt(3) == 0) {
+      schedule = schedule.atLeastOnceWithin(Duration.ofSeconds(random.nextBoolean() ? 5 : 600));
+    }
+    Habit habit =
+        switch (random.nextInt(8)) {
+          case 0, 1 -> Habit.THROWS;
+          case 2 -> Habit.IGNORES_INTERRUPTS;
+          default -> Habit.PLAIN;
+        };
+    return new Job(name, schedule, shape.ticks(), shape.runNanos(), habit, versions);
   }
 
   private static Shape drawShape(RandomGenerator random, Day day) {

@@ -5,6 +5,7 @@
 package io.github.election4j.simulation.jobs;
 
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
+import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import io.github.election4j.Leadership;
@@ -12,16 +13,22 @@ import io.github.election4j.Registration;
 import io.github.election4j.Role;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.core.driver.FakeTaskThread;
+import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.core.driver.WiredDriver;
+import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.work.TaskLauncher;
+import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.simulation.jobs.JobPlan.Habit;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.wire.Configuration;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,30 +39,37 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The application of one process: it schedules the jobs of the plan with the real driver, and gives
- * their runs threads in virtual time. It checks each run against the lease; {@link JobTimes} checks
- * when runs start. Names that end in {@code At} are true times.
+ * The application of one process: it schedules jobs of the plan with the real driver, and gives
+ * their runs threads in virtual time. It checks each run against the lease. {@link JobTimes} checks
+ * when runs start, and {@link TickPromise} which ticks do. Names that end in {@code At} are true
+ * times.
  */
 public final class JobProcess implements TaskLauncher {
+
+  /** Two reports of a second each reach every member. */
+  private static final long VIEW_LAG_NANOS = 2_500 * MILLISECOND;
 
   final JobHistory history;
   final SimulatedPlatform platform;
   final long startedAt;
+  final List<Job> jobs;
   final List<JobTenure> tenures = new ArrayList<>();
-
   private final String id;
   private final SplittableRandom random;
+  private final long startWallNanos;
+  private final SimulatedEnvelopes envelopes;
+  private final TickPromise promise;
   private final JobTimes times;
-  private final Map<String, List<JobThread>> runs = new HashMap<>();
-
+  private final Map<Job, List<JobThread>> runs = new HashMap<>();
   private WiredDriver wired;
-  private long configuredHeartbeatNanos;
   private Optional<Job> registering = Optional.empty();
 
   /** What the application's code does when the driver calls it. */
   private Optional<Body> body = Optional.empty();
 
-  private boolean isInactiveLeader;
+  private Configuration members = Configuration.NONE;
+  private long membersChangedAt;
+  private long viewCheckedAt;
   private boolean wasPaused;
   private boolean closing;
 
@@ -67,16 +81,59 @@ public final class JobProcess implements TaskLauncher {
     this.platform = platform;
     this.random = random;
     startedAt = now();
-    times = new JobTimes(this);
+    startWallNanos = wallNanos();
+    jobs = history.plan.drawDeployment(random, startedAt);
+    envelopes = new SimulatedEnvelopes(this, random.nextInt(100) < history.plan.legacyPercent());
+    promise = new TickPromise(this);
+    times = new JobTimes(this, promise);
+  }
+
+  public SimulatedEnvelopes envelopes() {
+    return envelopes;
+  }
+
+  PeerHandler handler() {
+    return wired.handler();
+  }
+
+  /** Returns a listener that also gives the warnings about jobs to the history. */
+  public GroupListener listen(GroupListener others) {
+    InvocationHandler calls =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("onWorkLog") && arguments[0] != WorkHost.Level.INFO) {
+            onWarning((String) arguments[3]);
+          }
+          try {
+            return method.invoke(others, arguments);
+          } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+          }
+        };
+    return (GroupListener)
+        Proxy.newProxyInstance(
+            GroupListener.class.getClassLoader(), new Class<?>[] {GroupListener.class}, calls);
+  }
+
+  private void onWarning(String text) {
+    require(
+        !text.contains("Internal error") && !text.contains("schedule failed"),
+        Invariant.NODE_FAILS_FOR_A_REASON,
+        "the log",
+        "says: " + text);
+    int known = history.warnings.size();
+    history.onWarning(id, text);
+    history.warnings.subList(known, history.warnings.size()).forEach(promise::checkWarning);
   }
 
   public void start(WiredDriver driver) {
     wired = driver;
-    configuredHeartbeatNanos = heartbeatNanos();
-    history.note(id, "starts");
+    history.note(
+        id,
+        (envelopes.isLegacy ? "starts as a legacy member with " : "starts with ")
+            + jobs.stream().map(Job::name).toList());
     Registration unusedWatch = wired.view().watch(this::onPublished);
-    for (Job job : history.plan.jobs()) {
-      runs.put(job.name(), new ArrayList<>());
+    for (Job job : jobs) {
+      runs.put(job, new ArrayList<>());
       registering = Optional.of(job);
       Registration unused = wired.driver().work().schedule(job.name(), job.schedule(), this::work);
     }
@@ -127,13 +184,46 @@ public final class JobProcess implements TaskLauncher {
     return JobPlan.nanosOf(platform.wallTime());
   }
 
+  /** The wall time of its start differs from this one if the clock was set since. */
+  long earliestStartWallNanos() {
+    return Math.min(startWallNanos, wallNanos() - (now() - startedAt));
+  }
+
+  long latestStartWallNanos() {
+    return Math.max(startWallNanos, wallNanos() - (now() - startedAt));
+  }
+
+  /** Whether a tick fell into a leadership in which this process could not run all jobs. */
+  boolean lacksJobsAt(long tickAt, JobTenure tenure) {
+    return jobs.size() < history.plan.jobs().size() && tickAt <= tenure.endedAt + SECOND;
+  }
+
+  /** Whether it has led for some seconds in which nothing has happened to the cluster. */
+  boolean leadsSteadily() {
+    return tenure().filter(own -> !own.isHandingOver() && isSteadySince(own.gainedAt)).isPresent();
+  }
+
+  private boolean isSteadySince(long at) {
+    long changedAt =
+        history.processes().stream()
+            .mapToLong(other -> Math.max(other.startedAt, other.membersChangedAt))
+            .max()
+            .orElseThrow();
+    return now() - Math.max(Math.max(at, changedAt), history.calmAt()) > VIEW_LAG_NANOS
+        && members.members().stream()
+            .allMatch(
+                member ->
+                    history.processes().stream()
+                        .anyMatch(other -> other.isAlive() && other.id.equals(member.id())));
+  }
+
   boolean isAlive() {
     return !platform.isKilled();
   }
 
   /** All runs of a job in this process, from the first. */
   List<JobThread> runsOf(Job job) {
-    return runs.get(job.name());
+    return runs.get(job);
   }
 
   Optional<JobThread> lastRunOf(Job job) {
@@ -141,7 +231,7 @@ public final class JobProcess implements TaskLauncher {
   }
 
   Stream<JobThread> running() {
-    return history.plan.jobs().stream()
+    return jobs.stream()
         .flatMap(job -> lastRunOf(job).stream())
         .filter(run -> isAlive() && run.endedAt == NEVER);
   }
@@ -172,33 +262,25 @@ public final class JobProcess implements TaskLauncher {
 
   private void onPublished() {
     NodeView view = wired.view().current();
+    if (!members.equals(view.cluster().configuration())) {
+      members = view.cluster().configuration();
+      membersChangedAt = now();
+    }
     tenure().filter(tenure -> !isExclusive(tenure.term)).ifPresent(this::onLeaseEnded);
     boolean gained = !tenures.isEmpty() && tenures.getLast().term == view.term();
     if (view.holdsLease(view.term()) && !gained) {
       history.note(id, "leads term " + view.term());
-      tenures.add(new JobTenure(view.term(), now()));
-      tenures.getLast().taskEndedAt = now();
-      isInactiveLeader = false;
-    } else if (view.role() != Role.LEADER) {
-      endInactiveLeadership();
-    } else if (!gained) {
-      isInactiveLeader = true;
-    } else if (!view.lease().held() && tenure().filter(own -> !own.isHandingOver()).isPresent()) {
+      tenures.add(new JobTenure(this, view.term()));
+    } else if (view.role() == Role.LEADER
+        && !view.lease().held()
+        && tenure().filter(own -> !own.isHandingOver()).isPresent()) {
       history.note(id, "hands over");
       tenures.getLast().handOverAt = now();
     }
   }
 
-  private void endInactiveLeadership() {
-    if (isInactiveLeader) {
-      history.note(id, "was elected and never active");
-      history.onInactiveLeaderEnded();
-      isInactiveLeader = false;
-    }
-  }
-
   private void onLeaseEnded(JobTenure tenure) {
-    if (tenure.cutOffAt == NEVER && !history.wasClockJustSet()) {
+    if (history.isCalm()) {
       running()
           .forEach(
               run -> require(run.isInterrupted(), Invariant.RUN_HAS_LEASE, run, "may not finish"));
@@ -208,20 +290,7 @@ public final class JobProcess implements TaskLauncher {
 
   private void endTenure(JobTenure tenure, String how) {
     history.note(id, how);
-    onSilent(tenure);
     tenure.endedAt = now();
-    if (tenure.isCaretaker) {
-      history.onInactiveLeaderEnded();
-    }
-  }
-
-  private void onSilent(JobTenure tenure) {
-    tenure.heartbeatNanos = Math.max(tenure.heartbeatNanos, heartbeatNanos());
-    times.notePendingTicks(tenure);
-  }
-
-  private long heartbeatNanos() {
-    return wired.driver().times().timing().heartbeatInterval().toNanos();
   }
 
   public void onClosing() {
@@ -232,37 +301,15 @@ public final class JobProcess implements TaskLauncher {
   /** The member sends a release. */
   public void onRelease(long term) {
     running().forEach(run -> require(false, Invariant.RELEASED_WHEN_DONE, run, "has not ended"));
-    endInactiveLeadership();
     tenure().ifPresent(tenure -> endTenure(tenure, "releases its lease"));
-    tenures.stream().filter(tenure -> tenure.term == term).forEach(tenure -> tenure.releases++);
-  }
-
-  /** The others hear nothing more of this process, and get no evidence of its end. */
-  void onCutOff(String how) {
-    history.note(id, how);
-    tenure()
-        .ifPresent(
-            tenure -> {
-              onSilent(tenure);
-              tenure.cutOffAt = now();
-            });
-  }
-
-  /** A leadership that has outlasted the fault is like any other again. */
-  void onRecovered() {
-    tenure().ifPresent(tenure -> tenure.cutOffAt = NEVER);
+    tenures.stream()
+        .filter(tenure -> tenure.term == term)
+        .forEach(tenure -> tenure.released = true);
   }
 
   /** Must be called before the platform is killed. */
   public void onEnded() {
-    endInactiveLeadership();
-    tenure()
-        .ifPresent(
-            tenure -> {
-              endTenure(tenure, "crashes");
-              tenure.crashed = true;
-              tenure.crashWasNoticed = tenure.heartbeatNanos <= configuredHeartbeatNanos;
-            });
+    tenure().ifPresent(tenure -> endTenure(tenure, "crashes"));
   }
 
   /** Looks for what should have happened by now. A process that has just woken up gets time. */
@@ -285,10 +332,21 @@ public final class JobProcess implements TaskLauncher {
     if (!tenure.isCaretaker) {
       times.checkNothingIsOverdue(tenure);
     }
+    if (now() - viewCheckedAt > SECOND
+        && !history.plan.hasLegacyMembers()
+        && !jobs.isEmpty()
+        && leadsSteadily()) {
+      viewCheckedAt = now();
+      history.processes().stream()
+          .filter(other -> other.isAlive() && members.names(other.id))
+          .forEach(
+              other ->
+                  other.promise.checkView(
+                      other.wired.driver().work().jobs(), now() - VIEW_LAG_NANOS));
+    }
   }
 
   private boolean isReplicaWithoutSuccessor() {
-    Configuration members = wired.view().current().cluster().configuration();
     return wired.driver().isReplica()
         && history.processes().stream()
             .noneMatch(other -> other.isAlive() && !other.closing && members.isVoter(other.id));
@@ -304,7 +362,10 @@ public final class JobProcess implements TaskLauncher {
     final JobTenure tenure = tenures.getLast();
     final long startedAt = now();
     long endedAt = NEVER;
+    long endedWallNanos;
     long scheduledNanos;
+    boolean hasSucceeded;
+    private boolean cut;
 
     private final Runnable task;
 
@@ -333,7 +394,7 @@ public final class JobProcess implements TaskLauncher {
     private void onStarted(ScheduledRun run) {
       scheduledNanos = JobPlan.nanosOf(run.scheduledTime());
       history.note(id, "starts " + this);
-      require(tenure.releases == 0, Invariant.RELEASED_WHEN_DONE, this, "starts after the release");
+      require(!tenure.released, Invariant.RELEASED_WHEN_DONE, this, "starts after the release");
       require(
           run.term() == tenure.term && isExclusive(run.term()) && now() <= tenure.interruptAt(),
           Invariant.RUN_HAS_LEASE,
@@ -353,6 +414,7 @@ public final class JobProcess implements TaskLauncher {
           "starts beside its previous run");
       times.checkStart(this);
       runsOf(job).add(this);
+      history.runsOf(job).add(this);
     }
 
     @Override
@@ -371,8 +433,10 @@ public final class JobProcess implements TaskLauncher {
     private void finish() {
       endedAt = now();
       history.note(id, "ends " + this);
-      boolean cut = isInterrupted() || !isExclusive(tenure.term);
+      endedWallNanos = wallNanos();
+      cut = isInterrupted() || !isExclusive(tenure.term);
       boolean throwing = job.habit() == Habit.THROWS && random.nextBoolean();
+      hasSucceeded = !cut && !throwing;
       long failures = wired.driver().work().status().failures() + (throwing && !cut ? 1 : 0);
       long cutShort = wired.driver().work().runsCutShort() + (cut ? 1 : 0);
       call(new Body(run -> {}, throwing));
@@ -382,6 +446,26 @@ public final class JobProcess implements TaskLauncher {
           Invariant.RUN_HAS_LEASE,
           this,
           "is not counted by its outcome");
+    }
+
+    JobProcess process() {
+      return JobProcess.this;
+    }
+
+    /** Whether it has returned or thrown within its leadership. */
+    boolean hasFinished() {
+      return endedAt != NEVER && !cut;
+    }
+
+    boolean hasCrashed() {
+      return endedAt == NEVER && !isAlive() && !isInterrupted();
+    }
+
+    /** Whether it has finished, and its leader has had the time and the network to say so. */
+    boolean isKnownToHaveEnded() {
+      long reportNanos = job.hasTicks() ? JobTimes.RECORD_NANOS : VIEW_LAG_NANOS;
+      return hasFinished()
+          && history.wasCalmBetween(endedAt, Math.min(endedAt + reportNanos, tenure.endedAt));
     }
 
     long durationNanos() {

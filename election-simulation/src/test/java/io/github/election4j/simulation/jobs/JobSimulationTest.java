@@ -8,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.Summary;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** {@code -Djobs.runs} and {@code -Dsimulation.first} choose other seeds. */
+/**
+ * {@code -Djobs.runs} and {@code -Dsimulation.first} choose other seeds, and {@code -Djobs.seconds}
+ * runs fresh seeds for that long.
+ */
 @DisplayName("Scheduled jobs in a simulated cluster")
 class JobSimulationTest {
 
@@ -24,9 +28,13 @@ class JobSimulationTest {
   @Test
   @DisplayName("keep their rules through hand-overs, failovers and settings of the clock")
   void keepRules() {
-    long first = Long.getLong("simulation.first", 1);
+    long seconds = Long.getLong("jobs.seconds", 0);
+    long first =
+        seconds > 0 ? System.currentTimeMillis() * 1_000 : Long.getLong("simulation.first", 1);
+    long end = System.nanoTime() + seconds * Nanos.SECOND;
     long ticks = 0;
-    for (long seed = first; seed < first + RUNS; seed++) {
+    long seed = first;
+    for (; seconds > 0 ? System.nanoTime() - end < 0 : seed < first + RUNS; seed++) {
       JobStory story = new JobStory(seed);
       Optional<String> found = story.violation().map(Violation::getMessage);
       String name = "seed " + seed;
@@ -34,7 +42,7 @@ class JobSimulationTest {
           Optional.empty(), found, () -> "%s: %s%n".formatted(name, story.history.report()));
       ticks += story.history.ticks();
     }
-    Summary.print("%d seeds of scheduled jobs, %d ticks".formatted(RUNS, ticks));
+    Summary.print("%d seeds of scheduled jobs, %d ticks".formatted(seed - first, ticks));
     assertTrue(ticks > 0, "no tick ran");
   }
 

@@ -37,7 +37,7 @@ public final class JobStory implements Run {
   public JobStory(long seed) {
     this.seed = seed;
     random = new SplittableRandom(seed);
-    history = new JobHistory(JobPlan.draw(random), new Timeline(), random.split());
+    history = new JobHistory(JobPlan.draw(random, seed % 4 != 0), new Timeline(), random.split());
   }
 
   @Override
@@ -86,6 +86,9 @@ public final class JobStory implements Run {
     for (int roll = 0; roll < ROLLS; roll++) {
       history.note("all", "are replaced");
       application.pods.roll(random.nextInt(1, 3));
+      if (random.nextInt(3) == 0) {
+        application.pods.scale(random.nextInt(1, 7));
+      }
       awaitMembers(application);
     }
   }

@@ -10,10 +10,6 @@ import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.LongStream;
 
 /**
  * Checks when the runs of one process start: none that is not due, and each one that is. Names that
@@ -24,40 +20,42 @@ final class JobTimes {
   /** Starting a run takes no virtual time, but may come later within the same instant. */
   private static final long SLACK_NANOS = MILLISECOND;
 
+  /** Without a fault, a read and a claim together take no longer. */
+  static final long RECORD_NANOS = 60 * MILLISECOND;
+
+  /** The longest pause near a tick, in a hand-over to a legacy member. */
+  private static final long PAUSE_NANOS = 500 * MILLISECOND;
+
   private final JobProcess process;
   private final JobHistory history;
-  private final long startedWallNanos;
+  private final TickPromise promise;
 
-  /** The runs that began in a hand-over and did not have to, such as those of pollers. */
-  private final List<JobThread> optional = new ArrayList<>();
-
-  JobTimes(JobProcess process) {
+  JobTimes(JobProcess process, TickPromise promise) {
     this.process = process;
+    this.promise = promise;
     history = process.history;
-    startedWallNanos = process.wallNanos();
-  }
-
-  /** Converts by the present offset between the clocks. */
-  private long trueTimeOf(long tick) {
-    return process.now() + tick - process.wallNanos();
   }
 
   private long readyAt(Job job) {
     return process.startedAt + job.schedule().initialDelay().toNanos();
   }
 
+  private long idleAt(Job job) {
+    return Math.max(readyAt(job), process.lastRunOf(job).map(last -> last.endedAt).orElse(0L));
+  }
+
   // ---- at the start of a run
 
   void checkStart(JobThread run) {
     Job job = run.job;
-    Optional<JobThread> previous = process.lastRunOf(job);
     process.require(
         process.now() >= readyAt(job),
         Invariant.JOB_KEEPS_SCHEDULE,
         run,
         "starts within its initial delay");
     if (job.hasTicks()) {
-      checkTick(run, previous);
+      checkTick(run);
+      promise.checkStart(run);
     } else {
       process.require(
           process.now() >= afterDelay(job, run.tenure) && run.scheduledNanos == process.wallNanos(),
@@ -65,49 +63,75 @@ final class JobTimes {
           run,
           "starts within its delay, or is told another time");
     }
-    boolean isPunctualTick =
-        job.hasTicks()
-            && previous.filter(last -> last.endedAt > trueTimeOf(run.scheduledNanos)).isEmpty();
-    if (run.tenure.isHandingOver() && !isPunctualTick) {
-      optional.add(run);
+    if (run.tenure.isHandingOver()
+        && run.tenure.handOverAt < process.now()
+        && !(history.plan.hasLegacyMembers() && job.hasTicks())) {
+      checkIsShort(run);
     }
   }
 
-  private void checkTick(JobThread run, Optional<JobThread> previous) {
+  private void checkTick(JobThread run) {
     long tick = run.scheduledNanos;
-    long latest = run.job.ticks().latest(process.wallNanos());
+    JobPlan.Ticks ticks = run.job.ticks();
     process.require(
-        tick == run.job.ticks().latest(tick) && tick <= latest,
+        tick == ticks.latest(tick) && (tick <= process.wallNanos() || !history.isCalm()),
         Invariant.JOB_KEEPS_SCHEDULE,
         run,
         "is no tick that has come");
+    boolean isFirst =
+        process.lastRunOf(run.job).filter(last -> last.tenure.equals(run.tenure)).isEmpty();
+    long atGain = ticks.latest(run.tenure.gainedWallNanos);
+    if (history.isCalm()
+        && !history.excuses.allowLossOrRepetition(ticks.latest(process.wallNanos()))) {
+      process.require(
+          tick >= ticks.latest(process.wallNanos() - RECORD_NANOS) || (isFirst && tick == atGain),
+          Invariant.TICK_RUNS_ONCE,
+          run,
+          "is not the latest of the missed ticks");
+    }
+    if (isFirst
+        && tick > atGain
+        && idleAt(run.job) <= run.tenure.gainedAt
+        && !run.tenure.isHandingOver()
+        && !history.hadFault()) {
+      promise.checkMissedTick(run.job, atGain, run.tenure);
+    }
+  }
+
+  /** The library knows at most the durations that the job's runs can have. */
+  private void checkIsShort(JobThread run) {
+    long neededNanos = 2 * run.job.runNanos();
+    boolean hasSucceeded =
+        history.plan.jobs().stream()
+            .filter(job -> job.name().equals(run.job.name()))
+            .flatMap(job -> history.runsOf(job).stream())
+            .anyMatch(other -> other.hasSucceeded);
+    long oldestAt = oldestAwaitedAt(run.tenure, process.now() - SLACK_NANOS);
     process.require(
-        tick == latest || history.wasShownBefore(latest),
-        Invariant.TICK_RUNS_ONCE,
+        hasSucceeded
+            && (run.job.isChanged()
+                || (oldestAt != NEVER
+                    && process.now() + RECORD_NANOS - oldestAt >= neededNanos
+                    && run.tenure.interruptAt() - process.now() >= neededNanos)),
+        Invariant.HAND_OVER_IS_NOT_PROLONGED,
         run,
-        "is not the latest of the missed ticks");
-    process.require(
-        tick > startedWallNanos || trueTimeOf(tick) > process.startedAt,
-        Invariant.TICK_RUNS_ONCE,
-        run,
-        "is from before the start of the process");
-    process.require(
-        previous
-            .filter(last -> tick < last.scheduledNanos && trueTimeOf(tick) < last.startedAt)
-            .isEmpty(),
-        Invariant.TICK_RUNS_ONCE,
-        run,
-        "is from before the previous run");
-    process.require(
-        process.runsOf(run.job).stream().noneMatch(other -> other.scheduledNanos == tick),
-        Invariant.TICK_RUNS_ONCE,
-        run,
-        "has run in this process before");
-    process.require(
-        history.onTickStarted(run.job, tick, run.tenure),
-        Invariant.TICK_RUNS_ONCE,
-        run,
-        "has run in another process");
+        "starts in a hand-over, and is not known to be short");
+  }
+
+  /** When the oldest work began that the hand-over has had to wait for until a time. */
+  private long oldestAwaitedAt(JobTenure tenure, long untilAt) {
+    long oldestAt = tenure.taskEndedAt >= untilAt ? tenure.handOverAt : NEVER;
+    for (Job job : process.jobs) {
+      for (JobThread run : process.runsOf(job).reversed()) {
+        if (run.endedAt < untilAt) {
+          break;
+        } else if (run.startedAt <= tenure.handOverAt) {
+          oldestAt =
+              Math.min(oldestAt, run.tenure.equals(tenure) ? run.startedAt : tenure.handOverAt);
+        }
+      }
+    }
+    return oldestAt;
   }
 
   /** When a job with a fixed delay is due. Each leadership begins with a run. */
@@ -123,124 +147,66 @@ final class JobTimes {
   // ---- at any moment of a leadership
 
   void checkNothingIsOverdue(JobTenure tenure) {
-    for (Job job : history.plan.jobs()) {
-      long idleAt = process.lastRunOf(job).map(last -> last.endedAt).orElse(0L);
-      if (isPast(Math.max(Math.max(idleAt, readyAt(job)), tenure.gainedAt))) {
-        if (job.hasTicks()) {
-          checkLatestTick(job, tenure);
-        } else {
-          checkPoller(job, tenure);
+    long settledAt = Math.max(tenure.gainedAt + RECORD_NANOS, history.calmAt());
+    for (Job job : process.jobs) {
+      if (!job.hasTicks()) {
+        checkPoller(job, tenure);
+      } else if (isPast(settledAt)
+          && isPast(idleAt(job), RECORD_NANOS)
+          && !tenure.isHandingOver()) {
+        long tick = job.ticks().latest(process.wallNanos());
+        if (process.wallNanos() - tick > RECORD_NANOS) {
+          promise.checkLatestTick(job, tick, tenure);
         }
       }
     }
-    if (tenure.isHandingOver()) {
+    if (isPast(settledAt) && !tenure.unfinishedChecked && !process.jobs.isEmpty()) {
+      tenure.unfinishedChecked = true;
+      promise.checkUnfinishedRuns(tenure);
+    }
+    if (tenure.isHandingOver() && history.isCalm()) {
       checkHandOver(tenure);
     }
   }
 
   private boolean isPast(long at) {
-    return at < process.now() - SLACK_NANOS;
+    return isPast(at, SLACK_NANOS);
   }
 
-  private void checkLatestTick(Job job, JobTenure tenure) {
-    long tick = job.ticks().latest(process.wallNanos());
-    long tickAt = trueTimeOf(tick);
-    if (!isPast(tickAt) || tickAt <= process.startedAt || history.isSettled(job, tick)) {
-      return;
-    }
-    String subject = history.describe(job, tick);
-    if (tenure.isHandingOver() && !mustStartInHandOver(job, tick, tenure)) {
-      return;
-    }
-    if (tickAt <= tenure.gainedAt) {
-      process.require(
-          history.mayLose(job, tick, process), Invariant.TICK_RUNS_ONCE, subject, "is lost");
-    } else {
-      process.require(false, Invariant.JOB_STARTS_IN_TIME, subject, "has not started");
-    }
+  private boolean isPast(long at, long slackNanos) {
+    return at < process.now() - slackNanos;
   }
 
-  /** A hand-over skips a tick that fell into the last run, or whose run would be interrupted. */
-  private boolean mustStartInHandOver(Job job, long tick, JobTenure tenure) {
-    return keepsUp(job) && fitsIntoGrace(job, Math.max(trueTimeOf(tick), readyAt(job)), tenure);
-  }
-
-  private boolean keepsUp(Job job) {
-    return process
-        .lastRunOf(job)
-        .filter(last -> last.endedAt >= trueTimeOf(last.scheduledNanos + job.ticks().periodNanos()))
-        .isEmpty();
-  }
-
-  private boolean fitsIntoGrace(Job job, long startAt, JobTenure tenure) {
-    return lastDurationNanos(job) < tenure.interruptAt() - Math.max(startAt, process.now());
-  }
-
-  private long lastDurationNanos(Job job) {
-    return process.lastRunOf(job).map(JobThread::durationNanos).orElse(0L);
-  }
-
-  /** In a hand-over, a poller continues beside work that has taken twice as long as it does. */
+  /** A poller never waits for a record. In a hand-over, it continues beside longer work. */
   private void checkPoller(Job job, JobTenure tenure) {
-    long dueAt = afterDelay(job, tenure);
-    if (tenure.isHandingOver()) {
-      LongStream awaited =
-          process
-              .running()
-              .filter(run -> run.tenure.equals(tenure) && run.startedAt < tenure.handOverAt)
-              .mapToLong(run -> run.startedAt);
-      long oldestAt = awaited.min().orElse(tenure.taskEndedAt == NEVER ? tenure.handOverAt : NEVER);
-      if (oldestAt == NEVER || !fitsIntoGrace(job, dueAt, tenure)) {
+    long dueAt = Math.max(afterDelay(job, tenure), Math.max(idleAt(job), tenure.gainedAt));
+    if (tenure.isHandingOver() && dueAt != NEVER) {
+      long neededNanos = 2 * job.longestRunNanos();
+      long oldestAt = oldestAwaitedAt(tenure, process.now());
+      boolean isKnown =
+          !history.hadFault()
+              && process.runsOf(job).stream()
+                  .anyMatch(run -> run.hasSucceeded && run.tenure.equals(tenure));
+      if (oldestAt == NEVER || !isKnown || tenure.interruptAt() - process.now() <= neededNanos) {
         return;
       }
-      dueAt = Math.max(dueAt, oldestAt + 2 * lastDurationNanos(job));
+      dueAt = Math.max(dueAt, Math.max(oldestAt + neededNanos, tenure.gainedAt + RECORD_NANOS));
     }
     process.require(!isPast(dueAt), Invariant.JOB_STARTS_IN_TIME, job.name(), "has not started");
   }
 
-  /**
-   * When the necessary work has ended, the hand-over may wait for a moment that is clear of ticks,
-   * and for the optional runs under way. Each of those may be followed by a shorter one.
-   */
+  /** A hand-over ends when its runs have, apart from the flush and the pause near a tick. */
   private void checkHandOver(JobTenure tenure) {
-    long necessaryUntil = Math.max(tenure.handOverAt, tenure.taskEndedAt);
-    long longestOptionalNanos = 0;
-    for (Job job : history.plan.jobs()) {
-      for (JobThread run : process.runsOf(job).reversed()) {
-        if (run.endedAt < tenure.handOverAt) {
-          break;
-        }
-        if (optional.contains(run)) {
-          longestOptionalNanos = Math.max(longestOptionalNanos, job.runNanos() * 5 / 4);
-        } else {
-          necessaryUntil = Math.max(necessaryUntil, run.endedAt);
-        }
-      }
+    long workedUntil = Math.max(Math.max(tenure.handOverAt, tenure.taskEndedAt), history.calmAt());
+    for (Job job : process.jobs) {
+      workedUntil =
+          Math.max(workedUntil, process.lastRunOf(job).map(run -> run.endedAt).orElse(0L));
     }
-    long allowedNanos = JobTenure.CLEARING_NANOS + 3 * longestOptionalNanos;
+    long allowedNanos = RECORD_NANOS + (history.plan.hasLegacyMembers() ? PAUSE_NANOS : 0);
     process.require(
-        tenure.cutOffAt != NEVER || necessaryUntil >= process.now() - allowedNanos - SLACK_NANOS,
+        !isPast(workedUntil, allowedNanos),
         Invariant.HAND_OVER_IS_NOT_PROLONGED,
         "the hand-over",
         "has not ended");
-  }
-
-  // ---- at the end of a leadership
-
-  /** Tells the history which ticks this leader could not start before it fell silent. */
-  void notePendingTicks(JobTenure tenure) {
-    for (Job job : history.plan.jobs().stream().filter(Job::hasTicks).toList()) {
-      long wall = process.wallNanos();
-      boolean cannotStart =
-          process.now() < readyAt(job)
-              || (tenure.isHandingOver() && !fitsIntoGrace(job, process.now(), tenure));
-      boolean isBehind =
-          !keepsUp(job)
-              && (tenure.isHandingOver() || process.running().anyMatch(run -> run.job.equals(job)));
-      if (cannotStart || isBehind) {
-        history.onLeftPending(job, job.ticks().latest(wall - history.uncertaintyNanos()));
-        history.onLeftPending(job, job.ticks().latest(wall + history.uncertaintyNanos()));
-      }
-    }
   }
 }

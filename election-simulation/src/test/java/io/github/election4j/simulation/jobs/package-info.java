@@ -7,11 +7,12 @@
  * Simulates scheduled jobs while the leadership moves and the wall clock changes, and checks which
  * ticks run. Start reading at {@code JobStory}.
  *
- * <p>{@code JobSimulationTest} runs the real driver and timetable in virtual time. Each seed
- * chooses jobs and a story, such as rolling restarts, crashes, freezes, partitions, a step of the
- * wall clock or a change of daylight saving time. Replicas get rolling updates only.
+ * <p>{@code JobSimulationTest} runs the real driver, timetable and records in virtual time. Each
+ * seed chooses jobs, clock skew, a share of legacy members and a story, such as rolling restarts,
+ * deployments, crashes, freezes, partitions or a step of the wall clock. Replicas get rolling
+ * updates, which change the members.
  *
- * <p>The test checks the manual's rules for scheduled jobs. It accepts a lost or repeated tick only
- * in the cases that the manual documents. Each rule has a planted fault.
+ * <p>{@code TickPromise} checks that a tick starts at most once and is not lost without a warning.
+ * {@code Excuses} has the only exceptions, which the manual lists. Each rule has a planted fault.
  */
 package io.github.election4j.simulation.jobs;

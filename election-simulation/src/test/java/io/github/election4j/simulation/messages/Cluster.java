@@ -163,6 +163,11 @@ public abstract class Cluster {
   /** No process runs where a request arrives: nothing comes back. */
   public void unanswered(OutgoingCall call) {}
 
+  /** Whether an envelope to a node that does not run fails at once. */
+  public boolean refusesConnections() {
+    return false;
+  }
+
   public void ended(SimulatedNode node, Sender process) {}
 
   /** Whether a cluster is led only if this node follows, too. */

@@ -10,6 +10,7 @@ import io.github.election4j.core.driver.GroupDriver;
 import io.github.election4j.core.driver.Outputs;
 import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.core.driver.WiredDriver;
+import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
@@ -65,7 +66,8 @@ public final class NodeProcess {
     TaskLauncher launcher = jobs.isPresent() ? jobs.get() : tasks;
     graceNanos = settings.handOver().taskGrace().toNanos();
     Runnable onEnd = () -> output(() -> node.processStopped(view().role()));
-    Outputs outputs = new Outputs(transport, writes::save, launcher, observer, observer, onEnd);
+    GroupListener listener = jobs.map(scheduled -> scheduled.listen(observer)).orElse(observer);
+    Outputs outputs = new Outputs(transport, writes::save, launcher, observer, listener, onEnd);
     Environment environment = Environment.start(platform, node.cluster().delayPeriod());
     wired = WiredDriver.wire(environment, machine, settings, observer, (view, monitor) -> outputs);
   }

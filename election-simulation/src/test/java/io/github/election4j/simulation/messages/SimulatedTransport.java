@@ -7,12 +7,16 @@ package io.github.election4j.simulation.messages;
 import io.github.election4j.Member;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.simulation.jobs.JobProcess;
+import io.github.election4j.simulation.jobs.SimulatedEnvelopes;
 import io.github.election4j.simulation.messages.Messenger.CallTimeouts;
 import io.github.election4j.simulation.messages.Messenger.OutgoingCall;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
@@ -23,13 +27,14 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The transport of one process: the SPI towards the driver, and the {@link Messenger} towards the
  * network. What arrives waits while the process is paused.
  */
-final class SimulatedTransport implements NonBlockingTransport {
+final class SimulatedTransport implements NonBlockingTransport, EnvelopeTransport {
 
   /** One instance, because a stack trace for each lost message would slow the simulation down. */
   @SuppressWarnings("StaticAssignmentOfThrowable")
@@ -68,6 +73,35 @@ final class SimulatedTransport implements NonBlockingTransport {
           timeouts.await(call, timeout.toNanos());
           cluster.messenger().call(call);
         });
+  }
+
+  @Override
+  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    int self = process.node().index();
+    SimulatedNode peer = cluster.nodes().get(cluster.world().roster().index(member.id()));
+    SimulatedEnvelopes.Route route =
+        new SimulatedEnvelopes.Route() {
+          @Override
+          public void there(Runnable arrival) {
+            cluster.network().send(self, peer.index(), arrival);
+          }
+
+          @Override
+          public void back(Runnable arrival) {
+            cluster.network().send(peer.index(), self, arrival);
+          }
+
+          @Override
+          public Optional<JobProcess> callee() {
+            return peer.isRunning() ? peer.process().jobs() : Optional.empty();
+          }
+
+          @Override
+          public boolean refuses() {
+            return cluster.refusesConnections();
+          }
+        };
+    return process.jobs().orElseThrow().envelopes().exchange(member.id(), request, timeout, route);
   }
 
   @Override

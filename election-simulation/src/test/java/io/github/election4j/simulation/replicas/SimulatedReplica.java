@@ -26,12 +26,15 @@ import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.jobs.JobProcess;
+import io.github.election4j.simulation.jobs.SimulatedEnvelopes;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Speaker;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -92,7 +95,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
                     record -> CompletableFuture.completedFuture(0L),
                     launcher,
                     (at, event, beforeListener) -> onEvent(event, launch.events()),
-                    monitor,
+                    jobs.map(scheduled -> scheduled.listen(monitor)).orElse(monitor),
                     () -> {}));
     wired.monitor().sendWarningsTo((topic, message) -> run.warnings.add(message));
     replica =
@@ -247,7 +250,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
   }
 
   /** Calls whichever process has the address when the request arrives. */
-  private final class Wire implements NonBlockingTransport {
+  private final class Wire implements NonBlockingTransport, EnvelopeTransport {
 
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // The receiver takes the failure.
@@ -287,6 +290,34 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
                       () ->
                           back.accept(
                               () -> receiver.failed(new ConnectException("Connection refused")))));
+    }
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+      int to = run.hostOf(member);
+      SimulatedEnvelopes.Route route =
+          new SimulatedEnvelopes.Route() {
+            @Override
+            public void there(Runnable arrival) {
+              run.carry(host, to, arrival);
+            }
+
+            @Override
+            public void back(Runnable arrival) {
+              run.carry(to, host, arrival);
+            }
+
+            @Override
+            public Optional<JobProcess> callee() {
+              return run.processAt(member).flatMap(peer -> peer.jobs);
+            }
+
+            @Override
+            public boolean refuses() {
+              return true;
+            }
+          };
+      return jobs.orElseThrow().envelopes().exchange(member.id(), request, timeout, route);
     }
 
     @Override

@@ -10,11 +10,13 @@ import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Verdict;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -59,6 +61,10 @@ public interface GroupListener {
    * now its longest recent delay. Only the first election that notices calls this.
    */
   default void onStretched(TimesInForce before, TimesInForce after, Delay longest) {}
+
+  /** A line about a task or job, for the log. On any thread. */
+  default void onWorkLog(
+      WorkHost.Level level, long term, String topic, String text, Optional<Throwable> cause) {}
 
   /** Adds one to a counter. On any thread. */
   default void count(Counter counter) {}
