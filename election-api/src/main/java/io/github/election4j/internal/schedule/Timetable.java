@@ -123,12 +123,12 @@ public final class Timetable {
   /** Begins a hand-over, which interrupts the remaining runs at {@code interruptNanos}. */
   public void beginHandOver(long nowNanos, long interruptNanos) {
     tenure.ifPresent(
-        own -> own.handOver = Optional.of(new HandOver(own.runs, nowNanos, interruptNanos)));
+        own -> own.handOver = Optional.of(new HandOverStarts(own.runs, nowNanos, interruptNanos)));
   }
 
   /** The hand-over now waits for nothing but the scheduled runs of this leadership. */
   public void onOtherWorkEnded() {
-    tenure.flatMap(own -> own.handOver).ifPresent(HandOver::onOtherWorkEnded);
+    tenure.flatMap(own -> own.handOver).ifPresent(HandOverStarts::onOtherWorkEnded);
   }
 
   /** Ends the leadership, if there is one. No run starts until the next call of {@link #lead}. */
@@ -169,7 +169,7 @@ public final class Timetable {
     /** Empty until the records are read. */
     private Optional<TickPlanner> planner = Optional.empty();
 
-    private Optional<HandOver> handOver = Optional.empty();
+    private Optional<HandOverStarts> handOver = Optional.empty();
     private boolean hasLegacyVoter;
     private Instant latestWall;
 
@@ -203,7 +203,7 @@ public final class Timetable {
         startClaimed(first.getKey(), first.getValue(), now);
       }
       long waitNanos = MAX_WAIT_NANOS;
-      if (handOver.filter(HandOver::hasOtherWorkEnded).isPresent()
+      if (handOver.filter(HandOverStarts::hasOtherWorkEnded).isPresent()
           && runs.isEmpty()
           && leader.isPresent()) {
         waitNanos = releaseIfComplete(handOver.get(), leader.get(), now);
@@ -325,7 +325,7 @@ public final class Timetable {
     }
 
     /** Returns the time after which to ask again. */
-    private long releaseIfComplete(HandOver ending, RecordLeader leader, Now now) {
+    private long releaseIfComplete(HandOverStarts ending, RecordLeader leader, Now now) {
       if (hasLegacyVoter) {
         if (ending.tryBeginPause(now)) {
           jobs.values().stream()

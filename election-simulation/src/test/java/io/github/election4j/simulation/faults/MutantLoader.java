@@ -11,6 +11,7 @@ import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.schedule.Timetable;
 import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.wire.Message;
 import java.io.File;
@@ -53,7 +54,7 @@ public final class MutantLoader extends ClassLoader {
   /** One log for all copies, because it has a thread. */
   private static final String LOG = MemberLog.class.getPackageName() + ".";
 
-  /** The classes by which a test and its copy talk. */
+  /** The classes by which a test and its copy talk, and by which the copy logs. */
   private static final List<Class<?>> SHARED =
       List.of(
           Mutant.Ground.class,
@@ -62,7 +63,8 @@ public final class MutantLoader extends ClassLoader {
           MutantExploration.class,
           SeedOutcome.class,
           Violation.class,
-          Invariant.class);
+          Invariant.class,
+          WorkHost.Level.class);
 
   private static final List<Path> SOURCES =
       List.of(

@@ -17,7 +17,7 @@ import java.util.SequencedSet;
  * already taken twice as long as the job does. So a poller continues beside a report, and the jobs
  * cannot keep each other going.
  */
-final class HandOver {
+final class HandOverStarts {
 
   private final long beganNanos;
   private final long interruptNanos;
@@ -30,7 +30,7 @@ final class HandOver {
   /** When the pause for a legacy successor began. */
   private OptionalLong pauseNanos = OptionalLong.empty();
 
-  HandOver(Collection<StartedRun> running, long nowNanos, long interruptNanos) {
+  HandOverStarts(Collection<StartedRun> running, long nowNanos, long interruptNanos) {
     awaited = new LinkedHashSet<>(running);
     beganNanos = nowNanos;
     this.interruptNanos = interruptNanos;
