@@ -1,0 +1,106 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.wire.Envelope;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The format of records")
+class RecordCodecTest {
+  private static final RecordMessage MESSAGE =
+      new RecordMessage(
+          RecordMessage.Kind.APPEND,
+          7,
+          1,
+          3,
+          new RecordMessage.Memory(2, 7),
+          List.of(TestRecords.full("a", 7, 2), TestRecords.record("b")));
+
+  @Test
+  @DisplayName("has the bytes that other releases read")
+  void golden() throws IOException {
+    Envelope envelope = RecordCodec.encode("a", MESSAGE);
+
+    assertEquals(4, envelope.kind());
+    assertEquals(
+        """
+        000000000000000700000000000000010000000000000003000000000000000200000000000000070002
+        000161000a65766572792050543153000000000000000700000000000000020000000000000007000000
+        020100000000000000080000000201000000000000000700000002020100000000000000070000000200
+        00000000000007000f424200016100000000000000070101000100000000000000070000000200000000
+        004c4b40000162000a657665727920505431530000000000000000000000000000000000000000000000
+        0000000000010000000000000001000000000000000000
+        """
+            .replaceAll("\\s", ""),
+        HexFormat.of().formatHex(envelope.body()));
+    assertEquals(MESSAGE, RecordCodec.decode(envelope));
+  }
+
+  @Test
+  @DisplayName("refuses a message that is cut short, or too long")
+  void refusesWrongLength() {
+    byte[] body = RecordCodec.encode("a", MESSAGE).body();
+    for (int length = 0; length <= body.length + 1; length++) {
+      Envelope wrong = new Envelope("a", 4, Arrays.copyOf(body, length));
+      if (length != body.length) {
+        assertThrows(IOException.class, () -> RecordCodec.decode(wrong), wrong::toString);
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("refuses changed bytes, or reads records that a store can keep and send")
+  void survivesChangedBytes() {
+    Random random = new Random(1);
+    int refused = 0;
+    for (int round = 0; round < 20_000; round++) {
+      byte[] body = RecordCodec.encode("a", MESSAGE).body();
+      body[random.nextInt(body.length)] = (byte) random.nextInt();
+      try {
+        RecordMessage read = RecordCodec.decode(new Envelope("a", 4, body));
+        RecordStore store = new RecordStore(name -> false);
+        read.records().forEach(store::merge);
+        store.removeOutdated(read.term(), Instant.EPOCH);
+        assertEquals(read, RecordCodec.decode(RecordCodec.encode("a", read)));
+      } catch (IOException expected) {
+        refused++;
+      }
+    }
+    assertTrue(refused > 2_000 && refused < 18_000, refused + " were refused");
+  }
+
+  @Test
+  @DisplayName("refuses a record of a later term than its message, which no leader could replace")
+  void refusesLaterTerm() {
+    Envelope envelope =
+        RecordCodec.encode(
+            "a",
+            new RecordMessage(
+                RecordMessage.Kind.APPEND, 6, 0, 1, RecordMessage.Memory.NONE, MESSAGE.records()));
+
+    assertEquals(
+        "the records have the term 7; expected 0 to 6",
+        assertThrows(IOException.class, () -> RecordCodec.decode(envelope)).getMessage());
+  }
+
+  @Test
+  @DisplayName("reports a kind of a later release as unsupported")
+  void unknownKind() {
+    assertThrows(
+        UnsupportedOperationException.class,
+        () -> RecordCodec.decode(new Envelope("a", 8, new byte[0])));
+  }
+}

@@ -1,0 +1,117 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The store of records")
+class RecordStoreTest {
+  private final RecordStore store = new RecordStore("own"::equals);
+
+  private List<String> names() {
+    return store.inOrder().stream().map(JobRecord::name).toList();
+  }
+
+  @Test
+  @DisplayName("merges to the same records in any order, and with any repetitions")
+  void merges() {
+    Random random = new Random(1);
+    for (int round = 0; round < 200; round++) {
+      List<JobRecord> records = new ArrayList<>();
+      for (int count = 0; count < 12; count++) {
+        records.add(
+            TestRecords.full("job" + random.nextInt(3), random.nextInt(3), random.nextInt(4)));
+      }
+      RecordStore first = new RecordStore(name -> true);
+      RecordStore second = new RecordStore(name -> true);
+
+      records.forEach(first::merge);
+      records.addAll(List.copyOf(records));
+      Collections.shuffle(records, random);
+      records.forEach(second::merge);
+
+      assertEquals(Set.copyOf(first.inOrder()), Set.copyOf(second.inOrder()));
+    }
+  }
+
+  @Test
+  @DisplayName("lets a later term prevail over any number of writes in an earlier one")
+  void laterTermPrevails() {
+    store.merge(TestRecords.full("job", 2, 1));
+    store.merge(TestRecords.full("job", 1, 99));
+
+    assertEquals(List.of(TestRecords.full("job", 2, 1)), store.inOrder());
+  }
+
+  @Test
+  @DisplayName("stays below its limit, and evicts the oldest records of other members' jobs")
+  void isBounded() {
+    store.write(TestRecords.record("own"), 1);
+    for (int job = 0; job < 50_000; job++) {
+      store.write(TestRecords.record("job" + job), 1);
+    }
+
+    assertTrue(names().size() > 10_000 && names().size() < RecordStore.MAX_BYTES / 600);
+    assertEquals("own", names().getFirst());
+    assertEquals("job49999", names().getLast());
+  }
+
+  @Test
+  @DisplayName("holds 10,000 jobs with the longest texts, and sends them in bounded messages")
+  void holdsAllJobs() throws IOException {
+    for (int job = 0; job < 10_000; job++) {
+      String name = "€".repeat(JobRecord.MAX_NAME_LENGTH - 5) + job;
+      JobRecord full = TestRecords.full(name, 1, 0);
+      store.write(full.with("€".repeat(500), full.plan()), 1);
+    }
+    List<JobRecord> received = new ArrayList<>();
+
+    for (long after = 0; after < store.position(); ) {
+      RecordMessage message =
+          RecordCodec.decode(
+              RecordCodec.encode("a", store.changesAfter(after, RecordMessage.Kind.APPEND, 1)));
+      received.addAll(message.records());
+      after = message.through();
+    }
+
+    assertEquals(10_000, received.size());
+    assertEquals(store.inOrder(), received);
+  }
+
+  @Test
+  @DisplayName("forgets a job of other members a day after its missed tick")
+  void expires() {
+    store.write(TestRecords.record("own"), 1);
+    store.write(TestRecords.record("gone"), 1);
+    Instant dayLater = Instant.ofEpochSecond(1).plus(Duration.ofDays(1));
+
+    store.removeOutdated(1, dayLater);
+    assertEquals(List.of("own", "gone"), names());
+    store.removeOutdated(1, dayLater.plusSeconds(1));
+    assertEquals(List.of("own"), names());
+  }
+
+  @Test
+  @DisplayName("drops a record of a higher term than the leader's, which no write could replace")
+  void dropsHigherTerm() {
+    store.write(TestRecords.record("own"), 9);
+
+    store.removeOutdated(8, Instant.EPOCH);
+
+    assertEquals(List.of(), names());
+  }
+}

@@ -1,0 +1,205 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.records;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.wire.Configuration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The rules that random runs of the job simulation reach rarely. Calls are delivered by hand. */
+@DisplayName("The replication of records")
+class ReplicationTest {
+  private static final long SECOND = 1_000_000_000;
+
+  private final Map<String, RecordStore> stores = new HashMap<>();
+  private final Map<String, Replication> members = new HashMap<>();
+  private final Set<String> unreachable = new HashSet<>();
+  private Configuration configuration = TestRecords.voters(1, "a", "b", "c");
+  private String leader = "";
+  private long term;
+  private long nanos;
+
+  ReplicationTest() {
+    List.of("a", "b", "c").forEach(this::start);
+  }
+
+  private void start(String id) {
+    stores.put(id, new RecordStore(name -> true));
+    members.put(id, new Replication(stores.get(id), legacyTerm -> {}));
+    members.values().forEach(member -> member.onPeerRestarted(id));
+  }
+
+  private Members update(String id) {
+    Members view = new Members(id, term, Optional.of(leader), configuration);
+    members.get(id).update(view, nanos, Instant.EPOCH);
+    return view;
+  }
+
+  private List<Call> poll() {
+    List<Call> calls = new ArrayList<>();
+    members.get(leader).poll(update(leader), nanos, calls::add);
+    return calls;
+  }
+
+  private void deliver(Call call) {
+    if (unreachable.contains(call.peer())) {
+      call.receiver().onFailure(nanos);
+    } else {
+      call.receiver()
+          .onReply(
+              members.get(call.peer()).answer(leader, call.request(), update(call.peer())), nanos);
+    }
+  }
+
+  private void settle() {
+    for (List<Call> calls = poll(); !calls.isEmpty(); calls = poll()) {
+      calls.forEach(this::deliver);
+    }
+  }
+
+  private void elect(String id) {
+    term++;
+    leader = id;
+    members.get(id).onJobAdded();
+  }
+
+  private RecordLeader lead(String id) {
+    elect(id);
+    settle();
+    return members.get(id).writer().orElseThrow();
+  }
+
+  @Test
+  @DisplayName("sends nothing without a job, and nothing while no record changes")
+  void isSilent() {
+    term = 1;
+    leader = "a";
+    assertEquals(List.of(), poll());
+
+    lead("a").write(TestRecords.record("job"), true);
+    settle();
+    nanos += 3_600 * SECOND;
+
+    assertEquals(List.of(), poll());
+  }
+
+  @Test
+  @DisplayName("puts the records that are written together into one message for each voter")
+  void batches() {
+    RecordLeader a = lead("a");
+    IntStream.range(0, 1_000).forEach(job -> a.write(TestRecords.record("job" + job), true));
+
+    List<Call> calls = poll();
+    assertEquals(
+        List.of(1_000, 1_000),
+        calls.stream().map(call -> call.request().records().size()).toList());
+    assertFalse(a.isCommitted(1_000));
+    deliver(calls.getFirst());
+    assertTrue(a.isCommitted(1_000));
+  }
+
+  @Test
+  @DisplayName("confirms nothing to an earlier leader after it has answered a read")
+  void refusesEarlierLeader() {
+    RecordLeader a = lead("a");
+    long position = a.write(TestRecords.record("job"), true);
+    List<Call> delayed = poll();
+    unreachable.add("a");
+    lead("b");
+
+    for (Call call : delayed) {
+      call.receiver()
+          .onReply(
+              members.get(call.peer()).answer("a", call.request(), update(call.peer())), nanos);
+    }
+
+    assertFalse(a.isCommitted(position));
+  }
+
+  @Test
+  @DisplayName("gives a restarted voter all records, and then relies on it")
+  void backfills() {
+    lead("a").write(TestRecords.record("job"), true);
+    settle();
+    start("c");
+    settle();
+    unreachable.add("a");
+
+    assertFalse(lead("c").isDoubtful());
+    assertTrue(stores.get("c").find("job").isPresent());
+  }
+
+  @Test
+  @DisplayName("is in doubt if a voter has restarted, and the voter that may know more is silent")
+  void doubts() {
+    lead("a");
+    start("a");
+    unreachable.add("b");
+
+    assertTrue(lead("c").isDoubtful());
+  }
+
+  @Test
+  @DisplayName("does not rely on a voter that has missed two changes of the members")
+  void distantConfiguration() {
+    lead("a");
+    unreachable.add("c");
+    configuration = TestRecords.voters(3, "a", "b", "c");
+    settle();
+    unreachable.clear();
+    unreachable.add("a");
+    elect("b");
+
+    poll().forEach(this::deliver);
+    update("b");
+
+    assertTrue(members.get("b").writer().orElseThrow().isDoubtful());
+  }
+
+  @Test
+  @DisplayName("reads a predecessor that is removed while its answer is under way")
+  void readsRemovedPredecessor() {
+    configuration = TestRecords.voters(1, "a");
+    lead("a").write(TestRecords.record("job"), true);
+    configuration = TestRecords.voters(2, "a", "b");
+    elect("b");
+    List<Call> reads = poll();
+    configuration = TestRecords.voters(3, "b");
+
+    update("b");
+    assertEquals(Optional.empty(), members.get("b").writer());
+    reads.forEach(this::deliver);
+    update("b");
+
+    assertFalse(members.get("b").writer().orElseThrow().isDoubtful());
+    assertTrue(stores.get("b").find("job").isPresent());
+  }
+
+  @Test
+  @DisplayName("calls the voters once more before a hand-over, and then gives up")
+  void flushes() {
+    RecordLeader a = lead("a");
+    unreachable.addAll(List.of("b", "c"));
+    a.write(TestRecords.record("job"), true);
+    settle();
+
+    assertFalse(a.flush());
+    settle();
+    assertTrue(a.flush());
+  }
+}

@@ -1,0 +1,448 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.JobStatus;
+import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.records.Replication;
+import io.github.election4j.internal.records.TestRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The timetable of a sole voter, whose records outlast its leaderships. Times are milliseconds. The
+ * timetable is polled only when it asks for it, or after an event.
+ */
+@DisplayName("The timetable")
+class TimetableTest {
+  private static final long MILLI = 1_000_000;
+  private static final long YEAR = Duration.ofDays(365).toMillis();
+
+  /** The monotonic clock overflows during each test. */
+  private static final long FIRST_NANOS = Long.MAX_VALUE - 1_500 * MILLI;
+
+  private record Run(String job, long started, long scheduled) {}
+
+  private final RecordStore store = new RecordStore(name -> true);
+  private final Replication replication = new Replication(store, legacyTerm -> {});
+  private final Map<String, Long> durations = new HashMap<>();
+  private final Map<StartedRun, Long> ends = new LinkedHashMap<>();
+  private final List<Run> runs = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+  private Timetable timetable = newTimetable();
+  private long term;
+  private long time;
+  private long wallOffset;
+  private long pollAt;
+  private long released = -1;
+
+  private Timetable newTimetable() {
+    return new Timetable(store, replication, new LegacyMembers(), new Runner());
+  }
+
+  private final class Runner implements Timetable.Runner {
+    @Override
+    public boolean tryStart(StartedRun run) {
+      assertTrue(ends.keySet().stream().noneMatch(other -> other.name().equals(run.name())));
+      runs.add(new Run(run.name(), time, run.scheduledTime().toEpochMilli()));
+      ends.put(run, time + durations.get(run.name()));
+      return true;
+    }
+
+    @Override
+    public void release() {
+      assertEquals(Map.of(), ends);
+      released = time;
+    }
+
+    @Override
+    public void inform(String name, String text) {}
+
+    @Override
+    public void warn(String name, String text) {
+      warnings.add(name + " " + text);
+    }
+
+    @Override
+    public void onUnfinished(String name, String text) {
+      warn(name, text);
+    }
+  }
+
+  private static long nanos(long millis) {
+    return FIRST_NANOS + millis * MILLI;
+  }
+
+  private Now now() {
+    return new Now(nanos(time), Instant.ofEpochMilli(time + wallOffset));
+  }
+
+  private static Schedule every(long millis) {
+    return Schedule.every(Duration.ofMillis(millis));
+  }
+
+  private static Schedule delayed(long millis) {
+    return Schedule.fixedDelay(Duration.ofMillis(millis));
+  }
+
+  private void add(String job, Schedule schedule, long duration) {
+    durations.put(job, duration);
+    timetable.add(job, schedule, nanos(time), now());
+    pollAt = time;
+  }
+
+  private void lead() {
+    leadSince(time);
+  }
+
+  /** Begins a leadership whose read has taken from {@code gained} until now. */
+  private void leadSince(long gained) {
+    timetable.lead(++term, nanos(gained), now());
+    assertTrue(
+        replication.update(
+            new Members("a", term, Optional.of("a"), TestRecords.voters(1, "a")),
+            nanos(time),
+            now().wall()));
+    timetable.onRead();
+    pollAt = time;
+  }
+
+  /** Continues as another process that has the records, but neither the jobs nor the runs. */
+  private void crash() {
+    ends.clear();
+    timetable = newTimetable();
+  }
+
+  private void handOver() {
+    timetable.beginHandOver(nanos(time), nanos(time + 13_500));
+    timetable.onOtherWorkEnded();
+    pollAt = time;
+  }
+
+  private void endRuns(JobStatus.Outcome outcome, LongPredicate isDue) {
+    for (StartedRun run : List.copyOf(ends.keySet())) {
+      if (isDue.test(ends.get(run))) {
+        ends.remove(run);
+        timetable.onRunEnded(run, outcome, now());
+        pollAt = time;
+      }
+    }
+  }
+
+  private void passTo(long end) {
+    for (; time < end; time++) {
+      endRuns(JobStatus.Outcome.SUCCEEDED, at -> at == time);
+      while (pollAt <= time) {
+        pollAt = time + Math.ceilDiv(timetable.poll(now()), MILLI);
+      }
+    }
+  }
+
+  private List<Long> starts(String job) {
+    return runs.stream().filter(run -> run.job().equals(job)).map(Run::started).toList();
+  }
+
+  private List<Long> ticks(String job) {
+    return runs.stream().filter(run -> run.job().equals(job)).map(Run::scheduled).toList();
+  }
+
+  private static Schedule seconds(AtomicInteger calls) {
+    return Schedule.of(
+        after -> {
+          calls.incrementAndGet();
+          return after.withNano(0).plusSeconds(1);
+        },
+        ZoneOffset.UTC);
+  }
+
+  @Test
+  @DisplayName("starts a thousand jobs at their ticks")
+  void manyJobs() {
+    IntStream.range(0, 1_000).forEach(job -> add("job-" + job, every(1_000 + job), 5));
+    lead();
+    passTo(2_002);
+
+    assertEquals(1_000, runs.stream().map(Run::job).distinct().count());
+    assertEquals(List.of(), runs.stream().filter(run -> run.started > run.scheduled + 2).toList());
+  }
+
+  @Test
+  @DisplayName("catches up nothing from before the registration, or that it has run itself")
+  void catchesUpNothingElse() {
+    passTo(1_100);
+    add("job", every(1_000), 5);
+    lead();
+    passTo(3_100);
+
+    lead();
+    passTo(3_900);
+
+    assertEquals(List.of(2_000L, 3_000L), ticks("job"));
+  }
+
+  @Test
+  @DisplayName("begins each leadership with a run of a fixed delay, but not in its initial delay")
+  void fixedDelay() {
+    add("poller", delayed(1_000), 100);
+    add("later", delayed(60_000).withInitialDelay(Duration.ofMillis(700)), 100);
+    lead();
+    passTo(1_500);
+
+    lead();
+    passTo(1_600);
+
+    assertEquals(List.of(0L, 1_100L, 1_500L), starts("poller"));
+    assertEquals(List.of(700L, 1_500L), starts("later"));
+  }
+
+  @Test
+  @DisplayName("merges the ticks during a run into one run after it")
+  void neverOverlaps() {
+    add("slow", every(1_000), 2_500);
+    lead();
+    passTo(6_100);
+
+    assertEquals(List.of(1_000L, 3_500L, 6_000L), starts("slow"));
+    assertEquals(List.of(1_000L, 3_000L, 6_000L), ticks("slow"));
+  }
+
+  @Test
+  @DisplayName("runs once when the clock is set ahead by a year, and goes on when it is corrected")
+  void clockSetAhead() {
+    AtomicInteger calls = new AtomicInteger();
+    add("job", seconds(calls), 5);
+    lead();
+    passTo(1_500);
+    wallOffset = YEAR;
+    passTo(3_500);
+    wallOffset = 0;
+    passTo(6_500);
+
+    assertEquals(List.of(1_000L, YEAR + 2_000, YEAR + 3_000, 5_000L, 6_000L), ticks("job"));
+    assertTrue(calls.get() < 100, calls + " calls");
+  }
+
+  @Test
+  @DisplayName("hands over at once if nothing runs and no tick is close")
+  void handsOverAtOnce() {
+    add("job", every(2_000), 5);
+    add("poller", delayed(0), 10);
+    lead();
+    passTo(1_000);
+    handOver();
+    passTo(5_000);
+
+    assertEquals(1_000, released);
+  }
+
+  @Test
+  @DisplayName("warns of a function that fails, and continues the other jobs")
+  void brokenFunction() {
+    add("broken", Schedule.of(after -> after.withSecond(1).withNano(0), ZoneOffset.UTC), 5);
+    add("job", every(1_000), 5);
+    lead();
+    passTo(2_500);
+
+    assertEquals(List.of(1_000L, 2_000L), starts("job"));
+    assertEquals(1, warnings.size(), warnings::toString);
+  }
+
+  @Test
+  @DisplayName("does not look at idle jobs when it starts a poller")
+  void idleJobsCostNothing() {
+    AtomicInteger calls = new AtomicInteger();
+    add("idle", seconds(calls), 5);
+    add("poller", delayed(1), 1);
+    lead();
+    passTo(1);
+    calls.set(0);
+
+    passTo(900);
+
+    assertEquals(450, starts("poller").size());
+    assertEquals(0, calls.get());
+  }
+
+  @Test
+  @DisplayName("runs the latest missed tick, even from before its own start and a slow read")
+  void catchesUp() {
+    add("job", every(1_000), 5);
+    lead();
+    passTo(1_500);
+    crash();
+    time = 3_900;
+    add("job", every(1_000), 5);
+    time = 4_100;
+
+    leadSince(3_950);
+    passTo(4_500);
+
+    assertEquals(List.of(1_000L, 3_000L, 4_000L), ticks("job"));
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  @DisplayName("runs no tick of a changed schedule from before its deployment")
+  void changedSchedule() {
+    add("job", every(10_000), 5);
+    lead();
+    passTo(100);
+    crash();
+    time = 3_500;
+
+    add("job", every(1_000), 5);
+    lead();
+    passTo(4_500);
+
+    assertEquals(List.of(4_000L), ticks("job"));
+  }
+
+  @Test
+  @DisplayName("warns once of an unfinished run, and does not repeat it")
+  void unfinished() {
+    add("report", every(10_000), 5_000);
+    lead();
+    passTo(11_000);
+    crash();
+
+    add("report", every(10_000), 5_000);
+    lead();
+    passTo(12_000);
+    lead();
+    passTo(13_000);
+
+    assertEquals(List.of(10_000L), ticks("report"));
+    assertEquals(
+        List.of(
+            "report has an unfinished run of 1970-01-01T00:00:10Z: member a started it in term 1,"
+                + " and has not reported its end."),
+        warnings);
+  }
+
+  @Test
+  @DisplayName("repeats a tick after any number of interrupts, but gives up after three crashes")
+  void atLeastOnce() {
+    Schedule schedule = every(60_000).atLeastOnceWithin(Duration.ofSeconds(30));
+    time = 60_001;
+    add("report", schedule, 5_000);
+    for (int interrupts = 0; interrupts < 4; interrupts++) {
+      lead();
+      passTo(time + 100);
+      timetable.stop(now());
+      endRuns(JobStatus.Outcome.INTERRUPTED, at -> true);
+    }
+    for (int crashes = 0; crashes < 5; crashes++) {
+      lead();
+      passTo(time + 100);
+      crash();
+      add("report", schedule, 5_000);
+    }
+
+    assertEquals(Collections.nCopies(4 + 3, 60_000L), ticks("report"));
+    assertTrue(warnings.getLast().contains("3 leaders have ended"), warnings::toString);
+  }
+
+  @Test
+  @DisplayName("repeats no tick of its own after the clock is set back, however far")
+  void clockSetBack() {
+    add("job", every(20_000), 5);
+    lead();
+    passTo(90_000);
+
+    wallOffset = -80_000;
+    passTo(190_000);
+
+    assertEquals(List.of(20_000L, 40_000L, 60_000L, 80_000L, 100_000L), ticks("job"));
+  }
+
+  @Test
+  @DisplayName("continues at once after a leader whose clock was a year ahead")
+  void recordFromWrongClock() {
+    wallOffset = YEAR;
+    add("job", every(1_000), 5);
+    lead();
+    passTo(1_500);
+    crash();
+    wallOffset = 0;
+
+    add("job", every(1_000), 5);
+    lead();
+    passTo(2_500);
+
+    assertEquals(List.of(YEAR + 1_000, 2_000L), ticks("job"));
+    assertEquals(1, warnings.size(), warnings::toString);
+  }
+
+  @Test
+  @DisplayName("starts only jobs that are known to be short while a hand-over waits for a run")
+  void continuesInAHandOver() {
+    add("report", every(20_000), 9_000);
+    add("cleanup", every(2_000), 50);
+    add("unknown", every(25_000), 50);
+    lead();
+    passTo(20_500);
+
+    handOver();
+    passTo(40_000);
+
+    assertEquals(29_000, released);
+    assertEquals(28_000, starts("cleanup").getLast());
+    assertEquals(List.of(), starts("unknown"));
+    lead();
+    passTo(40_001);
+    assertEquals(List.of(25_000L), ticks("unknown"));
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  @DisplayName("lets neither busy pollers nor busy ticks prolong a hand-over")
+  void busyJobs() {
+    add("first", delayed(0), 100);
+    add("second", delayed(0), 130);
+    add("third", every(70), 150);
+    lead();
+    passTo(1_010);
+
+    handOver();
+    passTo(20_000);
+
+    assertTrue(released > 1_010 && released <= 1_010 + 150, "released at " + released);
+  }
+
+  @Test
+  @DisplayName("continues short jobs for as long as a task delays the hand-over")
+  void waitsForTasks() {
+    add("job", every(1_000), 5);
+    lead();
+    passTo(1_500);
+
+    timetable.beginHandOver(nanos(time), nanos(time + 13_500));
+    passTo(3_500);
+    timetable.onOtherWorkEnded();
+    pollAt = time;
+    passTo(5_000);
+
+    assertEquals(3_500, released);
+    assertEquals(List.of(1_000L, 2_000L, 3_000L), starts("job"));
+  }
+}
