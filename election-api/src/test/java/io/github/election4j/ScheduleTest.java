@@ -5,6 +5,7 @@
 package io.github.election4j;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -92,5 +93,22 @@ class ScheduleTest {
     assertEquals(Optional.empty(), schedule.next(Instant.EPOCH));
     assertEquals(Optional.of(Duration.ofSeconds(2)), schedule.delay());
     assertEquals(Duration.ofSeconds(3), schedule.initialDelay());
+  }
+
+  @Test
+  @DisplayName("keeps the time of atLeastOnceWithin, which needs ticks and must be positive")
+  void atLeastOnce() {
+    Duration hour = Duration.ofHours(1);
+    Schedule hourly = Schedule.every(hour);
+
+    assertEquals(Optional.empty(), hourly.repeatWindow());
+    assertEquals(
+        Optional.of(hour), hourly.atLeastOnceWithin(hour).withInitialDelay(hour).repeatWindow());
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> hourly.atLeastOnceWithin(Duration.ZERO).next(Instant.EPOCH));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Schedule.fixedDelay(hour).atLeastOnceWithin(hour).next(Instant.EPOCH));
   }
 }

@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
  * }
  * }</pre>
  */
-public abstract class TransportContract extends TransportRepetitionContract {
+public abstract class TransportContract extends TransportEnvelopeContract {
 
   @Test
   @DisplayName("A non-blocking transport also passes NonBlockingTransportContract")

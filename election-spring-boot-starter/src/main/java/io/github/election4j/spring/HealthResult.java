@@ -7,6 +7,7 @@ package io.github.election4j.spring;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.ElectionStatus;
+import io.github.election4j.JobStatus;
 import io.github.election4j.Role;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,11 @@ record HealthResult(boolean isUp, Map<String, Object> details) {
       List<String> jobs = jobNames.get();
       if (!jobs.isEmpty()) {
         check.details().put("jobs", jobs);
+      }
+      Map<String, Object> statuses = new LinkedHashMap<>();
+      election.jobs().forEach(job -> statuses.put(job.name(), detailsOf(job)));
+      if (!statuses.isEmpty()) {
+        check.details().put("jobStatus", statuses);
       }
       return check;
     };
@@ -56,6 +62,21 @@ record HealthResult(boolean isUp, Map<String, Object> details) {
       hasJoined.compareAndSet(false, votes && health.ready());
       return of(votes && hasJoined.get(), health, status);
     };
+  }
+
+  private static Map<String, String> detailsOf(JobStatus job) {
+    Map<String, String> details = new LinkedHashMap<>();
+    details.put("schedule", job.schedule());
+    job.nextTick().ifPresent(time -> details.put("nextRun", time.toString()));
+    job.running()
+        .ifPresent(
+            run -> {
+              details.put("runningSince", run.startTime().toString());
+              details.put("runningOn", run.memberId());
+            });
+    job.lastOutcome().ifPresent(outcome -> details.put("lastOutcome", outcome.name()));
+    job.lastSuccess().ifPresent(time -> details.put("lastSuccess", time.toString()));
+    return details;
   }
 
   private static HealthResult of(boolean isUp, ElectionHealth health, ElectionStatus status) {

@@ -4,72 +4,154 @@
  */
 package io.github.election4j.spring;
 
+import io.github.election4j.Election;
+import io.github.election4j.JobStatus;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.springframework.beans.factory.BeanFactory;
 
-/** Measures the runs of one job. This class is loaded only if Micrometer is present. */
-final class JobMeters implements ScheduledJob {
-
+/**
+ * The meters of the jobs. The timers count the runs of this process. The gauges show what the
+ * cluster knows, so they are the same on all replicas. This class is loaded only if Micrometer is
+ * present.
+ */
+final class JobMeters {
   /** Not {@code job}, because Prometheus gives that label to every series itself. */
   private static final String NAME_TAG = "name";
 
-  private final MeterRegistry registry;
-  private final ScheduledJob job;
-  private final Timer successes;
-  private final Timer failures;
-  private final Timer cutShort;
-  private final AtomicLong lastSuccessMillis = new AtomicLong();
+  /** A snapshot is reused for so many times as long as it took to make it. */
+  private static final int REUSE_FACTOR = 10;
 
-  private JobMeters(MeterRegistry registry, String name, ScheduledJob job) {
+  private record Snapshot(Map<String, JobStatus> jobs, long expiryNanos) {}
+
+  private final MeterRegistry registry;
+  private final Election election;
+  private volatile Snapshot snapshot = new Snapshot(Map.of(), System.nanoTime());
+
+  private JobMeters(MeterRegistry registry, Election election) {
     this.registry = registry;
-    this.job = job;
-    successes = timer(registry, name, "success");
-    failures = timer(registry, name, "failure");
-    cutShort = timer(registry, name, "cut_short");
+    this.election = election;
+  }
+
+  /** Empty if the application has no registry. */
+  static Optional<JobMeters> of(BeanFactory beans, Election election) {
+    return Optional.ofNullable(beans.getBeanProvider(MeterRegistry.class).getIfUnique())
+        .map(registry -> new JobMeters(registry, election));
+  }
+
+  /** Must be called once for each name, because a gauge cannot be registered a second time. */
+  ScheduledJob measure(String name, ScheduledJob job) {
+    Measured measured = new Measured(name, job);
+    // The record follows a moment after the timer, so the own last success counts too.
+    time(
+        name,
+        "last.success",
+        "When the job last succeeded on any replica, since 1970; 0 if unknown",
+        status ->
+            Optional.of(
+                Math.max(
+                    measured.lastSuccessMillis,
+                    status.lastSuccess().map(Instant::toEpochMilli).orElse(0L))));
+    time(
+        name,
+        "next.run",
+        "When the job is due next, since 1970; 0 if unknown",
+        status -> status.nextTick().map(Instant::toEpochMilli));
+    time(
+        name,
+        "running.since",
+        "When the run under way started, since 1970; 0 if there is none",
+        status -> status.running().map(run -> run.startTime().toEpochMilli()));
+    Gauge.builder(
+            "election.job.unfinished",
+            () -> find(name).filter(JobMeters::isUnfinished).isPresent() ? 1 : 0)
+        .description("1 if the latest run was interrupted, or its leader has not reported its end")
+        .tag(NAME_TAG, name)
+        .register(registry);
+    return measured;
+  }
+
+  private void time(
+      String name, String meter, String description, Function<JobStatus, Optional<Long>> millis) {
     TimeGauge.builder(
-            "election.job.last.success", lastSuccessMillis, TimeUnit.MILLISECONDS, AtomicLong::get)
-        .description("When the job last succeeded in this process, since 1970; 0 if it has not")
+            "election.job." + meter,
+            () -> find(name).flatMap(millis).orElse(0L),
+            TimeUnit.MILLISECONDS)
+        .description(description)
         .tag(NAME_TAG, name)
         .register(registry);
   }
 
-  /** Returns the job itself if the application has no registry. */
-  static ScheduledJob measure(BeanFactory beans, String name, ScheduledJob job) {
-    MeterRegistry registry = beans.getBeanProvider(MeterRegistry.class).getIfUnique();
-    return registry == null ? job : new JobMeters(registry, name, job);
+  private static boolean isUnfinished(JobStatus job) {
+    return job.running().isEmpty()
+        && job.lastOutcome()
+            .filter(
+                last -> last == JobStatus.Outcome.INTERRUPTED || last == JobStatus.Outcome.UNKNOWN)
+            .isPresent();
   }
 
-  private static Timer timer(MeterRegistry registry, String name, String outcome) {
-    return Timer.builder("election.job.runs")
-        .description("The number and duration of the job's runs in this process, by outcome")
-        .tags(NAME_TAG, name, "outcome", outcome)
-        .register(registry);
+  /** A scrape reads each gauge, so listing all jobs for each of them would take quadratic time. */
+  private Optional<JobStatus> find(String name) {
+    long startNanos = System.nanoTime();
+    if (startNanos - snapshot.expiryNanos() >= 0) {
+      Map<String, JobStatus> jobs =
+          election.jobs().stream().collect(Collectors.toMap(JobStatus::name, job -> job));
+      long endNanos = System.nanoTime();
+      snapshot = new Snapshot(jobs, endNanos + (endNanos - startNanos) * REUSE_FACTOR);
+    }
+    return Optional.ofNullable(snapshot.jobs().get(name));
   }
 
-  /** As in the library's counters, an exception after an interrupt is no failure. An error is. */
-  @Override
-  public void run(ScheduledRun run) throws Exception {
-    Timer.Sample sample = Timer.start(registry);
-    Timer outcome = failures;
-    try {
-      job.run(run);
-      if (run.isValid()) {
-        outcome = successes;
-        lastSuccessMillis.set(registry.config().clock().wallTime());
-      } else {
-        outcome = cutShort;
+  private final class Measured implements ScheduledJob {
+    private final ScheduledJob job;
+    private final Timer successes;
+    private final Timer failures;
+    private final Timer cutShort;
+    private volatile long lastSuccessMillis;
+
+    Measured(String name, ScheduledJob job) {
+      this.job = job;
+      successes = timer(name, "success");
+      failures = timer(name, "failure");
+      cutShort = timer(name, "cut_short");
+    }
+
+    private Timer timer(String name, String outcome) {
+      return Timer.builder("election.job.runs")
+          .description("The number and duration of the job's runs in this process, by outcome")
+          .tags(NAME_TAG, name, "outcome", outcome)
+          .register(registry);
+    }
+
+    /** As in the library's counters, an exception after an interrupt is no failure. An error is. */
+    @Override
+    public void run(ScheduledRun run) throws Exception {
+      Timer.Sample sample = Timer.start(registry);
+      Timer outcome = failures;
+      try {
+        job.run(run);
+        if (run.isValid()) {
+          outcome = successes;
+          lastSuccessMillis = registry.config().clock().wallTime();
+        } else {
+          outcome = cutShort;
+        }
+      } catch (Exception thrown) {
+        outcome = run.isValid() ? failures : cutShort;
+        throw thrown;
+      } finally {
+        sample.stop(outcome);
       }
-    } catch (Exception thrown) {
-      outcome = run.isValid() ? failures : cutShort;
-      throw thrown;
-    } finally {
-      sample.stop(outcome);
     }
   }
 }

@@ -18,7 +18,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 
 /**
  * Runs a method of a singleton bean on a schedule, on the leader only. It replaces Spring's {@code
- * Scheduled}, and has the same attributes. See {@link Election#schedule} for how jobs are run.
+ * Scheduled}, and has all its attributes. See {@link Election#schedule} for how jobs are run.
  *
  * {@snippet :
  * @LeaderScheduled(cron = "0 0 2 * * *", zone = "UTC")
@@ -123,6 +123,15 @@ public @interface LeaderScheduled {
    * @return a number in {@link #timeUnit}, or a duration such as {@code 10m} or {@code PT10M}
    */
   String initialDelayString() default "";
+
+  /**
+   * Repeats a run that a crash or a deployment has interrupted, if its tick is younger than this
+   * time: see {@link Schedule#atLeastOnceWithin}. It needs {@link #cron} or {@link #fixedRate}.
+   *
+   * @return a number in {@link #timeUnit}, or a duration such as {@code 6h}; by default a tick
+   *     starts at most once
+   */
+  String atLeastOnceWithin() default "";
 
   /**
    * The unit of the durations that are given as plain numbers.

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -31,6 +32,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.PriorityOrdered;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds the methods with {@link LeaderScheduled}, and schedules them when the context starts.
@@ -65,6 +67,8 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
   private final Thread keepAlive =
       Thread.ofPlatform().daemon(false).name("election-keep-alive").unstarted(this::awaitStop);
 
+  private final Supplier<Optional<JobMeters>> meters;
+
   private volatile boolean started;
 
   /** Present while the context is stopped or paused, if the election belongs to this context. */
@@ -72,6 +76,9 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
 
   LeaderScheduledProcessor(ConfigurableListableBeanFactory beans) {
     this.beans = beans;
+    meters =
+        SingletonSupplier.of(
+            () -> HAS_MICROMETER ? JobMeters.of(beans, election.join()) : Optional.empty());
   }
 
   private static boolean isPresent(String className) {
@@ -179,7 +186,8 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
     ScheduledJob call = run -> job.method().invoke(beans.getBean(job.beanName()), run);
     ScheduledJob measured =
         measuredJobs.computeIfAbsent(
-            job, absent -> HAS_MICROMETER ? JobMeters.measure(beans, job.name(), call) : call);
+            job,
+            absent -> meters.get().map(present -> present.measure(job.name(), call)).orElse(call));
     scheduled.put(job, election.join().schedule(job.name(), job.schedule(), measured));
   }
 

@@ -50,9 +50,14 @@ record ScheduleAttributes(LeaderScheduled annotation, StringValueResolver resolv
             .map(expression -> Schedule.of(expression::next, zone()))
             .or(() -> parse("fixedRate", rate, this::duration).map(Schedule::every))
             .orElseGet(() -> Schedule.fixedDelay(limitedDelay(delay)));
-    return Optional.of(
+    Schedule delayed =
         schedule.withInitialDelay(
-            parse("initialDelay", initial, this::duration).orElse(Duration.ZERO)));
+            parse("initialDelay", initial, this::duration).orElse(Duration.ZERO));
+    return parse(
+            "atLeastOnceWithin",
+            resolve(annotation.atLeastOnceWithin()),
+            text -> delayed.atLeastOnceWithin(duration(text)))
+        .or(() -> Optional.of(delayed));
   }
 
   /** Applications write {@code fixedDelay = Long.MAX_VALUE} for a job that runs once. */

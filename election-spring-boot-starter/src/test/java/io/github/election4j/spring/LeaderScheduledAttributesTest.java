@@ -51,7 +51,11 @@ class LeaderScheduledAttributesTest {
   @Test
   @DisplayName("has the attributes of @Scheduled, with their defaults")
   void sameAttributes() {
-    assertEquals(attributes(Scheduled.class), attributes(LeaderScheduled.class));
+    assertEquals(
+        attributes(Scheduled.class),
+        attributes(LeaderScheduled.class).stream()
+            .filter(each -> !each.contains("atLeastOnceWithin"))
+            .toList());
   }
 
   private static List<String> attributes(Class<?> annotation) {

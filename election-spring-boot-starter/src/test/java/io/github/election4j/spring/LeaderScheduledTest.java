@@ -120,6 +120,39 @@ class LeaderScheduledTest {
           application.getBean("electionHealthIndicator", HealthIndicator.class);
       assertEquals(List.of("jobs.work"), health.health().getDetails().get("jobs"));
       awaitSeen(application.getBean(Work.class), 1L);
+      Await.until(
+          "the details have the outcome",
+          () ->
+              health
+                  .health()
+                  .getDetails()
+                  .get("jobStatus")
+                  .toString()
+                  .contains("lastOutcome=SUCCEEDED"));
+    }
+  }
+
+  static class Report extends Once {
+
+    @Override
+    @LeaderScheduled(cron = "@yearly", atLeastOnceWithin = "400d")
+    public void work(ScheduledRun run) throws Exception {
+      super.work(run);
+      if (run.term() == 1) {
+        new CountDownLatch(1).await();
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("with atLeastOnceWithin repeats an interrupted run")
+  void atLeastOnce() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Report.class).withElection(manual.grant()).run()) {
+      awaitSeen(application.getBean(Work.class), 1L);
+      manual.lose();
+      manual.grant();
+      awaitSeen(application.getBean(Work.class), 1L, 2L);
     }
   }
 
@@ -243,10 +276,18 @@ class LeaderScheduledTest {
       manual.lose();
       assertEquals(List.of(0L, 1L, 1L), runs(meters));
       assertEquals(0, meters.get("election.job.last.success").timeGauge().value());
+      Await.until(
+          "it is unfinished", () -> meters.get("election.job.unfinished").gauge().value() == 1);
 
       manual.grant();
       Await.until("a run has succeeded", () -> runs(meters).equals(List.of(1L, 1L, 1L)));
       assertTrue(meters.get("election.job.last.success").timeGauge().value() > 0);
+      Await.until(
+          "it is due again",
+          () ->
+              meters.get("election.job.next.run").timeGauge().value() > 0
+                  && meters.get("election.job.running.since").timeGauge().value() == 0);
+      assertEquals(0, meters.get("election.job.unfinished").gauge().value());
       meters.forEachMeter(meter -> assertNotNull(meter.getId().getDescription()));
     }
   }

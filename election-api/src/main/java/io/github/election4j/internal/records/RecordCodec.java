@@ -19,6 +19,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +27,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a {@link RecordMessage} into an {@link Envelope}, as the manual's protocol page specifies.
+ * Puts a {@link RecordMessage} into an {@link Envelope}, whose kind is the number of the {@link
+ * Kind}. The types are those of the manual's protocol page, except that a text is in the modified
+ * UTF-8 of {@link java.io.DataInput}. A time is a long of seconds since 1970 and an int of
+ * nanoseconds.
+ *
+ * <pre>
+ * Body     identity, term, after, through, memory.configuration, memory.ledTerm: long each;
+ *          list of Record
+ * Record   name, schedule: text; version.term, version.sequence: long; covered: time;
+ *          next, open: optional time; crashes: byte; optional Start;
+ *          lastOutcome: optional byte, see OUTCOMES; optional Success
+ * Start    scheduledTime, startTime: time; memberId: text; term: long; ended: flag
+ * Success  end: time; duration: long of nanoseconds
+ * </pre>
  */
 public final class RecordCodec {
 
@@ -67,9 +81,11 @@ public final class RecordCodec {
     return bytes;
   }
 
-  public static Envelope encode(String sender, RecordMessage message) {
+  /** {@code identity} is that of the sender in a request, and 0 in a reply. */
+  public static Envelope encode(String sender, long identity, RecordMessage message) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(bytes)) {
+      out.writeLong(identity);
       out.writeLong(message.term());
       out.writeLong(message.after());
       out.writeLong(message.through());
@@ -127,12 +143,18 @@ public final class RecordCodec {
     }
   }
 
+  /** The identity in an envelope that {@link #decode} has accepted. */
+  public static long identityIn(Envelope envelope) {
+    return ByteBuffer.wrap(envelope.body()).getLong();
+  }
+
   /** Throws {@link UnsupportedOperationException} for a kind of a later release. */
   public static RecordMessage decode(Envelope envelope) throws IOException {
     if (envelope.kind() < 1 || envelope.kind() > Kind.values().length) {
       throw new UnsupportedOperationException("unknown kind of envelope: " + envelope.kind());
     }
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(envelope.body()));
+    in.skipNBytes(Long.BYTES);
     long term = readCount(in, "term", WireLimits.MAX_TERM);
     long after = readCount(in, "position", WireLimits.MAX_TERM);
     long through = readCount(in, "position", WireLimits.MAX_TERM);

@@ -219,7 +219,7 @@ public final class RecordLeader {
   // ---- calls
 
   /** Passes on the calls that are due, and returns the time until the next one. */
-  long poll(long nowNanos, Consumer<Call> calls) {
+  long poll(long nowNanos, Consumer<RecordCall> calls) {
     long waitNanos = Long.MAX_VALUE;
     for (Peer peer : peers.values()) {
       long untilNanos = peer.nanosUntilCall(nowNanos);
@@ -232,7 +232,7 @@ public final class RecordLeader {
     return waitNanos;
   }
 
-  private final class Peer implements Call.Receiver {
+  private final class Peer implements RecordCall.Receiver {
 
     private final String id;
     private final long addedNanos;
@@ -283,22 +283,22 @@ public final class RecordLeader {
       return pauseNanos - (nowNanos - lastCallNanos);
     }
 
-    Call call(long nowNanos) {
+    RecordCall call(long nowNanos) {
       inFlight = true;
       needsCall = false;
       lastCallNanos = nowNanos;
       if (reading) {
-        return new Call(id, RecordMessage.of(Kind.READ, term, read), this);
+        return new RecordCall(id, RecordMessage.of(Kind.READ, term, read), this);
       }
       if (failed) {
         // The peer may be dead, so it gets no records until it answers.
-        return new Call(id, RecordMessage.of(Kind.APPEND, term, held), this);
+        return new RecordCall(id, RecordMessage.of(Kind.APPEND, term, held), this);
       }
       RecordMessage append = store.changesAfter(held, Kind.APPEND, term);
       boolean isLast = append.through() == store.position();
       needsCall = !isLast;
       Memory memory = isLast && !doubtful ? store.memory() : Memory.NONE;
-      return new Call(id, append.with(Kind.APPEND, memory), this);
+      return new RecordCall(id, append.with(Kind.APPEND, memory), this);
     }
 
     @Override

@@ -118,7 +118,7 @@ public final class Replication {
   }
 
   /** Passes on the calls that are due, and returns the time until the next one. */
-  public long poll(Members members, long nowNanos, Consumer<Call> calls) {
+  public long poll(Members members, long nowNanos, Consumer<RecordCall> calls) {
     if (leader.isPresent()) {
       return leader.get().poll(nowNanos, calls);
     }
@@ -136,12 +136,13 @@ public final class Replication {
       return untilNanos;
     }
     probe.inFlight = true;
-    calls.accept(new Call(members.leader().get(), RecordMessage.of(Kind.PROBE, term, 0), probe));
+    calls.accept(
+        new RecordCall(members.leader().get(), RecordMessage.of(Kind.PROBE, term, 0), probe));
     return Long.MAX_VALUE;
   }
 
   /** Finds out whether the leader of one term keeps records. Its silence would not tell. */
-  private final class Probe implements Call.Receiver {
+  private final class Probe implements RecordCall.Receiver {
 
     private final long leaderTerm;
     private boolean inFlight;

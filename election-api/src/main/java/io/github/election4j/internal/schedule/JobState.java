@@ -25,6 +25,8 @@ final class JobState {
   /** For a fixed delay: when the latest run ended. Empty until a run of this leadership has. */
   private OptionalLong endedNanos = OptionalLong.empty();
 
+  private Optional<StartedRun> latestRun = Optional.empty();
+
   /** How long the latest run in this process took that was not interrupted. */
   private Duration lastDuration = Duration.ZERO;
 
@@ -46,10 +48,18 @@ final class JobState {
 
   void onLeadershipBegun() {
     endedNanos = OptionalLong.empty();
+    latestRun = Optional.empty();
   }
 
-  void onRunEnded(long nowNanos) {
-    endedNanos = OptionalLong.of(nowNanos);
+  void onRunStarted(StartedRun run) {
+    latestRun = Optional.of(run);
+  }
+
+  /** A run of an earlier leadership or registration does not begin the fixed delay. */
+  void onRunEnded(StartedRun run, long nowNanos) {
+    if (latestRun.equals(Optional.of(run))) {
+      endedNanos = OptionalLong.of(nowNanos);
+    }
   }
 
   void setLastDuration(Duration duration) {

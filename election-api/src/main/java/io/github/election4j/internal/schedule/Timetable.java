@@ -304,6 +304,7 @@ public final class Timetable {
       if (started) {
         running.put(job.name, run);
         runs.add(run);
+        job.onRunStarted(run);
       } else {
         retryAfter(job, START_RETRY_NANOS, now);
       }
@@ -313,9 +314,7 @@ public final class Timetable {
     void onRunEnded(StartedRun run, Optional<JobState> job, Outcome outcome, Now now) {
       runs.remove(run);
       handOver.ifPresent(ending -> ending.onRunEnded(run));
-      if (job.isPresent() && run.term() == term) {
-        job.get().onRunEnded(now.nanos());
-      }
+      job.ifPresent(state -> state.onRunEnded(run, now.nanos()));
       if (outcome == Outcome.INTERRUPTED && handOver.isEmpty()) {
         // The run's tick may have to be repeated.
         job.ifPresent(state -> plan(state, now));

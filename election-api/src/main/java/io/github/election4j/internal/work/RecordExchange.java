@@ -4,8 +4,8 @@
  */
 package io.github.election4j.internal.work;
 
-import io.github.election4j.internal.records.Call;
 import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordCall;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordMessage;
 import io.github.election4j.internal.records.Replication;
@@ -45,9 +45,13 @@ final class RecordExchange {
           try {
             RecordMessage message = RecordCodec.decode(request);
             Members members = update.get();
+            if (!members.isGenuine(request.sender(), RecordCodec.identityIn(request))) {
+              throw new IOException(
+                  "the envelope lacks the identity of member " + request.sender());
+            }
             reply.complete(
                 RecordCodec.encode(
-                    members.self(), replication.answer(request.sender(), message, members)));
+                    members.self(), 0, replication.answer(request.sender(), message, members)));
           } catch (IOException | RuntimeException refused) {
             reply.completeExceptionally(refused);
           }
@@ -57,14 +61,18 @@ final class RecordExchange {
 
   /** Sends what is due, and returns the time until the next call. On the worker. */
   long poll(Members members, long nowNanos) {
-    return replication.poll(members, nowNanos, call -> send(members.self(), call));
+    return replication.poll(members, nowNanos, call -> send(members, call));
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
-  private void send(String self, Call call) {
+  private void send(Members members, RecordCall call) {
     CompletableFuture<Envelope> reply;
     try {
-      reply = host.exchange(call.peer(), RecordCodec.encode(self, call.request()));
+      reply =
+          host.exchange(
+              call.peer(),
+              RecordCodec.encode(
+                  members.self(), members.identityOf(members.self()), call.request()));
     } catch (RuntimeException | Error failure) {
       reply = CompletableFuture.failedFuture(failure);
     }
@@ -73,7 +81,7 @@ final class RecordExchange {
     worker.expectTask();
   }
 
-  private void onResult(Call call, Envelope reply, Throwable failure) {
+  private void onResult(RecordCall call, Envelope reply, Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof UnsupportedOperationException) {
       call.receiver().onUnsupported();

@@ -32,18 +32,19 @@ class RecordCodecTest {
   @Test
   @DisplayName("has the bytes that other releases read")
   void golden() throws IOException {
-    Envelope envelope = RecordCodec.encode("a", MESSAGE);
+    Envelope envelope = RecordCodec.encode("a", 5, MESSAGE);
 
     assertEquals(4, envelope.kind());
     assertEquals(
-        """
+"""
+0000000000000005
         000000000000000700000000000000010000000000000003000000000000000200000000000000070002
         000161000a65766572792050543153000000000000000700000000000000020000000000000007000000
         020100000000000000080000000201000000000000000700000002020100000000000000070000000200
         00000000000007000f424200016100000000000000070101000100000000000000070000000200000000
         004c4b40000162000a657665727920505431530000000000000000000000000000000000000000000000
         0000000000010000000000000001000000000000000000
-        """
+"""
             .replaceAll("\\s", ""),
         HexFormat.of().formatHex(envelope.body()));
     assertEquals(MESSAGE, RecordCodec.decode(envelope));
@@ -52,7 +53,7 @@ class RecordCodecTest {
   @Test
   @DisplayName("refuses a message that is cut short, or too long")
   void refusesWrongLength() {
-    byte[] body = RecordCodec.encode("a", MESSAGE).body();
+    byte[] body = RecordCodec.encode("a", 5, MESSAGE).body();
     for (int length = 0; length <= body.length + 1; length++) {
       Envelope wrong = new Envelope("a", 4, Arrays.copyOf(body, length));
       if (length != body.length) {
@@ -67,14 +68,14 @@ class RecordCodecTest {
     Random random = new Random(1);
     int refused = 0;
     for (int round = 0; round < 20_000; round++) {
-      byte[] body = RecordCodec.encode("a", MESSAGE).body();
+      byte[] body = RecordCodec.encode("a", 5, MESSAGE).body();
       body[random.nextInt(body.length)] = (byte) random.nextInt();
       try {
         RecordMessage read = RecordCodec.decode(new Envelope("a", 4, body));
         RecordStore store = new RecordStore(name -> false);
         read.records().forEach(store::merge);
         store.removeOutdated(read.term(), Instant.EPOCH);
-        assertEquals(read, RecordCodec.decode(RecordCodec.encode("a", read)));
+        assertEquals(read, RecordCodec.decode(RecordCodec.encode("a", 5, read)));
       } catch (IOException expected) {
         refused++;
       }
@@ -88,6 +89,7 @@ class RecordCodecTest {
     Envelope envelope =
         RecordCodec.encode(
             "a",
+            5,
             new RecordMessage(
                 RecordMessage.Kind.APPEND, 6, 0, 1, RecordMessage.Memory.NONE, MESSAGE.records()));
 

@@ -83,7 +83,7 @@ class RecordStoreTest {
     for (long after = 0; after < store.position(); ) {
       RecordMessage message =
           RecordCodec.decode(
-              RecordCodec.encode("a", store.changesAfter(after, RecordMessage.Kind.APPEND, 1)));
+              RecordCodec.encode("a", 5, store.changesAfter(after, RecordMessage.Kind.APPEND, 1)));
       received.addAll(message.records());
       after = message.through();
     }

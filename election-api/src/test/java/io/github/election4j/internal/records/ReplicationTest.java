@@ -50,13 +50,13 @@ class ReplicationTest {
     return view;
   }
 
-  private List<Call> poll() {
-    List<Call> calls = new ArrayList<>();
+  private List<RecordCall> poll() {
+    List<RecordCall> calls = new ArrayList<>();
     members.get(leader).poll(update(leader), nanos, calls::add);
     return calls;
   }
 
-  private void deliver(Call call) {
+  private void deliver(RecordCall call) {
     if (unreachable.contains(call.peer())) {
       call.receiver().onFailure(nanos);
     } else {
@@ -67,7 +67,7 @@ class ReplicationTest {
   }
 
   private void settle() {
-    for (List<Call> calls = poll(); !calls.isEmpty(); calls = poll()) {
+    for (List<RecordCall> calls = poll(); !calls.isEmpty(); calls = poll()) {
       calls.forEach(this::deliver);
     }
   }
@@ -104,7 +104,7 @@ class ReplicationTest {
     RecordLeader a = lead("a");
     IntStream.range(0, 1_000).forEach(job -> a.write(TestRecords.record("job" + job), true));
 
-    List<Call> calls = poll();
+    List<RecordCall> calls = poll();
     assertEquals(
         List.of(1_000, 1_000),
         calls.stream().map(call -> call.request().records().size()).toList());
@@ -118,11 +118,11 @@ class ReplicationTest {
   void refusesEarlierLeader() {
     RecordLeader a = lead("a");
     long position = a.write(TestRecords.record("job"), true);
-    List<Call> delayed = poll();
+    List<RecordCall> delayed = poll();
     unreachable.add("a");
     lead("b");
 
-    for (Call call : delayed) {
+    for (RecordCall call : delayed) {
       call.receiver()
           .onReply(
               members.get(call.peer()).answer("a", call.request(), update(call.peer())), nanos);
@@ -178,7 +178,7 @@ class ReplicationTest {
     lead("a").write(TestRecords.record("job"), true);
     configuration = TestRecords.voters(2, "a", "b");
     elect("b");
-    List<Call> reads = poll();
+    List<RecordCall> reads = poll();
     configuration = TestRecords.voters(3, "b");
 
     update("b");

@@ -268,6 +268,20 @@ class TimetableTest {
   }
 
   @Test
+  @DisplayName("starts a job that is registered again as soon as the run of the old one has ended")
+  void registeredAgain() {
+    add("poller", delayed(60_000), 100);
+    lead();
+    passTo(50);
+
+    timetable.remove("poller");
+    add("poller", delayed(60_000), 100);
+    passTo(1_000);
+
+    assertEquals(List.of(0L, 100L), starts("poller"));
+  }
+
+  @Test
   @DisplayName("does not look at idle jobs when it starts a poller")
   void idleJobsCostNothing() {
     AtomicInteger calls = new AtomicInteger();

@@ -181,15 +181,19 @@ public final class GroupDriver {
             new TimerSteps());
     requests = new PendingRequests(rules, replies, peers, listener);
     eligibility = new Eligibility(context::submit, listener::onEligibilityChanged);
-    TaskEligibility tasks =
-        new TaskEligibility(context, eligibility, view::current, () -> times().timing());
-    WorkHost workHost =
-        new DriverWorkHost(
-            context, view, outputs.transport(), tasks, this::announce, this::checkInactive);
     Duration jobGrace = Duration.ofNanos(machineSettings.longestGraceNanos());
-    work = new LeaderWork(workHost, outputs.launcher(), settings.handOver().taskGrace(), jobGrace);
+    work =
+        new LeaderWork(
+            newWorkHost(), outputs.launcher(), settings.handOver().taskGrace(), jobGrace);
     watch = new ClusterWatch(work, view.current(), settings.timing().heartbeatInterval().toNanos());
     lifecycle = new LeadershipLifecycle(view, work, outputs.events(), listener, platform);
+  }
+
+  private WorkHost newWorkHost() {
+    TaskEligibility tasks =
+        new TaskEligibility(context, eligibility, view::current, () -> times().timing());
+    return new DriverWorkHost(
+        context, view, outputs.transport(), tasks, this::announce, this::checkInactive);
   }
 
   /**

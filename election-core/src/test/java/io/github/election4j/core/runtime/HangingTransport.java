@@ -5,16 +5,19 @@
 package io.github.election4j.core.runtime;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,7 +64,12 @@ final class HangingTransport implements TransportProvider {
     return new Hanging();
   }
 
-  private final class Hanging implements Transport {
+  private final class Hanging implements EnvelopeTransport {
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+      return new CompletableFuture<>();
+    }
 
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CountDownLatch never = new CountDownLatch(1);

@@ -32,6 +32,7 @@ import io.github.election4j.wire.ControlRequest.ResignRequest;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import io.github.election4j.wire.ControlRequest.TransferRequest;
 import io.github.election4j.wire.ControlRequest.UpdateMembersRequest;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.MemberRole;
 import io.github.election4j.wire.PeerReply;
 import io.github.election4j.wire.PeerReport;
@@ -40,13 +41,16 @@ import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
 import io.github.election4j.wire.RequestHeader;
 import io.github.election4j.wire.Sender;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -171,6 +175,29 @@ class RequestsTest {
           Outcome expected = allowed ? Outcome.DONE : Outcome.NOT_ALLOWED;
           assertEquals(expected, order(new ResetRequest(), origin).outcome());
         }
+      }
+    }
+  }
+
+  @Test
+  @DisplayName("takes an envelope only from the member that it names, with that member's identity")
+  void envelopes() {
+    try (Election election = leading()) {
+      String self = election.status().memberId();
+      Origin named = far(new Speaker.Greeted(self));
+      BiFunction<Long, Origin, CompletableFuture<Envelope>> probe =
+          (identity, origin) ->
+              transport
+                  .handler()
+                  .exchange(
+                      new Envelope(self, 7, ByteBuffer.allocate(50).putLong(identity).array()),
+                      origin);
+      long genuine = ConfigurationMember.VOLATILE_IDENTITY;
+
+      assertEquals(7, probe.apply(genuine, named).join().kind());
+      assertThrows(CompletionException.class, probe.apply(0L, named)::join);
+      for (Origin origin : List.of(HERE, FAR, MEMBER, PROVED)) {
+        assertThrows(CompletionException.class, probe.apply(genuine, origin)::join);
       }
     }
   }

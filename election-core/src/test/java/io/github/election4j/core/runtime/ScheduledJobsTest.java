@@ -89,6 +89,48 @@ class ScheduledJobsTest {
     }
 
     @Test
+    @DisplayName(
+        "is listed by members that lack it, and repeated by a successor after an interrupt")
+    void records() throws Exception {
+      InMemoryCluster cluster =
+          InMemoryCluster.builder()
+              .members(3)
+              .each((id, member) -> member.timing(Clusters.CALM.timing()))
+              .start();
+      closeables.add(cluster);
+      Election first = cluster.member(Clusters.agreed(cluster).id());
+      List<Election> others =
+          cluster.members().stream().filter(each -> !each.equals(first)).toList();
+      Election second = others.getFirst();
+      Election witness = others.getLast();
+      // No tick of this schedule falls into the test.
+      Instant tick = Instant.now().minusSeconds(60);
+      Schedule once =
+          Schedule.of(
+                  after -> after.toInstant().isBefore(tick) ? tick.atZone(after.getZone()) : null,
+                  ZoneOffset.UTC)
+              .atLeastOnceWithin(Duration.ofHours(1));
+
+      Registration registration = first.schedule("report", once, run -> finish.acquire());
+      second.schedule("report", once, run -> {});
+      Await.until(
+          "the run is listed",
+          () -> witness.jobs().stream().anyMatch(job -> job.running().isPresent()));
+      assertEquals(
+          first.status().memberId(), witness.jobs().getFirst().running().orElseThrow().memberId());
+      registration.close();
+      assertEquals(
+          second.status().memberId(),
+          first.transferTo(second.status().memberId(), Await.TIMEOUT).id());
+
+      Await.until(
+          "the successor has repeated it",
+          () -> second.jobs().getFirst().lastSuccess().isPresent());
+      assertEquals(tick, second.jobs().getFirst().latestRun().orElseThrow().scheduledTime());
+      assertEquals(1, second.namedCounters().byName().get("job-runs-unfinished"));
+    }
+
+    @Test
     @DisplayName("gets no more grace than the settings allow")
     void givenGrace() {
       for (Consumer<ElectionBuilder> settings :
@@ -227,6 +269,8 @@ class ScheduledJobsTest {
       Election leader = leaderWith(LONG);
       AtomicInteger runs = new AtomicInteger();
       leader.schedule("job", schedule, run -> runs.addAndGet(run.isHandingOver() ? 1 : 0));
+      Await.until(
+          "the job's duration is known", () -> leader.jobs().getFirst().lastSuccess().isPresent());
       FutureTask<Boolean> call =
           new FutureTask<>(() -> leader.runJobIfLeader("call", job -> finish.acquire()));
       Thread.ofPlatform().daemon().start(call);

@@ -57,7 +57,7 @@ class FrameTest {
   @DisplayName("of an unknown kind is refused")
   void rejectsAnUnknownKind() {
     byte[] bytes = Frame.refused(1, "reason").toBytes();
-    bytes[4] = 7;
+    bytes[4] = 8;
     assertThrows(ProtocolException.class, () -> read(bytes, 1_000));
   }
 

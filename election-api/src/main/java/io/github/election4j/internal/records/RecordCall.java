@@ -5,7 +5,7 @@
 package io.github.election4j.internal.records;
 
 /** A request for another member. The caller sends it, and reports the result to its receiver. */
-public record Call(String peer, RecordMessage request, Receiver receiver) {
+public record RecordCall(String peer, RecordMessage request, Receiver receiver) {
 
   /** Exactly one of these methods must be called. */
   public interface Receiver {

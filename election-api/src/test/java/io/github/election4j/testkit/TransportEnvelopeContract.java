@@ -1,0 +1,157 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.testkit;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.EnvelopeTransport;
+import io.github.election4j.spi.RequestHandler;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The part of {@link TransportContract} about {@link EnvelopeTransport}. A transport that does not
+ * implement that interface skips it. Extend {@link TransportContract}, which includes it.
+ */
+public abstract class TransportEnvelopeContract extends TransportRepetitionContract {
+  /** One call of {@link RequestHandler#exchange}, which the test answers. */
+  private record Arrival(
+      Envelope request, RequestHandler.Origin origin, CompletableFuture<Envelope> reply) {}
+
+  private final LinkedBlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+
+  private final class CollectingHandler implements RequestHandler {
+    @Override
+    public Reply handle(Request request, Origin origin) {
+      return granted(request);
+    }
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
+      Arrival arrival = new Arrival(request, origin, new CompletableFuture<>());
+      arrivals.add(arrival);
+      return arrival.reply();
+    }
+  }
+
+  private Member serveAnswerer() throws IOException {
+    Member member = Member.of("answerer", freshAddress());
+    open(new TransportContext(GROUP, member, 1)).serve(new CollectingHandler());
+    return member;
+  }
+
+  private EnvelopeTransport serveCaller() throws IOException {
+    Transport transport = serve("caller").transport();
+    Assumptions.assumeTrue(
+        transport instanceof EnvelopeTransport, "the transport has no envelopes");
+    return (EnvelopeTransport) transport;
+  }
+
+  private Arrival nextArrival() throws InterruptedException {
+    return requireNonNull(
+        arrivals.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), "no envelope has arrived");
+  }
+
+  private static Envelope envelope(String sender, int kind, int length) {
+    byte[] body = new byte[length];
+    new Random(kind).nextBytes(body);
+    return new Envelope(sender, kind, body);
+  }
+
+  /** A member that is taken for one without envelopes is not waited for, so it must be true. */
+  private static void assertFailsButIsSupported(Future<Envelope> reply) {
+    Throwable cause = assertThrows(ExecutionException.class, () -> get(reply)).getCause();
+    assertFalse(cause instanceof UnsupportedOperationException, cause::toString);
+  }
+
+  @Test
+  @DisplayName("An envelope of any size and its reply arrive unchanged, with the caller's identity")
+  void envelopeArrives() throws Exception {
+    EnvelopeTransport caller = serveCaller();
+    Member answerer = serveAnswerer();
+    for (int length : List.of(0, 1, 70_000, Envelope.MAX_BODY_BYTES)) {
+      Future<Envelope> reply = caller.exchange(answerer, envelope("caller", 65_535, length), LONG);
+
+      Arrival arrival = nextArrival();
+      arrival.reply().complete(envelope("answerer", 0, length));
+
+      assertEquals(envelope("caller", 65_535, length), arrival.request());
+      assertEquals(speaker("caller"), arrival.origin().speaker());
+      assertEquals(envelope("answerer", 0, length), get(reply));
+    }
+  }
+
+  @Test
+  @DisplayName("An unanswered envelope delays neither a request nor another envelope")
+  void envelopeDelaysNothing() throws Exception {
+    EnvelopeTransport caller = serveCaller();
+    Member answerer = serveAnswerer();
+    Future<Envelope> first = caller.exchange(answerer, envelope("caller", 1, 9), LONG);
+    Arrival waiting = nextArrival();
+
+    assertEquals(7, round(get(async(() -> caller.call(answerer, heartbeat(7), LONG)))));
+    Future<Envelope> second = caller.exchange(answerer, envelope("caller", 2, 9), LONG);
+    nextArrival().reply().complete(envelope("answerer", 2, 9));
+    assertEquals(2, get(second).kind());
+
+    waiting.reply().complete(envelope("answerer", 1, 9));
+    assertEquals(1, get(first).kind());
+  }
+
+  @Test
+  @DisplayName("A handler that accepts no envelopes is reported as such, and still gets requests")
+  void envelopeIsUnsupported() throws Exception {
+    EnvelopeTransport caller = serveCaller();
+    Member answerer = serve("answerer").member();
+
+    Future<Envelope> reply = caller.exchange(answerer, envelope("caller", 1, 9), LONG);
+
+    assertInstanceOf(
+        UnsupportedOperationException.class,
+        assertThrows(ExecutionException.class, () -> get(reply)).getCause());
+    assertEquals(7, round(get(async(() -> caller.call(answerer, heartbeat(7), LONG)))));
+  }
+
+  @Test
+  @DisplayName("A refusal, a timeout, an absent member and a closed transport fail an envelope")
+  void envelopeFails() throws Exception {
+    EnvelopeTransport caller = serveCaller();
+    Member answerer = serveAnswerer();
+    Envelope request = envelope("caller", 1, 9);
+
+    Future<Envelope> refused = caller.exchange(answerer, request, LONG);
+    nextArrival().reply().completeExceptionally(new IOException("refused, for the test"));
+    assertFailsButIsSupported(refused);
+
+    Future<Envelope> pending = caller.exchange(answerer, request, Duration.ofDays(1));
+    assertEquals(request, nextArrival().request());
+    assertFailsButIsSupported(caller.exchange(answerer, request, SHORT));
+    assertFailsButIsSupported(caller.exchange(Member.of("nobody", freshAddress()), request, SHORT));
+
+    caller.close();
+    assertFailsButIsSupported(pending);
+    assertFailsButIsSupported(caller.exchange(answerer, request, Duration.ofDays(1)));
+  }
+}
