@@ -105,9 +105,10 @@ public final class Schedule {
    * Returns a schedule whose ticks are computed by a function. Spring's {@code CronExpression} is
    * such a function: {@code Schedule.of(CronExpression.parse("0 0 2 * * MON-FRI")::next, zone)}.
    *
-   * <p>At the end of daylight saving time, a tick at a fixed time of day runs once, even if the
-   * function returns both occurrences of that time. Hourly and more frequent ticks continue through
-   * both occurrences of the repeated hour.
+   * <p>When daylight saving time changes, a tick at a time of day runs once, as with {@link
+   * #daily}. A schedule with a tick in every hour of that day continues through both occurrences of
+   * a repeated hour. To find these ticks, the function is also called with fixed offsets instead of
+   * the zone.
    *
    * @param next returns the first tick after its argument, or null if there is none. It must return
    *     quickly, and give the same result for the same argument on all members
@@ -117,33 +118,7 @@ public final class Schedule {
   public static Schedule of(UnaryOperator<ZonedDateTime> next, ZoneId zone) {
     requireNonNull(next, "next");
     requireNonNull(zone, "zone");
-    return ofTicks(
-        "by a function in " + zone,
-        after ->
-            apply(next, after.atZone(zone))
-                .flatMap(tick -> isRepeatedTime(next, tick) ? apply(next, tick) : Optional.of(tick))
-                .map(ZonedDateTime::toInstant));
-  }
-
-  private static Optional<ZonedDateTime> apply(
-      UnaryOperator<ZonedDateTime> next, ZonedDateTime after) {
-    Optional<ZonedDateTime> tick = Optional.ofNullable(next.apply(after));
-    if (tick.isPresent() && !tick.get().isAfter(after)) {
-      throw new IllegalArgumentException(
-          "the function returned %s for %s; expected a later time".formatted(tick.get(), after));
-    }
-    return tick;
-  }
-
-  /** Whether a tick only repeats the local time of the tick before, because summer time ends. */
-  private static boolean isRepeatedTime(UnaryOperator<ZonedDateTime> next, ZonedDateTime tick) {
-    ZonedDateTime first = tick.withEarlierOffsetAtOverlap();
-    if (first.isEqual(tick)) {
-      return false;
-    }
-    ZonedDateTime oneShiftLater = tick.plus(Duration.between(first, tick));
-    return apply(next, first.minusNanos(1)).filter(first::isEqual).isPresent()
-        && apply(next, tick).filter(following -> !following.isAfter(oneShiftLater)).isEmpty();
+    return ofTicks("by a function in " + zone, new FunctionTicks(next, zone)::next);
   }
 
   /**

@@ -106,11 +106,24 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
         handler.publish(line);
         // The handler is closed already, so nothing else would empty its buffer.
         handler.flush();
+        missed |= wasClosed(handler, line);
       }
     }
     if (missed && !onConsole) {
       System.err.print(new SimpleFormatter().format(line));
     }
+  }
+
+  /**
+   * Asked after the write. A subclass of {@link StreamHandler} stops like its superclass, unless it
+   * overrides {@code close}, and only a closed one refuses a line that its level and filter accept.
+   */
+  private static boolean wasClosed(Handler handler, LogRecord line) {
+    Filter own = handler.getFilter();
+    return handler instanceof StreamHandler
+        && !handler.isLoggable(line)
+        && line.getLevel().intValue() >= handler.getLevel().intValue()
+        && (own == null || own.isLoggable(line));
   }
 
   /** Decided by type, because a handler that is open now may be closed before it has written. */

@@ -16,6 +16,12 @@ final class JobState {
 
   static final long NEVER = Long.MAX_VALUE;
 
+  /** A run is stuck only if it takes so many times as long as any earlier run of its job. */
+  private static final int STUCK_FACTOR = 5;
+
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
+  private static final Duration MAX_RETRY = Duration.ofSeconds(30);
+
   final String name;
   final Schedule schedule;
   final String description;
@@ -29,6 +35,13 @@ final class JobState {
 
   /** How long the latest run in this process took that was not interrupted. */
   private Duration lastDuration = Duration.ZERO;
+
+  private Duration longestDuration = Duration.ZERO;
+
+  /** The delay after the next failure of the schedule's function. */
+  private Duration retryDelay = FIRST_RETRY;
+
+  private boolean scheduleFailed;
 
   JobState(String name, Schedule schedule, long addedNanos) {
     this.name = name;
@@ -53,6 +66,7 @@ final class JobState {
 
   void onRunStarted(StartedRun run) {
     latestRun = Optional.of(run);
+    retryDelay = FIRST_RETRY;
   }
 
   /** A run of an earlier leadership or registration does not begin the fixed delay. */
@@ -62,15 +76,62 @@ final class JobState {
     }
   }
 
-  void setLastDuration(Duration duration) {
+  void addDuration(Duration duration) {
     lastDuration = duration;
+    longestDuration = longer(longestDuration, duration);
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
+  }
+
+  /** How long a run may take: its period, and far longer than the job's earlier runs. */
+  long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
+    Duration earlier = longer(longestDuration, knownDuration(record).orElse(Duration.ZERO));
+    Optional<Duration> period;
+    try {
+      period =
+          schedule
+              .delay()
+              .or(
+                  () ->
+                      schedule
+                          .next(run.scheduledTime())
+                          .map(next -> Duration.between(run.scheduledTime(), next)));
+    } catch (RuntimeException | Error reportedByThePlanner) {
+      period = Optional.of(Duration.ZERO);
+    }
+    return period
+        .map(time -> longer(time, earlier.multipliedBy(STUCK_FACTOR)))
+        .filter(limit -> limit.toDays() < 36_500)
+        .map(Duration::toNanos)
+        .orElse(NEVER);
+  }
+
+  /** Returns the delay after which the job is planned again. It doubles until a run has started. */
+  Duration onScheduleFailed() {
+    scheduleFailed = true;
+    Duration delay = retryDelay;
+    retryDelay = delay.multipliedBy(2).compareTo(MAX_RETRY) < 0 ? delay.multipliedBy(2) : MAX_RETRY;
+    return delay;
+  }
+
+  boolean needsPlan() {
+    return scheduleFailed;
+  }
+
+  /** Returns whether this plan ends a failure of the schedule. */
+  boolean onPlanned() {
+    boolean recovered = scheduleFailed;
+    scheduleFailed = false;
+    return recovered;
   }
 
   /** Empty until a run has succeeded, because a job that fails often does so early. */
   Optional<Duration> knownDuration(Optional<JobRecord> record) {
     return record
         .flatMap(JobRecord::lastSuccessDuration)
-        .map(success -> success.compareTo(lastDuration) > 0 ? success : lastDuration);
+        .map(success -> longer(success, lastDuration));
   }
 
   /** Zero or less if the initial delay is over, and the fixed delay too. */

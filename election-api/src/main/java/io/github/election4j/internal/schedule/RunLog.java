@@ -4,6 +4,8 @@
  */
 package io.github.election4j.internal.schedule;
 
+import java.time.Duration;
+
 /** Gets what an operator must know about a job. {@code text} follows the job's quoted name. */
 public interface RunLog {
 
@@ -13,4 +15,12 @@ public interface RunLog {
 
   /** A run has not finished, or may not have. Also warns. */
   void onUnfinished(String name, String text);
+
+  /** Called at most once for a run. */
+  void onStuck(StartedRun run, Duration taken);
+
+  /** The function of the job's schedule has thrown, and is called again after the delay. */
+  void onScheduleFailed(String name, Throwable failure, Duration delay);
+
+  void onScheduleRecovered(String name);
 }

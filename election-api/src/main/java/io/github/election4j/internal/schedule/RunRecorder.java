@@ -30,8 +30,10 @@ final class RunRecorder {
   private final Replication replication;
   private final RunLog log;
 
-  /** The writes for runs that have not waited for the read of the present term. */
+  /** The writes for runs that have not waited for the read of {@link #deferredTerm}. */
   private final List<Runnable> deferred = new ArrayList<>();
+
+  private long deferredTerm;
 
   RunRecorder(RecordStore store, Replication replication, RunLog log) {
     this.store = store;
@@ -63,7 +65,9 @@ final class RunRecorder {
     }
     List<Runnable> writes = List.copyOf(deferred);
     deferred.clear();
-    writes.forEach(Runnable::run);
+    if (deferredTerm == leader.term()) {
+      writes.forEach(Runnable::run);
+    }
   }
 
   private void reportUnfinished(RecordLeader leader, JobRecord record, Outcome outcome) {
@@ -87,10 +91,6 @@ final class RunRecorder {
         true);
   }
 
-  void onLeadershipEnded() {
-    deferred.clear();
-  }
-
   Claim claim(RecordLeader leader, JobState job, Ticks.Due due, Now now) {
     StartedRun run = new StartedRun(job.name, Cause.TICK, leader.term(), due.tick(), now);
     JobRecord before = recordOf(job, now);
@@ -112,6 +112,10 @@ final class RunRecorder {
   void onStarted(JobState job, StartedRun run) {
     Optional<RecordLeader> leader = leaderOf(run.term());
     if (leader.isEmpty()) {
+      if (run.term() != deferredTerm) {
+        deferred.clear();
+        deferredTerm = run.term();
+      }
       deferred.add(() -> onStarted(job, run));
       return;
     }
@@ -129,7 +133,7 @@ final class RunRecorder {
 
   /** {@code delay} is the fixed delay of the job, if it has one and is still scheduled. */
   void onEnded(StartedRun run, Outcome outcome, Optional<Duration> delay, Now now) {
-    if (!deferred.isEmpty()) {
+    if (!deferred.isEmpty() && run.term() == deferredTerm) {
       deferred.add(() -> onEnded(run, outcome, delay, now));
       return;
     }

@@ -12,7 +12,9 @@ public final class StartedRun {
   /** What has caused a run. */
   public enum Cause {
     TICK,
-    DELAY
+    DELAY,
+    /** A call of {@code runJobIfLeader} with the name of the job. */
+    CALL
   }
 
   private final String name;

@@ -43,8 +43,14 @@ public final class Timetable {
 
   private static final long START_RETRY_NANOS = Duration.ofMillis(10).toNanos();
 
+  /** No run counts as stuck before it has taken this time. */
+  public static final long MIN_STUCK_NANOS = Duration.ofSeconds(20).toNanos();
+
   /** Carries out the decisions. No method may call the timetable. */
   public interface Runner extends RunLog {
+
+    /** Whether a run has that name, even one that the timetable does not know. */
+    boolean isNameInUse(String name);
 
     /** Returns false if the run cannot start now. Otherwise {@code onRunEnded} must follow. */
     boolean tryStart(StartedRun run);
@@ -109,15 +115,15 @@ public final class Timetable {
       job.onLeadershipBegun();
       begun.plan(job, now);
     }
+    // A call can start as soon as the lease is valid, which may be before this event.
+    running.values().stream().filter(run -> run.term() == term).forEach(begun::track);
   }
 
   /** Must follow when {@link Replication#update} says that a read has ended. */
   public void onRead() {
+    RecordLeader leader = replication.writer().orElseThrow();
     recorder.onRead(
-        replication.writer().orElseThrow(),
-        name ->
-            running.containsKey(name)
-                && tenure.filter(own -> own.runs.contains(running.get(name))).isEmpty());
+        leader, name -> running.containsKey(name) && running.get(name).term() < leader.term());
   }
 
   /** Begins a hand-over, which interrupts the remaining runs at {@code interruptNanos}. */
@@ -137,13 +143,22 @@ public final class Timetable {
     tenure = Optional.empty();
   }
 
+  /** The application has started a run itself. {@link #onRunEnded} must follow. */
+  public void onCallStarted(StartedRun run) {
+    running.put(run.name(), run);
+    Optional<JobState> job = Optional.ofNullable(jobs.get(run.name()));
+    tenure.ifPresent(own -> job.ifPresent(own::withdraw));
+    tenure.filter(own -> own.term == run.term()).ifPresent(own -> own.track(run));
+    job.ifPresent(state -> recorder.onStarted(state, run));
+  }
+
   public void onRunEnded(StartedRun run, Outcome outcome, Now now) {
     running.remove(run.name(), run);
     Optional<JobState> job = Optional.ofNullable(jobs.get(run.name()));
     recorder.onEnded(run, outcome, job.flatMap(state -> state.schedule.delay()), now);
     if (outcome != Outcome.INTERRUPTED) {
       job.ifPresent(
-          state -> state.setLastDuration(Duration.ofNanos(now.nanos() - run.started().nanos())));
+          state -> state.addDuration(Duration.ofNanos(now.nanos() - run.started().nanos())));
     }
     tenure.ifPresent(own -> own.onRunEnded(run, job, outcome, now));
   }
@@ -165,6 +180,9 @@ public final class Timetable {
 
     /** The runs under way that have started in this leadership, from the oldest. */
     private final Set<StartedRun> runs = new LinkedHashSet<>();
+
+    /** Those of {@link #runs} that are not stuck, by the time at which they may be. */
+    private final DueQueue<StartedRun> watched = new DueQueue<>();
 
     /** Empty until the records are read. */
     private Optional<TickPlanner> planner = Optional.empty();
@@ -190,7 +208,7 @@ public final class Timetable {
       hasLegacyVoter = leader.map(RecordLeader::hasLegacyVoter).orElse(hasLegacyVoter);
       int claimed = claims.size();
       for (JobState job : queue.takeDue(now)) {
-        callSchedule(job, () -> onDue(job, leader, now));
+        callSchedule(job, now, () -> onDue(job, leader, now));
       }
       if (claims.size() > claimed) {
         queue.pauseTicksUntil(now.nanos() + batchNanos(jobs.size()));
@@ -202,6 +220,7 @@ public final class Timetable {
         Map.Entry<JobState, Claim> first = claims.pollFirstEntry();
         startClaimed(first.getKey(), first.getValue(), now);
       }
+      watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
       long waitNanos = MAX_WAIT_NANOS;
       if (handOver.filter(HandOverStarts::hasOtherWorkEnded).isPresent()
           && runs.isEmpty()
@@ -217,7 +236,7 @@ public final class Timetable {
         plan(job, now);
         if (job.nanosUntilReady(now) <= 0 && !running.containsKey(job.name)) {
           // A tick that has come during the read is this leader's own, and replaces no missed one.
-          callSchedule(job, () -> job.ticks.pinLatest(now.wallAt(gainedNanos)));
+          callSchedule(job, now, () -> job.ticks.pinLatest(now.wallAt(gainedNanos)));
         }
       }
       leader.onDoubtRecorded();
@@ -230,8 +249,12 @@ public final class Timetable {
         withdraw(job);
         callSchedule(
             job,
+            now,
             () -> {
               planner.get().plan(job, !running.containsKey(job.name), now);
+              if (job.onPlanned()) {
+                runner.onScheduleRecovered(job.name);
+              }
               enqueue(job, now);
             });
       }
@@ -257,12 +280,17 @@ public final class Timetable {
     }
 
     private void onDue(JobState job, Optional<RecordLeader> leader, Now now) {
+      if (job.needsPlan()) {
+        plan(job, now);
+        return;
+      }
       if (job.hasTicks() && (planner.isEmpty() || job.overdueTick(now).isEmpty())) {
         // Only the initial delay has ended.
         enqueue(job, now);
         return;
       }
-      long untilNanos = nanosUntilAllowed(job, now);
+      long untilNanos =
+          runner.isNameInUse(job.name) ? START_RETRY_NANOS : nanosUntilAllowed(job, now);
       if (untilNanos > 0) {
         retryAfter(job, untilNanos, now);
       } else if (job.hasTicks()) {
@@ -303,20 +331,40 @@ public final class Timetable {
       boolean started = runner.tryStart(run);
       if (started) {
         running.put(job.name, run);
-        runs.add(run);
-        job.onRunStarted(run);
+        track(run);
       } else {
         retryAfter(job, START_RETRY_NANOS, now);
       }
       return started;
     }
 
+    void track(StartedRun run) {
+      runs.add(run);
+      watched.addAt(run, run.started().nanos() + MIN_STUCK_NANOS);
+      Optional.ofNullable(jobs.get(run.name())).ifPresent(job -> job.onRunStarted(run));
+    }
+
+    private void reportIfStuck(StartedRun run, Now now) {
+      long takenNanos = now.nanos() - run.started().nanos();
+      long limitNanos =
+          Optional.ofNullable(jobs.get(run.name()))
+              .map(job -> job.stuckAfterNanos(run, store.find(job.name)))
+              .orElse(JobState.NEVER);
+      if (takenNanos >= limitNanos) {
+        runner.onStuck(run, Duration.ofNanos(takenNanos));
+      } else if (limitNanos != JobState.NEVER) {
+        watched.addAt(run, run.started().nanos() + limitNanos);
+      }
+    }
+
     void onRunEnded(StartedRun run, Optional<JobState> job, Outcome outcome, Now now) {
       runs.remove(run);
+      watched.remove(run);
       handOver.ifPresent(ending -> ending.onRunEnded(run));
       job.ifPresent(state -> state.onRunEnded(run, now.nanos()));
-      if (outcome == Outcome.INTERRUPTED && handOver.isEmpty()) {
-        // The run's tick may have to be repeated.
+      // The tick of an interrupted run may have to be repeated.
+      if ((outcome == Outcome.INTERRUPTED && handOver.isEmpty())
+          || job.filter(state -> state.needsPlan()).isPresent()) {
         job.ifPresent(state -> plan(state, now));
       } else {
         job.ifPresent(state -> enqueue(state, now));
@@ -353,7 +401,7 @@ public final class Timetable {
 
     void end(Now now) {
       List.copyOf(claims.keySet()).forEach(this::withdraw);
-      recorder.onLeadershipEnded();
+
       if (handOver.isPresent() && hasLegacyVoter) {
         for (JobState job : jobs.values()) {
           job.overdueTick(now)
@@ -369,15 +417,14 @@ public final class Timetable {
       }
     }
 
-    /** A function that throws must not stop the other jobs. */
-    private void callSchedule(JobState job, Runnable call) {
+    /** A function that throws must stop neither the other jobs nor, for long, its own. */
+    private void callSchedule(JobState job, Now now, Runnable call) {
       try {
         call.run();
       } catch (Throwable failure) {
-        queue.remove(job);
-        runner.warn(
-            job.name,
-            "does not run again in this leadership, because its schedule failed: " + failure);
+        Duration delay = job.onScheduleFailed();
+        queue.addAt(job, now.nanos() + delay.toNanos());
+        runner.onScheduleFailed(job.name, failure, delay);
       }
     }
   }

@@ -37,6 +37,9 @@ final class BatchWorker {
   /** When the next batch begins at the latest; empty during a batch. */
   private volatile OptionalLong nextBatchNanos = OptionalLong.empty();
 
+  /** When the present batch began; empty between batches. */
+  private volatile OptionalLong batchNanos = OptionalLong.empty();
+
   // Confined to the tasks.
 
   /** The wake-ups that the host has scheduled, from the earliest. */
@@ -67,6 +70,12 @@ final class BatchWorker {
     }
   }
 
+  /** For any thread. */
+  boolean isInBatchFor(long nanos) {
+    OptionalLong began = batchNanos;
+    return began.isPresent() && host.nanoTime() - began.getAsLong() >= nanos;
+  }
+
   private void wake() {
     parked.ifPresent(LockSupport::unpark);
     borrowIfIdle();
@@ -94,19 +103,22 @@ final class BatchWorker {
     try {
       do {
         nextBatchNanos = OptionalLong.empty();
+        batchNanos = OptionalLong.of(host.nanoTime());
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
           task.run();
         }
         wantedNanos = OptionalLong.empty();
         expectsTask = false;
         afterBatch.run();
+        batchNanos = OptionalLong.empty();
         nextBatchNanos = wantedNanos;
       } while (awaitWork());
       wantedNanos.ifPresent(this::scheduleWakeUp);
     } catch (RuntimeException | Error failure) {
+      batchNanos = OptionalLong.empty();
       host.wakeAt(host.nanoTime() + RETRY_NANOS, () -> submit(() -> {}));
       String text = "Internal error in the scheduler of jobs; please report it";
-      host.log(Level.WARNING, host.leadership().term(), text, text, Optional.of(failure));
+      host.log(Level.ERROR, host.leadership().term(), text, text, Optional.of(failure));
     } finally {
       busy.set(false);
       borrowIfIdle();

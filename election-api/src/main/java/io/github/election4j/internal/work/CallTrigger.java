@@ -7,6 +7,7 @@ package io.github.election4j.internal.work;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.JobCutShortException;
+import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Leadership;
 import io.github.election4j.LeadershipTask;
 import io.github.election4j.internal.work.RunRegistry.Group;
@@ -25,9 +26,16 @@ public final class CallTrigger {
   private final RunRegistry registry;
   private final TaskLauncher launcher;
   private final Outcomes outcomes;
+  private final TimetableTrigger scheduled;
   private volatile boolean closing;
 
-  CallTrigger(WorkHost host, RunRegistry registry, TaskLauncher launcher, Outcomes outcomes) {
+  CallTrigger(
+      WorkHost host,
+      RunRegistry registry,
+      TaskLauncher launcher,
+      Outcomes outcomes,
+      TimetableTrigger scheduled) {
+    this.scheduled = scheduled;
     this.host = host;
     this.registry = registry;
     this.launcher = launcher;
@@ -86,24 +94,40 @@ public final class CallTrigger {
     if (job.isPresent() && refusesJob(enclosing)) {
       return Optional.empty();
     }
-    Group group = registry.groupOf(current, false);
-    // A call within a run that will be interrupted gets no run of its own, whose second interrupt
-    // would disturb the cleanup after the first.
-    Call call =
-        enclosing.stream()
-            .filter(run -> !run.isInterrupted())
-            .findAny()
-            .map(run -> new Call(job, run, group, Optional.empty()))
-            .orElseGet(() -> borrow(job, group, caller));
+    // A job may guard itself with its own name, and is then the same run.
+    Optional<String> newName =
+        job.filter(name -> registry.currentRuns().noneMatch(run -> run.isInJob(name)));
+    Optional<NameUse> use =
+        newName.isEmpty()
+            ? Optional.of(NameUse.NONE)
+            : scheduled.tryUse(newName.get(), current.term());
+    if (use.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Call> call = Optional.empty();
     boolean starts = false;
     try {
-      starts = call.open();
+      Group group = registry.groupOf(current, use.get().isScheduled());
+      // A call within a run that will be interrupted gets no run of its own, whose second interrupt
+      // would disturb the cleanup after the first.
+      call =
+          Optional.of(
+              enclosing.stream()
+                  .filter(run -> !run.isInterrupted())
+                  .findAny()
+                  .map(run -> new Call(job, run, group, Optional.empty(), use.get()))
+                  .orElseGet(() -> borrow(job, group, caller, use.get())));
+      starts = call.get().open();
     } finally {
       if (!starts) {
-        call.close();
+        call.ifPresent(Call::close);
+        use.get().onRefused();
       }
     }
-    return starts ? Optional.of(call) : Optional.empty();
+    if (starts) {
+      use.get().onStarted(call.get().run);
+    }
+    return starts ? call : Optional.empty();
   }
 
   private boolean refusesJob(List<Run> enclosing) {
@@ -112,16 +136,18 @@ public final class CallTrigger {
   }
 
   /**
-   * Starts no further job. A hand-over may begin later than its close, whose timeout would then
-   * shorten the grace of a job that has started meanwhile.
+   * Starts no further job. The hand-over may begin some time after {@code Election.close} was
+   * called, and the timeout of that close would shorten the grace of a job that has started
+   * meanwhile.
    */
   public void onCloseBegun() {
     closing = true;
   }
 
-  private Call borrow(Optional<String> job, Group group, Function<Leadership, Borrowed> caller) {
+  private Call borrow(
+      Optional<String> job, Group group, Function<Leadership, Borrowed> caller, NameUse use) {
     Run run = group.newRun(() -> false);
-    return new Call(job, run, group, Optional.of(run.attach(caller.apply(run))));
+    return new Call(job, run, group, Optional.of(run.attach(caller.apply(run))), use);
   }
 
   /** One call. Confined to the caller's thread. */
@@ -133,11 +159,15 @@ public final class CallTrigger {
     /** Empty if the call is a part of an enclosing run. */
     private final Optional<Borrowed> borrowed;
 
+    private final NameUse use;
+
     private boolean closed;
     private boolean clearedInterrupt;
     private Optional<JobCutShortException> cutShort = Optional.empty();
 
-    private Call(Optional<String> job, Run run, Group group, Optional<Borrowed> borrowed) {
+    private Call(
+        Optional<String> job, Run run, Group group, Optional<Borrowed> borrowed, NameUse use) {
+      this.use = use;
       this.group = group;
       this.job = job;
       this.run = run;
@@ -158,12 +188,15 @@ public final class CallTrigger {
       if (closed) {
         return;
       }
+      Outcome outcome = Outcome.FAILED;
       try {
-        cutShort =
-            outcomes
-                .onJobEnded(run, job, thrown, job.isPresent() || borrowed.isPresent())
-                .cutShort();
+        Outcomes.Result result =
+            outcomes.onJobEnded(run, job, thrown, job.isPresent() || borrowed.isPresent());
+        outcome = result.outcome();
+        cutShort = result.cutShort();
       } finally {
+        // First, so that the timetable has learned of the end when a hand-over completes.
+        use.onEnded(outcome);
         close();
       }
     }
@@ -193,7 +226,7 @@ public final class CallTrigger {
         group.unregister(run);
       } else if (job.isPresent()) {
         run.leaveJob();
-        if (!run.holdsLease() && !run.mayFinish()) {
+        if (!run.hasValidLease() && !run.mayFinish()) {
           // The enclosing task gets the interrupt that was delayed for this job.
           run.interrupt();
         }

@@ -118,6 +118,11 @@ abstract class InterruptibleThread implements TaskLauncher.RunThread {
     }
   }
 
+  @Override
+  public final List<StackTraceElement> stack() {
+    return entered.isDone() && !left ? List.of(entered.join().getStackTrace()) : List.of();
+  }
+
   private boolean isFlagSet() {
     return entered.isDone() && entered.join().isInterrupted();
   }

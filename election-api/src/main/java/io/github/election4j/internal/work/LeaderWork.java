@@ -20,9 +20,12 @@ import io.github.election4j.TaskStatus;
 import io.github.election4j.internal.schedule.LegacyMembers;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.PlainText;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -48,8 +51,9 @@ public final class LeaderWork {
     registry = new RunRegistry(host, launcher, taskGrace, jobGrace);
     outcomes = new Outcomes(host);
     tasks = new TaskTrigger(host, registry, launcher, outcomes);
-    calls = new CallTrigger(host, registry, launcher, outcomes);
+
     jobs = new TimetableTrigger(host, registry, launcher, outcomes, legacy);
+    calls = new CallTrigger(host, registry, launcher, outcomes, jobs);
   }
 
   public Registration whileLeader(LeadershipTask task) {
@@ -88,36 +92,36 @@ public final class LeaderWork {
   }
 
   public TaskStatus status() {
-    return outcomes.status(tasks.isAnyFailing(), registry.groups().anyMatch(Group::isHanging));
+    return outcomes.status(
+        tasks.anyFailure().isPresent(), registry.groups().anyMatch(Group::isHanging));
   }
 
   /** The member's counters together with those of its tasks. */
   public NamedCounters addTo(ElectionCounters counters) {
     return NamedCounters.of(counters, status(), runsCutShort())
         .with("task-working", isWorking() ? 1 : 0)
+        .with("jobs-stuck", outcomes.stuckRuns() + (jobs.isBlocked() ? 1 : 0))
         .with("job-runs-unfinished", outcomes.runsUnfinished());
   }
 
-  /** Adds failures and hanging runs to the detail, and keeps the condition. */
+  /** Adds failures, and stuck and hanging runs, to the detail, and keeps the condition. */
   public ElectionHealth addTo(ElectionHealth health) {
-    TaskStatus status = status();
-    // Only the class of a failure appears: probes publish the detail, and a message may hold
-    // secrets.
-    String trouble =
-        status
-                .lastFailure()
-                .filter(failure -> status.failing())
-                .map(
-                    failure ->
-                        "; a task has failed with "
-                            + failure.getClass().getName()
-                            + ": see the log")
-                .orElse("")
-            + (status.hanging() ? "; a task of an earlier leadership hangs" : "");
-    return trouble.isEmpty()
+    Set<String> troubles = new LinkedHashSet<>(outcomes.troubles());
+    tasks
+        .anyFailure()
+        .ifPresent(failure -> troubles.add("a task" + Outcomes.describe(failure.getClass())));
+    if (jobs.isBlocked()) {
+      troubles.add("no job starts, because the function of a schedule does not return");
+    }
+    if (status().hanging()) {
+      troubles.add("a task of an earlier leadership hangs");
+    }
+    return troubles.isEmpty()
         ? health
         : new ElectionHealth(
-            health.condition(), health.detail().replaceFirst("\\.$", "") + trouble);
+            health.condition(),
+            health.detail().replaceFirst("\\.$", "")
+                + PlainText.line("; " + String.join("; ", troubles)));
   }
 
   public boolean hasScheduledJobs() {
@@ -182,6 +186,11 @@ public final class LeaderWork {
   /** Takes the signs of life of other leaders. */
   public LegacyMembers legacy() {
     return legacy;
+  }
+
+  /** Interrupts the runs of a hand-over now, and starts no more. Returns whether there were any. */
+  public boolean endGrace() {
+    return registry.interruptEnding();
   }
 
   /** Asks for {@link WorkHost#onWorkEnded}, after the lease of this term was given up. */

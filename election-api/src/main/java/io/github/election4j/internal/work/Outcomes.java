@@ -7,11 +7,16 @@ package io.github.election4j.internal.work;
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.internal.schedule.StartedRun;
 import io.github.election4j.internal.work.WorkHost.Level;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** Logs and counts the runs that have failed or were cut short. For any thread. */
 final class Outcomes {
@@ -19,8 +24,25 @@ final class Outcomes {
   /** Bounds {@link #failedJobs} if an application gives each run a name of its own. */
   private static final int MAX_FAILED_JOBS = 1_024;
 
+  private static final int MAX_NAMED_JOBS = 3;
+
   /** {@code cutShort} is the exception for the caller of a job that was interrupted. */
   record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
+
+  /**
+   * Only the class is kept, because health's detail is published, and a message may hold secrets.
+   */
+  private record Failure(long term, Class<?> type) {}
+
+  /** Carries a stack into the log. It is never thrown. */
+  private static final class StackOfRun extends Exception {
+    private static final long serialVersionUID = 1;
+
+    StackOfRun(List<StackTraceElement> stack) {
+      super("where the run is now");
+      setStackTrace(stack.toArray(StackTraceElement[]::new));
+    }
+  }
 
   private final WorkHost host;
   private final AtomicLong unfinished = new AtomicLong();
@@ -29,7 +51,12 @@ final class Outcomes {
   private volatile Optional<Throwable> lastFailure = Optional.empty();
 
   /** The jobs whose latest run has failed. All calls of {@code runIfLeader} have the empty name. */
-  private final Map<Optional<String>, Long> failedJobs = new ConcurrentHashMap<>();
+  private final Map<Optional<String>, Failure> failedJobs = new ConcurrentHashMap<>();
+
+  /** By the names of the jobs. */
+  private final Map<String, Failure> failedSchedules = new ConcurrentHashMap<>();
+
+  private final Set<StartedRun> stuck = ConcurrentHashMap.newKeySet();
 
   Outcomes(WorkHost host) {
     this.host = host;
@@ -49,7 +76,7 @@ final class Outcomes {
       String topic = subject(job) + " failed with " + thrown.getClass().getName();
       // The number keeps the log from folding different failures into one line.
       String text = topic + " (failure " + failures.incrementAndGet() + ")";
-      host.log(Level.WARNING, run.term(), topic, text, Optional.of(thrown));
+      host.log(Level.ERROR, run.term(), topic, text, Optional.of(thrown));
     }
   }
 
@@ -63,10 +90,83 @@ final class Outcomes {
       return new Result(Outcome.INTERRUPTED, Optional.of(onCutShort(run, job, thrown)));
     }
     if (tracked) {
-      setFailing(job, run.term(), failed);
+      setFailing(job, run.term(), thrown);
     }
     thrown.ifPresent(failure -> onFailure(run, job, failure));
     return new Result(failed ? Outcome.FAILED : Outcome.SUCCEEDED, Optional.empty());
+  }
+
+  void onScheduleFailed(String name, long term, Throwable thrown, Duration delay) {
+    failedSchedules.put(name, new Failure(term, thrown.getClass()));
+    lastFailure = Optional.of(thrown);
+    String topic = "Job '" + name + "' cannot run, because the function of its schedule failed";
+    String text =
+        "%s (failure %d). The function is called again in %d s."
+            .formatted(topic, failures.incrementAndGet(), delay.toSeconds());
+    host.log(Level.ERROR, term, topic, text, Optional.of(thrown));
+  }
+
+  void onScheduleRecovered(String name) {
+    failedSchedules.remove(name);
+  }
+
+  void onStuck(StartedRun run, Duration taken, List<StackTraceElement> stack) {
+    stuck.add(run);
+    String topic = "Job '" + run.name() + "' seems to be stuck";
+    String text =
+        "%s: its run of %s has taken %d s, which is longer than its period. The job does not run again until this run ends, so give its blocking calls a timeout."
+            .formatted(topic, run.scheduledTime(), taken.toSeconds());
+    host.log(Level.WARNING, run.term(), topic, text, Optional.of(new StackOfRun(stack)));
+  }
+
+  void onRunEnded(StartedRun run) {
+    if (stuck.remove(run)) {
+      String text = "Job '" + run.name() + "' is no longer stuck.";
+      host.log(Level.INFO, run.term(), text, text, Optional.empty());
+    }
+  }
+
+  int stuckRuns() {
+    return stuck.size();
+  }
+
+  /** What health says about the first few jobs that are stuck or failing. */
+  List<String> troubles() {
+    Stream<String> runs =
+        failedJobs.entrySet().stream()
+            .filter(each -> isPresent(each.getValue()))
+            .map(
+                each ->
+                    each.getKey().map(name -> "job '" + name + "'").orElse("a task")
+                        + describe(each.getValue().type()));
+    Stream<String> schedules =
+        failedSchedules.entrySet().stream()
+            .filter(each -> isPresent(each.getValue()))
+            .map(
+                each ->
+                    "the schedule of job '"
+                        + each.getKey()
+                        + "'"
+                        + describe(each.getValue().type()));
+    List<String> all =
+        Stream.concat(
+                stuck.stream().map(run -> "job '" + run.name() + "' is stuck").sorted(),
+                Stream.concat(schedules, runs).sorted())
+            .toList();
+    return all.size() <= MAX_NAMED_JOBS
+        ? all
+        : Stream.concat(
+                all.stream().limit(MAX_NAMED_JOBS),
+                Stream.of((all.size() - MAX_NAMED_JOBS) + " more jobs are stuck or failing"))
+            .toList();
+  }
+
+  static String describe(Class<?> failure) {
+    return " has failed with " + failure.getName() + ": see the log";
+  }
+
+  private boolean isPresent(Failure failure) {
+    return host.holdsLease(failure.term());
   }
 
   void onUnfinished() {
@@ -101,6 +201,7 @@ final class Outcomes {
   /** A job that will not run again no longer counts as failing. */
   void forgetJob(String name) {
     failedJobs.remove(Optional.of(name));
+    failedSchedules.remove(name);
   }
 
   private static String subject(Optional<String> job) {
@@ -108,19 +209,25 @@ final class Outcomes {
   }
 
   /** Notes how the latest run of a job has ended, unless it was cut short. */
-  private void setFailing(Optional<String> job, long term, boolean failing) {
-    if (!failing) {
-      failedJobs.remove(job, term);
+  private void setFailing(Optional<String> job, long term, Optional<Throwable> failure) {
+    if (failure.isEmpty()) {
+      failedJobs.computeIfPresent(job, (name, known) -> known.term() == term ? null : known);
       return;
     }
-    failedJobs.values().removeIf(earlier -> earlier < term);
+    failedJobs.values().removeIf(earlier -> earlier.term() < term);
     if (failedJobs.size() < MAX_FAILED_JOBS) {
-      failedJobs.merge(job, term, Math::max);
+      failedJobs.merge(
+          job,
+          new Failure(term, failure.get().getClass()),
+          (known, latest) -> known.term() > term ? known : latest);
     }
   }
 
   TaskStatus status(boolean anyTaskFailing, boolean anyHanging) {
-    boolean failing = anyTaskFailing || failedJobs.values().stream().anyMatch(host::holdsLease);
+    boolean failing =
+        anyTaskFailing
+            || Stream.concat(failedJobs.values().stream(), failedSchedules.values().stream())
+                .anyMatch(this::isPresent);
     return new TaskStatus(failures.get(), failing, anyHanging, lastFailure);
   }
 

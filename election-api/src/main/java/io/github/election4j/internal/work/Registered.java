@@ -16,11 +16,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 abstract class Registered implements Registration {
 
   private final TaskLauncher threads;
+  private final Optional<String> job;
   private final AtomicBoolean cancelled = new AtomicBoolean();
   private volatile Optional<Run> latest = Optional.empty();
 
-  Registered(TaskLauncher launcher) {
-    threads = launcher.withCallerContext();
+  /** {@code job} is empty for a task. */
+  Registered(TaskLauncher launcher, Optional<String> job) {
+    this.job = job;
+    threads = launcher.withCallerContext(job);
   }
 
   /** Calls the application, on the thread of the run. */
@@ -29,7 +32,7 @@ abstract class Registered implements Registration {
   /** Follows {@link #execute}, or the failure to start a thread. The run is still registered. */
   abstract void onReturned(Run run, Optional<Throwable> thrown);
 
-  /** Follows each {@link #launch} that has returned true, or is about to. On any thread. */
+  /** Follows each successful {@link #launch}, on any thread, and possibly before it returns. */
   abstract void onEnded(Run run);
 
   /** Called once, on the thread that closes the registration. */
@@ -44,10 +47,10 @@ abstract class Registered implements Registration {
   }
 
   /**
-   * Starts a run, unless the lease has ended, and returns whether it has tried. The previous run
-   * must have ended. {@code job} is empty for a task.
+   * Starts a run, and returns false if the lease or the registration has ended. A thread that
+   * cannot be started counts as a failed run. The previous run must have ended.
    */
-  final boolean launch(Group group, Optional<String> job) {
+  final boolean launch(Group group) {
     Run run = group.newRun(this::isCancelled);
     TaskLauncher.OwnThread thread =
         run.attach(threads.prepare(() -> executeAndReport(run), run, () -> end(group, run)));

@@ -8,6 +8,8 @@ import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leadership;
 import io.github.election4j.internal.work.TaskLauncher.RunThread;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -30,6 +32,9 @@ final class Run implements Leadership {
 
   /** The name of the outermost open job, or of the last one. */
   private volatile String jobName = "";
+
+  /** The names of the open jobs. Used by the run's thread alone, once it has started. */
+  private final List<String> openJobs = new ArrayList<>(1);
 
   private volatile boolean foundInvalid;
   private volatile boolean interrupted;
@@ -85,27 +90,35 @@ final class Run implements Leadership {
   // ---- jobs
 
   /** As {@link #isValid}, but the task learns nothing. */
-  boolean holdsLease() {
+  boolean hasValidLease() {
     return leadership.isValid();
   }
 
   /**
-   * Opens a job, and returns whether it may start. {@link #leaveJob} must follow in either case. A
-   * job inside another one may start during a hand-over, or the outer one would finish without it.
+   * Opens a job, and returns whether it may start. {@link #leaveJob} must follow in either case,
+   * unless the run ends with the job. A job inside another one may start during a hand-over, or the
+   * outer one would finish without it.
    */
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes jobs.
   boolean enterJob(String name) {
     if (jobs == 0) {
       jobName = name;
     }
+    openJobs.add(name);
     // Safety: the write comes before the read of the lease. A step publishes the end of the lease
     // before it calls mayFinish, so it spares this job, or this job does not start.
-    return jobs++ > 0 ? !isCutShort() : holdsLease();
+    return jobs++ > 0 ? !isCutShort() : hasValidLease();
   }
 
   @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes jobs.
   void leaveJob() {
     jobs--;
+    openJobs.removeLast();
+  }
+
+  /** Only for the run's own thread. */
+  boolean isInJob(String name) {
+    return openJobs.contains(name);
   }
 
   boolean isInJob() {
@@ -125,7 +138,7 @@ final class Run implements Leadership {
   /** Whether the end of the leadership may have kept the task from completing its work. */
   boolean isCutShort() {
     // In this order, because a hand-over may begin between the two reads of the lease.
-    return interrupted || foundInvalid || !(holdsLease() || leadership.isHandingOver());
+    return interrupted || foundInvalid || !(hasValidLease() || leadership.isHandingOver());
   }
 
   /** Why {@link #isCutShort} is true, and what to do about it. */
@@ -149,10 +162,10 @@ final class Run implements Leadership {
    */
   boolean isFailure(Throwable thrown) {
     if (thrown instanceof InterruptedException || thrown instanceof JobCutShortException) {
-      return holdsLease() && !interrupted && !cancelled.getAsBoolean();
+      return hasValidLease() && !interrupted && !cancelled.getAsBoolean();
     }
     // Outside of a job the interrupt is due as soon as the lease is gone.
-    boolean toldToStop = isCutShort() || (!isInJob() && !holdsLease());
+    boolean toldToStop = isCutShort() || (!isInJob() && !hasValidLease());
     return !(thrown instanceof Exception && toldToStop);
   }
 
@@ -192,6 +205,10 @@ final class Run implements Leadership {
       interrupted = true;
       thread.interrupt();
     }
+  }
+
+  List<StackTraceElement> stack() {
+    return thread.stack();
   }
 
   void awaitInterrupt() {

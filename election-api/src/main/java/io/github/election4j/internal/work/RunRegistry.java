@@ -32,8 +32,8 @@ import java.util.stream.Stream;
  * <p><b>Why no run starts after a release</b> (design, section 4 rule 17, Grace). A thread that
  * starts a run first registers it and <em>then</em> reads the lease, in {@link Group#tryRegister}.
  * The member first publishes the end of its lease and <em>then</em> looks for runs, in {@link
- * #reportIfDecided}. All four accesses are volatile. So either the member finds the run and waits
- * for it, or the thread finds that the lease has ended and does not start the run.
+ * #reportIfDecided}. The lease and {@link Group#size} are volatile. So either the member finds the
+ * run and waits for it, or the thread finds that the lease has ended and does not start the run.
  *
  * <p>Scheduled runs also start during a hand-over, but only under a <em>hold</em>, which blocks the
  * release. The same argument applies: a thread registers its run and then reads the hold, and
@@ -47,9 +47,9 @@ import java.util.stream.Stream;
  * which leaves the last tenth for its cleanup. A run that outlasts the grace period has
  * <em>overrun</em>, and the member then lets its lease expire instead of releasing it.
  *
- * <p>Confined to the executor, except where it says otherwise. It takes no lock, because the
- * executor must never wait for a thread of the application. The executor may send the heartbeats,
- * so it only counts runs, and another thread visits them to interrupt them.
+ * <p>Confined to the executor of {@link WorkHost#execute}, except where it says otherwise. It takes
+ * no lock, because the executor must never wait for a thread of the application. The executor may
+ * send the heartbeats, so it only counts runs, and another thread visits them to interrupt them.
  */
 final class RunRegistry {
 
@@ -75,7 +75,7 @@ final class RunRegistry {
 
   private enum Phase {
     LEADING,
-    HANDING_OVER,
+    IN_GRACE,
     INTERRUPTED,
     OVERRAN
   }
@@ -150,6 +150,13 @@ final class RunRegistry {
     }
   }
 
+  /** Returns whether any run was still within its grace period. */
+  boolean interruptEnding() {
+    boolean any = groups().anyMatch(group -> group.phase == Phase.IN_GRACE && group.hasRuns());
+    groups.values().forEach(Group::interruptAll);
+    return any;
+  }
+
   void reportEndOf(long term) {
     awaitedTerm = OptionalLong.of(term);
     reportIfDecided();
@@ -178,8 +185,9 @@ final class RunRegistry {
         holder.get().onOtherRunsEnded();
       }
     } else if (left.stream().allMatch(Group::hasOverrun)) {
-      // Safety: not for the first group that overruns. The report ends the heartbeats, which keep
-      // other members from becoming active while the remaining runs are within their grace period.
+      // Safety: the report waits until every group has ended or overrun. It ends the heartbeats,
+      // which
+      // keep other members from becoming active while runs are within their grace period.
       awaitedTerm = OptionalLong.empty();
       host.onWorkEnded(term, !left.isEmpty());
     }
@@ -252,7 +260,7 @@ final class RunRegistry {
     }
 
     /** Ends the hold, so that the hand-over can complete. */
-    void release() {
+    void releaseHold() {
       holder = Optional.empty();
       host.execute(RunRegistry.this::review);
     }
@@ -282,7 +290,7 @@ final class RunRegistry {
 
     // ---- in the executor
 
-    /** Takes the hold. It lasts until {@link #release}, and at most for the grace period. */
+    /** Takes the hold. It lasts until {@link #releaseHold}, and at most for the grace period. */
     void hold(Holder taker) {
       holder = Optional.of(taker);
     }
@@ -300,7 +308,7 @@ final class RunRegistry {
     }
 
     private void beginGrace(boolean handsOver) {
-      phase = Phase.HANDING_OVER;
+      phase = Phase.IN_GRACE;
       if (holder.isEmpty() && !hasRuns()) {
         return;
       }
@@ -318,7 +326,7 @@ final class RunRegistry {
     }
 
     private void interruptAll() {
-      if (phase == Phase.HANDING_OVER) {
+      if (phase == Phase.IN_GRACE) {
         // Before the runs are read: a thread that registers a run later finds this phase.
         phase = Phase.INTERRUPTED;
         interrupt(run -> true);

@@ -6,6 +6,7 @@ package io.github.election4j.internal.work;
 
 import io.github.election4j.Leadership;
 import java.util.List;
+import java.util.Optional;
 
 /** Gives runs their threads. The simulations replace those threads. */
 @FunctionalInterface
@@ -19,8 +20,11 @@ public interface TaskLauncher {
    */
   OwnThread prepare(Runnable body, Leadership run, Runnable onEnd);
 
-  /** The launcher for one registration, whose runs have the context of the calling thread. */
-  default TaskLauncher withCallerContext() {
+  /**
+   * The launcher for one registration, whose runs have the context of the calling thread. {@code
+   * job} is empty for a task.
+   */
+  default TaskLauncher withCallerContext(Optional<String> job) {
     return this;
   }
 
@@ -47,6 +51,10 @@ public interface TaskLauncher {
 
     /** Blocks until it has noticed its interrupt or ended, for a bounded time. Not for steps. */
     default void awaitInterrupt() {}
+
+    default List<StackTraceElement> stack() {
+      return List.of();
+    }
   }
 
   interface OwnThread extends RunThread {

@@ -54,8 +54,8 @@ final class TaskTrigger {
   }
 
   /** For any thread. */
-  boolean isAnyFailing() {
-    return failed.stream().anyMatch(Task::isFailing);
+  Optional<Throwable> anyFailure() {
+    return failed.stream().filter(Task::isFailing).flatMap(task -> task.failure.stream()).findAny();
   }
 
   void onLeadershipGained(Leadership leadership) {
@@ -98,7 +98,7 @@ final class TaskTrigger {
     private Registration delay = () -> {};
 
     Task(LeadershipTask work, boolean onlyOnce, Optional<OnFailure> policy) {
-      super(launcher);
+      super(launcher, Optional.empty());
       this.work = work;
       this.onlyOnce = onlyOnce;
       backoff = policy.map(Backoff::new);
@@ -122,7 +122,7 @@ final class TaskTrigger {
         failed.remove(this);
         failure = Optional.empty();
         launchedNanos = host.nanoTime();
-        started = launch(registry.groupOf(leadership, false), Optional.empty());
+        started = launch(registry.groupOf(leadership, false));
         busy = started;
       }
     }

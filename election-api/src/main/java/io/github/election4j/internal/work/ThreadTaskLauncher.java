@@ -5,6 +5,7 @@
 package io.github.election4j.internal.work;
 
 import io.github.election4j.Leadership;
+import io.github.election4j.wire.PlainText;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,18 +44,28 @@ public final class ThreadTaskLauncher implements TaskLauncher {
   }
 
   private final Threads threads;
+
+  /** The job comes last in a name, because logs show the end of a long name. */
+  private final String nameSuffix;
+
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /** Empty from the start of a run until its thread runs, and if that could not be started. */
   private volatile Optional<Unstarted> next = Optional.empty();
 
   public ThreadTaskLauncher(Threads threads) {
+    this(threads, "");
+  }
+
+  private ThreadTaskLauncher(Threads threads, String nameSuffix) {
     this.threads = threads;
+    this.nameSuffix = nameSuffix;
   }
 
   @Override
-  public TaskLauncher withCallerContext() {
-    ThreadTaskLauncher launcher = new ThreadTaskLauncher(threads);
+  public TaskLauncher withCallerContext(Optional<String> job) {
+    ThreadTaskLauncher launcher =
+        new ThreadTaskLauncher(threads, job.map(name -> "-" + PlainText.line(name)).orElse(""));
     launcher.constructNext();
     return launcher;
   }
@@ -135,7 +146,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     public void start() {
       Unstarted unstarted = next.orElseGet(() -> new Unstarted(false));
       next = Optional.empty();
-      unstarted.thread.setName(threads.name("task-of-term-" + term));
+      unstarted.thread.setName(threads.name("task-of-term-" + term + nameSuffix));
       unstarted.thread.setContextClassLoader(loader);
       unstarted.body = this::run;
       threads.start(unstarted.thread);

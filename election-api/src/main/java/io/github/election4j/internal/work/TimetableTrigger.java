@@ -24,6 +24,7 @@ import io.github.election4j.internal.schedule.Timetable;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.internal.work.WorkHost.Level;
 import io.github.election4j.wire.Envelope;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final TaskLauncher launcher;
   private final Outcomes outcomes;
   private final JobNames names = new JobNames();
+  private final OpenNames openNames = new OpenNames();
   private final RecordStore store = new RecordStore(names::contains);
   private final BatchWorker worker;
   private final RecordExchange exchange;
@@ -59,6 +61,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final Replication replication;
   private final Timetable timetable;
   private final Map<String, Job> jobs = new HashMap<>();
+  private final Map<StartedRun, Run> runs = new HashMap<>();
   private Optional<Group> held = Optional.empty();
 
   private record Gain(Leadership leadership, long nanos) {}
@@ -96,6 +99,41 @@ final class TimetableTrigger implements RunRegistry.Holder {
       host.execute(this::holdIfLeading);
     }
     return job;
+  }
+
+  /**
+   * Empty if a run under that name is under way, and it or this call belongs to a scheduled job.
+   */
+  Optional<NameUse> tryUse(String name, long term) {
+    if (!names.contains(name)) {
+      return openNames.tryShare(name)
+          ? Optional.of(() -> openNames.unshare(name))
+          : Optional.empty();
+    }
+    Now now = host.now();
+    StartedRun run = new StartedRun(name, StartedRun.Cause.CALL, term, now.wall(), now);
+    return openNames.tryAcquire(run) ? Optional.of(new RunByHand(run)) : Optional.empty();
+  }
+
+  private void onRunEnded(StartedRun run, Outcome outcome) {
+    Now now = host.now();
+    long slackNanos = run.cause() == StartedRun.Cause.TICK ? Timetable.batchNanos(names.size()) : 0;
+    worker.submitWithin(
+        slackNanos,
+        () -> {
+          // The worker may be faster than the release below, and start the next run.
+          openNames.release(run);
+          runs.remove(run);
+          outcomes.onRunEnded(run);
+          timetable.onRunEnded(run, outcome, now);
+        });
+    // After the event is queued, so that the timetable learns of this end before the next start.
+    openNames.release(run);
+  }
+
+  /** Whether a function of the application has kept the worker for as long as a stuck run takes. */
+  boolean isBlocked() {
+    return worker.isInBatchFor(Timetable.MIN_STUCK_NANOS);
   }
 
   boolean isEmpty() {
@@ -191,14 +229,41 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final class Runner implements Timetable.Runner {
 
     @Override
+    public boolean isNameInUse(String name) {
+      return openNames.isOpen(name);
+    }
+
+    @Override
     public boolean tryStart(StartedRun run) {
       worker.expectTask();
-      return requireNonNull(jobs.get(run.name())).tryStart(held.orElseThrow(), run);
+      Job job = requireNonNull(jobs.get(run.name()));
+      boolean started = openNames.tryAcquire(run) && job.tryStart(held.orElseThrow(), run);
+      if (started) {
+        runs.put(run, job.latest().orElseThrow());
+      } else {
+        openNames.release(run);
+      }
+      return started;
+    }
+
+    @Override
+    public void onStuck(StartedRun run, Duration taken) {
+      outcomes.onStuck(run, taken, requireNonNull(runs.get(run)).stack());
+    }
+
+    @Override
+    public void onScheduleFailed(String name, Throwable failure, Duration delay) {
+      outcomes.onScheduleFailed(name, held.orElseThrow().leadership.term(), failure, delay);
+    }
+
+    @Override
+    public void onScheduleRecovered(String name) {
+      outcomes.onScheduleRecovered(name);
     }
 
     @Override
     public void release() {
-      held.orElseThrow().release();
+      held.orElseThrow().releaseHold();
     }
 
     @Override
@@ -233,7 +298,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
     private volatile Outcome outcome = Outcome.FAILED;
 
     Job(String name, ScheduledJob work) {
-      super(launcher);
+      super(launcher, Optional.of(name));
       this.name = name;
       this.work = work;
     }
@@ -241,7 +306,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
     boolean tryStart(Group group, StartedRun run) {
       current = Optional.of(run);
       outcome = Outcome.FAILED;
-      return launch(group, Optional.of(name));
+      return launch(group);
     }
 
     @Override
@@ -258,12 +323,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
     @Override
     void onEnded(Run run) {
-      StartedRun ended = current.orElseThrow();
-      Outcome how = outcome;
-      Now now = host.now();
-      long slackNanos =
-          ended.cause() == StartedRun.Cause.TICK ? Timetable.batchNanos(names.size()) : 0;
-      worker.submitWithin(slackNanos, () -> timetable.onRunEnded(ended, how, now));
+      onRunEnded(current.orElseThrow(), outcome);
     }
 
     @Override
@@ -276,6 +336,39 @@ final class TimetableTrigger implements RunRegistry.Holder {
             timetable.remove(name);
           });
       names.remove(name);
+    }
+  }
+
+  /** A call with the name of a scheduled job, which counts as a run of that job. */
+  private final class RunByHand implements NameUse {
+    private final StartedRun started;
+
+    RunByHand(StartedRun started) {
+      this.started = started;
+    }
+
+    @Override
+    public boolean isScheduled() {
+      return true;
+    }
+
+    @Override
+    public void onRefused() {
+      openNames.release(started);
+    }
+
+    @Override
+    public void onStarted(Run run) {
+      worker.submit(
+          () -> {
+            runs.put(started, run);
+            timetable.onCallStarted(started);
+          });
+    }
+
+    @Override
+    public void onEnded(Outcome outcome) {
+      onRunEnded(started, outcome);
     }
   }
 

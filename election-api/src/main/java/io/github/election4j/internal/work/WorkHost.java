@@ -20,7 +20,8 @@ public interface WorkHost {
   /** Named as the levels of {@code System.Logger}. */
   enum Level {
     INFO,
-    WARNING
+    WARNING,
+    ERROR
   }
 
   long nanoTime();

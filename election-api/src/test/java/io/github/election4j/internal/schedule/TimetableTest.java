@@ -76,6 +76,26 @@ class TimetableTest {
     }
 
     @Override
+    public boolean isNameInUse(String name) {
+      return false;
+    }
+
+    @Override
+    public void onStuck(StartedRun run, Duration taken) {
+      warn(run.name(), "is stuck after " + taken.toSeconds());
+    }
+
+    @Override
+    public void onScheduleFailed(String name, Throwable failure, Duration delay) {
+      warn(name, "fails for " + delay.toSeconds());
+    }
+
+    @Override
+    public void onScheduleRecovered(String name) {
+      warn(name, "recovers");
+    }
+
+    @Override
     public void inform(String name, String text) {}
 
     @Override
@@ -256,15 +276,44 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("warns of a function that fails, and continues the other jobs")
+  @DisplayName("calls a function that fails again after a doubling delay, and continues other jobs")
   void brokenFunction() {
-    add("broken", Schedule.of(after -> after.withSecond(1).withNano(0), ZoneOffset.UTC), 5);
-    add("job", every(1_000), 5);
+    add(
+        "broken",
+        Schedule.of(
+            after -> time >= 1_000 && time < 5_000 ? after : after.withNano(0).plusSeconds(1),
+            ZoneOffset.UTC),
+        5);
+    add("job", every(4_000), 5);
     lead();
-    passTo(2_500);
 
-    assertEquals(List.of(1_000L, 2_000L), starts("job"));
-    assertEquals(1, warnings.size(), warnings::toString);
+    passTo(9_500);
+
+    assertEquals(List.of(4_000L, 8_000L), starts("job"));
+    assertEquals(
+        List.of(
+            "broken fails for 1", "broken fails for 2", "broken fails for 4", "broken recovers"),
+        warnings);
+    assertEquals(List.of(8_000L, 9_000L), ticks("broken"));
+  }
+
+  @Test
+  @DisplayName("reports a run as stuck after 20 s, its period, and five times its earlier runs")
+  void stuck() {
+    add("quick", every(1_000), 5);
+    add("slow", delayed(1_000), 9_000);
+    add("minutely", every(60_000), 1_000_000);
+    add("nightly", every(86_400_000).atLeastOnceWithin(Duration.ofDays(1)), 1_200_000);
+    lead();
+    passTo(9_500);
+    durations.putAll(Map.of("quick", 1_000_000L, "slow", 1_000_000L));
+
+    passTo(300_000);
+
+    assertEquals(List.of(0L), starts("nightly"));
+    assertEquals(
+        List.of("quick is stuck after 20", "slow is stuck after 45", "minutely is stuck after 60"),
+        warnings);
   }
 
   @Test

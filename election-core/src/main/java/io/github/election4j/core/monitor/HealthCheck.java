@@ -132,7 +132,14 @@ final class HealthCheck {
             .filter(id -> peers.find(id).flatMap(PeerStats::failure).isPresent())
             .toList();
     if (missingVoters(view, others) > 0 && !absent.isEmpty()) {
-      return Optional.of(OperatorMessages.waitingFor(absent, configuration.members().size()));
+      return Optional.of(
+          OperatorMessages.waitingFor(
+              absent,
+              configuration.members().size(),
+              others.stream()
+                  .anyMatch(
+                      peer ->
+                          absent.contains(peer.member().id()) && peer.sinceContact().isPresent())));
     }
     return Optional.of(
         ineligible.contains(Eligibility.Reason.APPLICATION)
@@ -302,17 +309,30 @@ final class HealthCheck {
           + withLeader(view.leader().get(), configuration)
           + causes(view, others.stream().filter(peer -> peer.trouble().isPresent()));
     }
+    List<PeerStatus> unheard = others.stream().filter(this::isUnheardSinceLeader).toList();
     return "No leader%s: %d of %d voters reachable, %d needed."
             .formatted(
                 forHowLong,
-                answering(configuration, others),
+                answering(configuration, others) - unheard.size(),
                 configuration.voterCount(),
                 needed(configuration))
         + notEligible().map(" "::concat).orElse("")
         + causes(
             view,
             others.stream().filter(peer -> !peer.isOfUse() && (!replica || peer.member().voter())))
+        + unheard.stream()
+            .map(peer -> " " + OperatorMessages.unheard(peer))
+            .collect(Collectors.joining())
         + progress().filter(text -> replica).map(" "::concat).orElse("");
+  }
+
+  /** A voter that has frozen shows no trouble until a call to it has timed out. */
+  private boolean isUnheardSinceLeader(PeerStatus peer) {
+    long silenceNanos = leaderSilence.silenceNanos(clock.nanoTime());
+    return peer.member().voter()
+        && peer.isOfUse()
+        && !leaderSilence.awaitsFirstLeader()
+        && peer.sinceContact().filter(time -> time.toNanos() > silenceNanos).isPresent();
   }
 
   private Optional<String> progress() {

@@ -264,6 +264,11 @@ public final class OperatorMessages {
     return "%s: %s.".formatted(name(peer.member()), trouble(peer));
   }
 
+  static String unheard(PeerStatus peer) {
+    return "%s: not heard for %s."
+        .formatted(name(peer.member()), duration(peer.sinceContact().orElseThrow().toNanos()));
+  }
+
   static String noReply(PeerStatus peer, long failingNanos) {
     return "No reply from %s for %s: %s."
         .formatted(name(peer.member()), duration(failingNanos), trouble(peer));
@@ -273,9 +278,10 @@ public final class OperatorMessages {
     return "Waiting for member %s: %s.".formatted(name(peer.member()), trouble(peer));
   }
 
-  static String waitingFor(List<String> ids, int members) {
-    return "Waiting for %d of %d members to start: %s."
-        .formatted(ids.size(), members, firstOf(ids));
+  /** {@code anyWasHeard} says whether one of those members is known to have started. */
+  static String waitingFor(List<String> ids, int members, boolean anyWasHeard) {
+    return "Waiting for %d of %d members to %s: %s."
+        .formatted(ids.size(), members, anyWasHeard ? "reply" : "start", firstOf(ids));
   }
 
   private static String firstOf(List<String> names) {

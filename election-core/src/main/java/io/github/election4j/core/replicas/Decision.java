@@ -54,6 +54,9 @@ public record Decision(
   /** Gives the machine {@link Input.Restarted} with a new identity, and warns of the reason. */
   public record Restart(String reason) implements Action {}
 
+  /** Interrupts the runs that a hand-over waits for, after the inputs of earlier actions. */
+  public record EndGrace() implements Action {}
+
   /** Warns the operator once. Repeated warnings are counted by their topic. */
   public record Warn(String topic, String message) implements Action {}
 }

@@ -27,7 +27,8 @@ import java.util.OptionalLong;
  *
  * <p>An ineligible leader resigns as soon as it has a successor. Without a successor, it first
  * makes an eligible observer a voter, and stays active meanwhile for at most the longest election
- * timeout. A closing leader is a caretaker while its tasks end, so it still admits replicas.
+ * timeout. A closing leader is a caretaker while its tasks end, so it still admits replicas. A
+ * leader that doubts its right to lead gives its runs no grace period.
  */
 final class Leading implements Phase {
 
@@ -82,8 +83,14 @@ final class Leading implements Phase {
     } else {
       successor.ifPresent(member -> handOver(member, review));
     }
+    // Another cluster may be active already, or may form before a long run has ended.
+    boolean doubts =
+        parts.restarts.isPending() || parts.restarts.isUnlisted() || successor.isPresent();
+    if (doubts) {
+      review.actions.add(new Decision.EndGrace());
+    }
     return OptionalLong.of(
-        differs || !status.eligible() || monitor.awaitsReply(status, review.nowNanos)
+        differs || doubts || !status.eligible() || monitor.awaitsReply(status, review.nowNanos)
             ? Times.CHANGING_REVIEW_INTERVAL
             : Times.LOOKUP_INTERVAL);
   }

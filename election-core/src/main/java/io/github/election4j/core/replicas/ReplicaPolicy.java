@@ -14,6 +14,7 @@ import io.github.election4j.core.replicas.cluster.WallClocks;
 import io.github.election4j.core.replicas.explain.Explanation;
 import io.github.election4j.core.replicas.explain.Risk;
 import io.github.election4j.core.replicas.explain.Waits;
+import io.github.election4j.core.replicas.explain.Wording;
 import io.github.election4j.core.replicas.facts.AddressBook;
 import io.github.election4j.core.replicas.facts.Contact;
 import io.github.election4j.core.replicas.facts.Inquiry;
@@ -232,7 +233,7 @@ public final class ReplicaPolicy {
     return new Decision(
         List.copyOf(review.actions),
         delayNanos,
-        state.isLeaving() && Duties.isReleased(situation, book),
+        state.isLeaving() && Duties.isReleased(situation, book, state),
         progress(situation),
         review.risks.stream().map(parts.wording::of).toList(),
         isStalled(situation),
@@ -287,7 +288,7 @@ public final class ReplicaPolicy {
 
   private Explanation progress(Situation situation) {
     if (state.isLeaving()) {
-      return Explanation.NONE;
+      return Duties.isKeptByLeader(situation, state) ? Wording.KEEPS_VOTE : Explanation.NONE;
     }
     if (situation.status().isMember() && situation.status().hasCluster()) {
       restartedBecause = Optional.empty();

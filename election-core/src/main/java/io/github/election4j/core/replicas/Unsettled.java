@@ -4,6 +4,8 @@
  */
 package io.github.election4j.core.replicas;
 
+import io.github.election4j.core.replicas.cluster.Duties;
+import io.github.election4j.core.replicas.cluster.LostMajority;
 import io.github.election4j.core.replicas.facts.Contact;
 import io.github.election4j.core.replicas.facts.Times;
 import java.util.Optional;
@@ -20,6 +22,10 @@ record Unsettled(Parts parts) implements Phase {
   public OptionalLong review(Review review) {
     Optional<Contact> leader = parts.inquiries.askLeader(review);
     parts.lookups.lookUp(review);
+    if (Duties.isKeptByLeader(review.situation, parts.state)) {
+      parts.inquiries.ask(
+          LostMajority.needed(review.status).stream().map(parts.book::of).toList(), review);
+    }
     // A member that stays searches only to learn whether its list proves the cluster to be ours.
     if (leader.isEmpty() || (review.status.isMember() && !parts.state.isLeaving())) {
       parts.inquiries.search(review);

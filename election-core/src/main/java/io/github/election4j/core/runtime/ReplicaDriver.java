@@ -280,6 +280,7 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
 
       case Decision.Ask ask -> ask(ask.peer(), ask.request());
       case Decision.Submit submit -> driver.submit(submit.input());
+      case Decision.EndGrace ignored -> driver.executeAsync(this::endGrace);
       case Decision.Warn warn -> driver.warn(warn.topic(), warn.message());
       case Decision.Restart restart -> {
         driver.warn(
@@ -287,6 +288,17 @@ public final class ReplicaDriver implements Steering, ReplicaCondition {
             "This replica starts again as a new member, because " + restart.reason() + ".");
         driver.submit(new Input.Restarted(NodeIdentity.identityOf(platform.nextSecret())));
       }
+    }
+  }
+
+  private void endGrace() {
+    if (driver.work().endGrace()) {
+      parts
+          .log()
+          .warning(
+              "no grace period",
+              "This leader interrupts its runs without a grace period, because another leader may"
+                  + " be active beside it.");
     }
   }
 

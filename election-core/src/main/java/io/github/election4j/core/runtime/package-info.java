@@ -48,8 +48,8 @@
  *   <dt>{@code election-ID-call-PEER}
  *   <dd>A virtual thread for each request over a blocking transport. Sends the request, and takes a
  *       step with the reply.
- *   <dt>{@code election-ID-task-of-term-N}, {@code election-ID-listener}, {@code
- *       election-ID-observer}
+ *   <dt>{@code election-ID-task-of-term-N}, which ends in {@code -JOB} for a scheduled job, {@code
+ *       election-ID-listener}, {@code election-ID-observer}
  *   <dd>One per task, listener and monitoring plug-in. Plug-ins that do not need their own thread
  *       ({@code needsOwnThread}), such as JFR and JMX, use workers instead: 4 at a time, not
  *       counting calls that take over 100 ms.

@@ -30,6 +30,7 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -42,6 +43,9 @@ final class TestWork {
       new Configuration(
           ConfigurationId.FIRST, List.of(new ConfigurationMember("a", "a", 1, true, 0)));
 
+  record Line(WorkHost.Level level, String text, Optional<Throwable> cause) {}
+
+  final List<Line> log = new CopyOnWriteArrayList<>();
   final PublishedView view;
   final SerialExecutor executor;
   final LeaderWork work;
@@ -80,6 +84,13 @@ final class TestWork {
                 WorkHost.class.getClassLoader(),
                 new Class<?>[] {WorkHost.class},
                 (proxy, method, arguments) -> {
+                  if (method.getName().equals("log")) {
+                    log.add(
+                        new Line(
+                            (WorkHost.Level) arguments[0],
+                            (String) arguments[3],
+                            ((Optional<?>) arguments[4]).map(Throwable.class::cast)));
+                  }
                   executorTasks.addAndGet(method.getName().equals("execute") ? 1 : 0);
                   return method.invoke(host, arguments);
                 });

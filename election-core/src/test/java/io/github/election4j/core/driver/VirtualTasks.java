@@ -64,7 +64,7 @@ final class VirtualTasks {
     }
 
     @Override
-    public TaskLauncher withCallerContext() {
+    public TaskLauncher withCallerContext(Optional<String> job) {
       return new Launcher(registering);
     }
 

@@ -183,4 +183,23 @@ class SilenceWarningsTest {
     replyFor(2);
     assertEquals(1, warnings.size());
   }
+
+  @Test
+  @DisplayName("does not call a voter reachable that has been silent since the lease ended")
+  void frozenVoter() {
+    lead();
+    reply();
+    clock.pause(Duration.ofSeconds(1));
+    role = Role.FOLLOWER;
+    leader.onRole(role, clock.nanoTime());
+    NodeView view =
+        new NodeView(
+            role, 1, Optional.empty(), Lease.NONE, new NodeView.Cluster(MEMBERS, Optional.empty()));
+
+    assertEquals(
+        "No leader: 1 of 2 voters reachable, 2 needed. b (127.0.0.1:7402): not heard for 2 s.",
+        health.describe(view));
+    refuseFor(5);
+    assertEquals(Optional.of("Waiting for 1 of 2 members to reply: b."), health.waitingFor(view));
+  }
 }

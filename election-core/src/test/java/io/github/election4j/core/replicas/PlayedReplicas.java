@@ -55,6 +55,7 @@ abstract class PlayedReplicas {
   long incarnation = 1;
 
   boolean stalled;
+  boolean left;
   List<Caution> cautions = List.of();
   long now;
 
@@ -221,6 +222,7 @@ abstract class PlayedReplicas {
     Decision decision = policy.review(status, false, wallMillis(), now);
     cautions = decision.cautions();
     stalled = decision.stalled();
+    left = decision.left();
     progress = decision.progress().text();
     actions.addAll(decision.actions());
     for (Decision.Action action : decision.actions()) {

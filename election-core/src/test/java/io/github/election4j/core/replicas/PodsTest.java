@@ -251,6 +251,20 @@ class PodsTest extends PlayedReplicas {
   }
 
   @Test
+  @DisplayName("gives no grace period while it closes, once its pod is gone from the list")
+  void closesWithoutPod() {
+    listed = "a1";
+    policy.leave();
+    pass(5, time -> leading("a", "", time));
+    assertEquals(0, count(Decision.EndGrace.class));
+
+    listed = "";
+    pass(20, time -> leading("a", "", time));
+
+    assertTrue(count(Decision.EndGrace.class) > 0);
+  }
+
+  @Test
   @DisplayName("gives its cluster up when its pod is gone from the list")
   void leavesWithoutPod() {
     listed = "a1";
@@ -258,6 +272,7 @@ class PodsTest extends PlayedReplicas {
     listed = "";
     pass(20, time -> leading("a", "", time));
     assertTrue(actions.contains(new Decision.Submit(new Input.ResignRequested(Optional.empty()))));
+    assertTrue(count(Decision.EndGrace.class) > 0);
     review(without(cluster("a")));
     assertEquals(1, count(Decision.Restart.class));
   }

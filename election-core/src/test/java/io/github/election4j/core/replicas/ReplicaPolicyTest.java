@@ -430,4 +430,60 @@ class ReplicaPolicyTest extends PlayedReplicas {
     assertEquals(List.of(), decision.actions());
     assertFalse(decision.delayNanos().isPresent());
   }
+
+  @Test
+  @DisplayName("closes without being removed, if its leader has a majority without it")
+  void leavesBusyLeader() {
+    listed = "abc";
+    reports('b', Report.State.LEAVING, Optional.of(member('b')));
+    reports('c', Report.State.IN_CLUSTER, Optional.of(member('b')));
+    policy.leave();
+
+    pass(2, time -> following('b', "abc"));
+    assertFalse(left);
+    pass(3, time -> following('b', "abc"));
+    assertTrue(left);
+  }
+
+  @Test
+  @DisplayName("keeps its vote while it closes, and says why, if its leader has no other majority")
+  void staysForBusyLeader() {
+    listed = "abc";
+    reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
+    reports('c', Report.State.LEAVING, Optional.of(member('b')));
+    policy.leave();
+
+    pass(30, time -> following('b', "abc"));
+
+    assertFalse(left);
+    assertTrue(progress.contains("would be interrupted without its vote"), progress);
+  }
+
+  @Test
+  @DisplayName("gives no grace period as a leader that yields to another cluster")
+  void yieldsWithoutGrace() {
+    listed = "ab";
+    pass(20, time -> leading("a", "", time));
+    assertEquals(0, count(Decision.EndGrace.class));
+
+    reports(
+        'b',
+        Report.State.IN_CLUSTER,
+        ORIGIN - 1,
+        Optional.of(member('b')),
+        () -> details(-HOUR, true));
+    pass(20, time -> leading("a", "", time));
+
+    assertTrue(count(Decision.EndGrace.class) > 0);
+  }
+
+  @Test
+  @DisplayName("does not wait for silent members to start, because they have")
+  void waitsForFrozenVoters() {
+    listed = "abc";
+
+    pass(10, time -> without(cluster("abc")));
+
+    assertTrue(progress.startsWith("Waiting for 2 of 3 replicas to reply"), progress);
+  }
 }

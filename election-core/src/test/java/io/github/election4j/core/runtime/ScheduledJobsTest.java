@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.JobStatus;
+import io.github.election4j.LeadershipTask;
 import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledRun;
@@ -24,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +35,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -113,6 +119,7 @@ class ScheduledJobsTest {
 
       Registration registration = first.schedule("report", once, run -> finish.acquire());
       second.schedule("report", once, run -> {});
+      Await.until("it runs", finish::hasQueuedThreads);
       Await.until(
           "the run is listed",
           () -> witness.jobs().stream().anyMatch(job -> job.running().isPresent()));
@@ -400,6 +407,114 @@ class ScheduledJobsTest {
 
       assertEquals("interrupted", outcome());
       assertTrue(startReport(leader).isValid());
+    }
+
+    @Test
+    @DisplayName("is not overlapped by a call with its name, which otherwise counts as its run")
+    void runByHand() throws Exception {
+      Election leader = leaderWith(LONG);
+      startReport(leader);
+
+      assertFalse(leader.runJobIfLeader("report", job -> fail("it overlaps")));
+      assertTrue(leader.runJobIfLeader("other", job -> {}));
+      finish.release();
+      Await.until("it has succeeded", () -> leader.jobs().getFirst().lastSuccess().isPresent());
+
+      assertThrows(
+          IOException.class,
+          () ->
+              leader.runJobIfLeader(
+                  "report",
+                  job -> {
+                    throw new IOException("by hand");
+                  }));
+      Await.until(
+          "the call is its last run",
+          () ->
+              leader.jobs().getFirst().lastOutcome().equals(Optional.of(JobStatus.Outcome.FAILED)));
+    }
+
+    @Test
+    @DisplayName("never overlaps calls with its name, and may guard itself with that name")
+    void racesWithCalls() throws Exception {
+      Election leader = leaderWith(LONG);
+      AtomicInteger open = new AtomicInteger();
+      AtomicInteger overlaps = new AtomicInteger();
+      AtomicInteger scheduled = new AtomicInteger();
+      LeadershipTask work =
+          job -> {
+            overlaps.addAndGet(open.getAndIncrement());
+            Thread.yield();
+            open.decrementAndGet();
+          };
+      leader.schedule(
+          "job",
+          Schedule.every(Duration.ofMillis(2)),
+          run -> scheduled.addAndGet(leader.runJobIfLeader("job", work) ? 1 : -1_000));
+
+      for (int byHand = 0; byHand < 200 || scheduled.get() < 20; ) {
+        assertTrue(scheduled.get() >= 0, "a run was refused its own name");
+        byHand += leader.runJobIfLeader("job", work) ? 1 : 0;
+        LockSupport.parkNanos(200_000);
+      }
+
+      assertEquals(0, overlaps.get());
+    }
+
+    @Test
+    @DisplayName("waits for a call with its name that began before its registration")
+    void registeredDuringCall() throws Exception {
+      Election leader = leaderWith(LONG);
+      CompletableFuture<Boolean> overlapped = new CompletableFuture<>();
+      AtomicBoolean calling = new AtomicBoolean(true);
+      CountDownLatch polled = new CountDownLatch(5);
+
+      assertTrue(
+          leader.runJobIfLeader(
+              "job",
+              job -> {
+                leader.schedule("job", ONCE, run -> overlapped.complete(calling.get()));
+                leader.schedule("poller", OFTEN, run -> polled.countDown());
+                polled.await();
+                calling.set(false);
+              }));
+
+      Await.until("it has run", overlapped::isDone);
+      assertFalse(overlapped.join());
+    }
+
+    @Test
+    @DisplayName("that is closed and registered again does not overlap its earlier run")
+    void replaced() throws Exception {
+      Election leader = leaderWith(LONG);
+      Registration first = leader.schedule("job", ONCE, run -> finish.acquireUninterruptibly());
+      Await.until("it runs", finish::hasQueuedThreads);
+      CompletableFuture<Boolean> overlapped = new CompletableFuture<>();
+      CountDownLatch polled = new CountDownLatch(5);
+
+      first.close();
+      assertFalse(leader.runJobIfLeader("job", job -> {}));
+      AtomicBoolean running = new AtomicBoolean(true);
+      leader.schedule("job", ONCE, run -> overlapped.complete(running.get()));
+      leader.schedule("poller", OFTEN, run -> polled.countDown());
+      polled.await();
+      running.set(false);
+      finish.release();
+
+      Await.until("the new job has run", overlapped::isDone);
+      assertFalse(overlapped.join());
+    }
+
+    @Test
+    @DisplayName("has a thread whose name ends with the job's")
+    void threadName() {
+      CompletableFuture<String> name = new CompletableFuture<>();
+
+      leaderWith(LONG)
+          .schedule("jobs.report", ONCE, run -> name.complete(Thread.currentThread().getName()));
+
+      Await.until("it has run", name::isDone);
+      assertTrue(name.join().endsWith("-jobs.report"), name::join);
     }
 
     @Test

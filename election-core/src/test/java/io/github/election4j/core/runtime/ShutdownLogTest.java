@@ -34,6 +34,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("After SIGTERM,")
 @Execution(ExecutionMode.SAME_THREAD) // Many JVMs at once would starve the other tests.
@@ -115,6 +117,15 @@ class ShutdownLogTest {
         terminate(Hook.OWN, logging(CONSOLE + ",java.util.logging.FileHandler", file)));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("thorough")
+  @DisplayName(
+      "a subclass of StreamHandler loses no line and doubles none, whether or not it closes")
+  void streamHandler(boolean closes) throws Exception {
+    assertCount(1, HAND_OVER, terminate(Hook.OWN, logging(CONSOLE), "-Dcloses=" + closes));
+  }
+
   @Test
   @Tag("thorough")
   @DisplayName("a runtime without java.logging logs the close too")
@@ -143,8 +154,8 @@ class ShutdownLogTest {
   }
 
   /** Returns the output of a leader from the signal to its exit. */
-  private static List<String> terminate(Hook hook, String option) throws Exception {
-    Process process = OtherJvm.start(Program.class, List.of(option), hook.name());
+  private static List<String> terminate(Hook hook, String... options) throws Exception {
+    Process process = OtherJvm.start(Program.class, List.of(options), hook.name());
     try (BufferedReader output = process.inputReader()) {
       assertTrue(output.lines().anyMatch(READY::equals));
       // destroy() of the process itself would close its output, too.
@@ -171,6 +182,9 @@ class ShutdownLogTest {
     public static void main(String[] arguments) throws InterruptedException {
       Hook hook = Hook.valueOf(arguments[0]);
       System.setErr(new PrintStream(new BlockableOutput(), true));
+      if (System.getProperty("closes") != null) {
+        OwnHandler.install();
+      }
       Election election =
           ShutdownHookTest.ShutdownProcess.member()
               .handOverOnShutdown(hook == Hook.OF_LIBRARY)
@@ -211,6 +225,26 @@ class ShutdownLogTest {
 
     private static void blockForEver() {
       new Semaphore(0).acquireUninterruptibly();
+    }
+
+    /** Loaded only on demand, because one test runs without {@code java.logging}. */
+    private static final class OwnHandler extends java.util.logging.StreamHandler {
+      private OwnHandler() {
+        super(new BlockableOutput(), new java.util.logging.SimpleFormatter());
+      }
+
+      static void install() {
+        java.util.logging.Logger root = java.util.logging.Logger.getLogger("");
+        root.removeHandler(root.getHandlers()[0]);
+        root.addHandler(new OwnHandler());
+      }
+
+      @Override
+      public void close() {
+        if (Boolean.getBoolean("closes")) {
+          super.close();
+        }
+      }
     }
 
     /** Passes whole writes to standard output, so that events cannot split a line. */

@@ -149,7 +149,7 @@ public final class JobProcess implements TaskLauncher {
 
   /** The driver asks for one launcher for each registration, which tells the jobs apart. */
   @Override
-  public TaskLauncher withCallerContext() {
+  public TaskLauncher withCallerContext(Optional<String> job) {
     return registering.map(this::launcherOf).orElse(this);
   }
 

@@ -7,19 +7,23 @@ package io.github.election4j.core.replicas.cluster;
 import io.github.election4j.core.machine.NodeStatus;
 import io.github.election4j.core.replicas.facts.AddressBook;
 import io.github.election4j.core.replicas.facts.Inquiry;
+import io.github.election4j.core.replicas.facts.ReplicaState;
+import io.github.election4j.core.replicas.facts.Report;
 import io.github.election4j.core.replicas.facts.Situation;
 import io.github.election4j.core.replicas.facts.Times;
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * What a replica that is ineligible or closing still owes its cluster (design, section 8 rules 2
  * and 3).
  *
- * <p>A closing replica votes until it is removed or the other members stop calling it. It waits for
- * at most the leave wait ({@code MachineSettings.longestFailoverNanos}) beyond its close timeout.
- * After a task has overrun its grace period, the other members need that time and this replica's
- * vote to elect a leader.
+ * <p>A closing replica votes until it is removed, its leader has a majority without it, or the
+ * other members stop calling it. It waits for at most the leave wait ({@code
+ * MachineSettings.longestFailoverNanos}) beyond its close timeout. After a task has overrun its
+ * grace period, the other members need that time and this replica's vote to elect a leader.
  */
 public final class Duties {
 
@@ -49,8 +53,46 @@ public final class Duties {
   }
 
   /** Whether a closing replica may end. */
-  public static boolean isReleased(Situation situation, AddressBook book) {
-    return hasLeft(situation.status()) || isAbandoned(situation, book);
+  public static boolean isReleased(Situation situation, AddressBook book, ReplicaState state) {
+    return hasLeft(situation.status())
+        || isAbandoned(situation, book)
+        || (isKeptByLeader(situation, state) && isDispensable(situation, book));
+  }
+
+  /**
+   * Whether this closing follower has a leader that does not remove it. That happens while a
+   * hand-over waits for a long run.
+   */
+  public static boolean isKeptByLeader(Situation situation, ReplicaState state) {
+    NodeStatus status = situation.status();
+    return status.leading().isEmpty()
+        && status.leader().isPresent()
+        && state.isLeavingFor(Times.memberSilenceNanos(status), situation.nowNanos());
+  }
+
+  /**
+   * Whether the leader keeps its lease without this replica. Two voters cannot rely on each other
+   * here, because each has been leaving for longer than a report stays fresh.
+   */
+  private static boolean isDispensable(Situation situation, AddressBook book) {
+    NodeStatus status = situation.status();
+    String leader = status.leader().orElseThrow().id();
+    return status
+        .configuration()
+        .isQuorum(
+            status.configuration().members().stream()
+                .filter(
+                    member ->
+                        member.id().equals(leader)
+                            || book.of(member)
+                                .freshReport(situation.nowNanos())
+                                .filter(
+                                    report ->
+                                        report.identity() == member.identity()
+                                            && report.state() == Report.State.IN_CLUSTER)
+                                .isPresent())
+                .map(ConfigurationMember::id)
+                .collect(Collectors.toSet()));
   }
 
   /** An observer waits only for a leader that it hears. A voter may be needed to elect one. */

@@ -21,9 +21,9 @@ import java.util.Optional;
  * Decides when a replica gives up its cluster and starts again as a new member (design, section 8
  * rules 4, 7 and 8). To the other members that is a crash.
  *
- * <p>A replica starts again only after its tasks have had their grace period. If a founder ends
- * before it is bound, the first leader cannot become active, and starts again after {@code
- * Times.memberSilenceNanos}.
+ * <p>A replica starts again only after its tasks have ended, or have overrun their grace period. If
+ * a founder ends before it is bound, the first leader cannot become active, and starts again after
+ * {@code Times.memberSilenceNanos}.
  *
  * <p>A leader notifies a member that it finds foreign, and that member then looks up its own list.
  * The member starts again if the leader is foreign to it too, and still replies. A member whose
@@ -54,6 +54,11 @@ public final class Restarts {
     return pending.isPresent();
   }
 
+  /** Also true for a closing replica, which does not start again. */
+  public boolean isUnlisted() {
+    return book.latestAnswer().isPresent() && !rules.mayTakePart();
+  }
+
   /** A task that overruns its grace is not waited for, as in any other change of leader. */
   public Optional<RestartReason> due(boolean tasksRunning, Situation situation) {
     long waitedNanos = situation.nowNanos() - state.leaderSinceNanos();
@@ -70,7 +75,7 @@ public final class Restarts {
   }
 
   private Optional<RestartReason> findReason(Situation situation) {
-    if (book.latestAnswer().isPresent() && !rules.mayTakePart()) {
+    if (isUnlisted()) {
       return Optional.of(new RestartReason.Unlisted());
     }
     if (hasUnboundFounder(situation)) {

@@ -21,6 +21,11 @@ import java.util.stream.Collectors;
 /** Puts waits, risks, reasons and failures into words. */
 public final class Wording {
 
+  public static final Explanation KEEPS_VOTE =
+      new Explanation(
+          "This replica waits with its close until the leader has handed over, because the leader's"
+              + " runs would be interrupted without its vote.");
+
   /** The most addresses in one message. */
   private static final int MAX_NAMED = 10;
 
@@ -48,7 +53,7 @@ public final class Wording {
 
   public Explanation of(Waits.Wait wait) {
     return switch (wait) {
-      case Waits.ForVoters voters -> waitingFor(voters.silent(), voters.members());
+      case Waits.ForVoters voters -> waitingFor(voters.silent(), voters.members(), "reply");
       case Waits.ForLookup lookup ->
           waiting("for a successful lookup of %s: %s".formatted(list, of(lookup.failure())));
       case Waits.ForBootstrap bootstrap ->
@@ -90,7 +95,8 @@ public final class Wording {
           waiting(
               "until the replica list has %d addresses, as minimumFounders requires; it has %d"
                   .formatted(settings.minimumFounders(), few.size()));
-      case BootstrapDecision.Silent silent -> waitingFor(silent.addresses(), silent.total());
+      case BootstrapDecision.Silent silent ->
+          waitingFor(silent.addresses(), silent.total(), "start");
       case BootstrapDecision.JustOmitted at ->
           waiting(
               "until %s has been absent from the replica list for %d s"
@@ -154,10 +160,10 @@ public final class Wording {
     return new Explanation(summary, obstacle.details()).withMoreDetails(remedies.forLongWait());
   }
 
-  private Explanation waitingFor(List<Silence> silent, int total) {
+  private Explanation waitingFor(List<Silence> silent, int total, String verb) {
     return new Explanation(
-        "Waiting for %d of %d replicas to start: %s."
-            .formatted(silent.size(), total, join(silent, Silence::address)),
+        "Waiting for %d of %d replicas to %s: %s."
+            .formatted(silent.size(), total, verb, join(silent, Silence::address)),
         "No reply from %s. If this persists, %s"
             .formatted(
                 join(silent, each -> "%s (%s)".formatted(each.address(), each.reason())),
@@ -252,7 +258,7 @@ public final class Wording {
       case Risk.SilentAddresses silent ->
           new Caution(
               Caution.Kind.SILENT_ADDRESS,
-              waitingFor(silent.addresses(), silent.listSize())
+              waitingFor(silent.addresses(), silent.listSize(), "start")
                   .withMoreDetails(
                       "Until then, no new cluster can be bootstrapped if this one loses its"
                           + " majority."));

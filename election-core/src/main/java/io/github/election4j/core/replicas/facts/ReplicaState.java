@@ -12,6 +12,7 @@ public final class ReplicaState {
   private final Since<Boolean> started = new Since<>();
   private final Since<Long> identity = new Since<>();
   private final Since<String> leader = new Since<>();
+  private final Since<Boolean> observedLeaving = new Since<>();
   private boolean leaving;
 
   /** Whether the identity, and the leader or its term, differ from the previous status. */
@@ -19,6 +20,7 @@ public final class ReplicaState {
 
   public Changes observe(NodeStatus status, long nowNanos) {
     started.update(true, nowNanos);
+    observedLeaving.update(leaving, nowNanos);
     return new Changes(
         identity.update(status.sender().identity(), nowNanos),
         leader.update(
@@ -32,6 +34,10 @@ public final class ReplicaState {
   /** Whether the member's close has begun. */
   public boolean isLeaving() {
     return leaving;
+  }
+
+  public boolean isLeavingFor(long nanos, long nowNanos) {
+    return leaving && nowNanos - observedLeaving.nanos() >= nanos;
   }
 
   public long startedNanos() {

@@ -1,0 +1,182 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.core.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.ElectionHealth;
+import io.github.election4j.Schedule;
+import io.github.election4j.core.app.TestThreads;
+import io.github.election4j.core.platform.Clock;
+import io.github.election4j.core.platform.SystemPlatform;
+import io.github.election4j.internal.work.LeaderWork;
+import io.github.election4j.internal.work.WorkHost;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.transport.inmemory.ManualElection;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** Real threads, on clocks that the test can set ahead. */
+@DisplayName("A job in trouble")
+class JobTroublesTest {
+  private static final ElectionHealth WELL =
+      new ElectionHealth(ElectionHealth.Condition.WELL, "it leads");
+  private static final Schedule OFTEN = Schedule.fixedDelay(Duration.ofMillis(1));
+
+  private final AtomicLong aheadNanos = new AtomicLong();
+  private final Semaphore finish = new Semaphore(0);
+  private final TestThreads threads = TestThreads.on(SystemPlatform.INSTANCE);
+  private final TestWork member =
+      new TestWork(new AheadClock(), threads, Duration.ofHours(1), input -> {}, event -> {});
+  private final LeaderWork work = member.work;
+
+  private final class AheadClock implements Clock {
+    @Override
+    public long nanoTime() {
+      return System.nanoTime() + aheadNanos.get();
+    }
+
+    @Override
+    public Instant wallTime() {
+      return Instant.now().plusNanos(aheadNanos.get());
+    }
+  }
+
+  @AfterEach
+  void close() {
+    finish.release(100);
+    member.close();
+    threads.shutdown();
+  }
+
+  private void awaitHealth(String detail) {
+    Await.until(
+        detail,
+        () -> work.addTo(WELL).equals(new ElectionHealth(WELL.condition(), detail)),
+        () -> work.addTo(WELL));
+  }
+
+  private long stuckCount() {
+    return work.addTo(new ManualElection("a").status().counters()).byName().get("jobs-stuck");
+  }
+
+  private void waitForPartner() {
+    finish.acquireUninterruptibly();
+  }
+
+  @Test
+  @DisplayName("is reported once with its stack if it is stuck, and in health until its run ends")
+  void stuck() {
+    work.schedule("sync", OFTEN, run -> waitForPartner());
+    member.lead(1);
+    Await.until("it runs", finish::hasQueuedThreads);
+
+    aheadNanos.set(Duration.ofSeconds(21).toNanos());
+
+    awaitHealth("it leads; job 'sync' is stuck");
+    Await.until("it is logged", () -> !member.log.isEmpty());
+    TestWork.Line warning = member.log.getFirst();
+    assertEquals(WorkHost.Level.WARNING, warning.level());
+    assertTrue(warning.text().startsWith("Job 'sync' seems to be stuck"), warning::text);
+    assertTrue(
+        Stream.of(warning.cause().orElseThrow().getStackTrace())
+            .anyMatch(frame -> frame.getMethodName().equals("waitForPartner")));
+    assertEquals(1, stuckCount());
+    finish.release();
+    awaitHealth("it leads");
+    assertEquals(0, stuckCount());
+    assertEquals(
+        1, member.log.stream().filter(line -> line.level() != WorkHost.Level.INFO).count());
+  }
+
+  @Test
+  @DisplayName("is logged as an error, and named in health, if its run fails")
+  void fails() {
+    work.schedule(
+        "bill",
+        Schedule.fixedDelay(Duration.ofDays(1)),
+        run -> {
+          throw new IOException("a secret");
+        });
+    member.lead(1);
+
+    awaitHealth("it leads; job 'bill' has failed with java.io.IOException: see the log");
+    Await.until("it is logged", () -> !member.log.isEmpty());
+    assertEquals(WorkHost.Level.ERROR, member.log.getFirst().level());
+    assertTrue(member.log.getFirst().text().startsWith("Job 'bill' failed"));
+  }
+
+  /** The function is called once for the registration, and then by the leader. */
+  private Schedule troubledBy(Runnable trouble) {
+    Thread registering = Thread.currentThread();
+    return Schedule.of(
+        after -> {
+          if (!Thread.currentThread().equals(registering)) {
+            trouble.run();
+          }
+          return after.withNano(0).plusSeconds(1);
+        },
+        ZoneOffset.UTC);
+  }
+
+  @Test
+  @DisplayName("is failing while the function of its schedule throws, and then runs again")
+  void functionThrows() {
+    AtomicBoolean broken = new AtomicBoolean(true);
+    work.schedule(
+        "sync",
+        troubledBy(() -> Objects.checkIndex(broken.get() ? 1 : 0, 1)),
+        run -> waitForPartner());
+    member.lead(1);
+
+    awaitHealth(
+        "it leads; the schedule of job 'sync' has failed with java.lang.IndexOutOfBoundsException:"
+            + " see the log");
+    assertTrue(work.status().failing());
+    broken.set(false);
+    Await.until("it runs", finish::hasQueuedThreads);
+    assertFalse(work.status().failing());
+  }
+
+  @Test
+  @DisplayName("shows in health if the function of its schedule never returns")
+  void functionBlocks() {
+    work.schedule("sync", troubledBy(this::waitForPartner), run -> {});
+    member.lead(1);
+    Await.until("the function blocks", finish::hasQueuedThreads);
+
+    aheadNanos.set(Duration.ofSeconds(21).toNanos());
+
+    awaitHealth("it leads; no job starts, because the function of a schedule does not return");
+    assertEquals(1, stuckCount());
+  }
+
+  @Test
+  @DisplayName("is interrupted at once if the leader ends the grace period of its hand-over")
+  void noGrace() {
+    work.schedule("report", OFTEN, run -> finish.acquire());
+    member.lead(1);
+    Await.until("it runs", finish::hasQueuedThreads);
+    member.executor.execute(() -> assertFalse(work.endGrace()));
+    member.beginHandOver();
+
+    member.executor.execute(work::endGrace);
+
+    Await.until("it has ended", () -> !work.isAnyRunning());
+    assertEquals(1, work.runsCutShort());
+  }
+}
