@@ -33,7 +33,7 @@ import java.util.Optional;
  * nanoseconds.
  *
  * <pre>
- * Body     identity, term, after, through, memory.configuration, memory.ledTerm: long each;
+ * Body     identity, term, after, through, memory.configuration, memory.completeTerm: long each;
  *          list of Record
  * Record   name, schedule: text; version.term, version.sequence: long; covered: time;
  *          next, open: optional time; crashes: byte; optional Start;
@@ -90,7 +90,7 @@ public final class RecordCodec {
       out.writeLong(message.after());
       out.writeLong(message.through());
       out.writeLong(message.memory().configuration());
-      out.writeLong(message.memory().ledTerm());
+      out.writeLong(message.memory().completeTerm());
       out.writeShort(message.records().size());
       for (JobRecord record : message.records()) {
         write(out, record);

@@ -26,7 +26,8 @@ public final class RecordLeader {
   private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /**
-   * The pause after a failed call, or one that came too early, if a tick or the read is waiting.
+   * The first pause after a failed call, or one that came too early, if a tick or the read is
+   * waiting.
    */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -59,15 +60,18 @@ public final class RecordLeader {
 
   /** Takes the present configuration, and returns whether the read has ended now. */
   boolean update(Configuration current, long nowNanos) {
+    boolean wasReading = reading;
+    if (reading && !configuration.members().isEmpty()) {
+      tryEndRead();
+    }
     // A predecessor that leaves may be removed before its answer arrives, and it knows the most.
     if (!reading || !awaitsAnswer()) {
       setConfiguration(current, nowNanos);
     }
-    boolean ended = reading && tryEndRead();
-    if (ended) {
-      setConfiguration(current, nowNanos);
+    if (reading) {
+      tryEndRead();
     }
-    return ended;
+    return wasReading && !reading;
   }
 
   private void setConfiguration(Configuration current, long nowNanos) {
@@ -113,25 +117,25 @@ public final class RecordLeader {
 
   // ---- reading
 
-  /** Ends the read if enough voters have answered, and returns whether that has happened now. */
-  private boolean tryEndRead() {
+  /** Ends the read if enough voters have answered. */
+  private void tryEndRead() {
     boolean selfRemembers = remembers(store.memory());
     int remembering = voters(peer -> peer.answer.filter(this::remembers).isPresent());
     boolean certain =
         isMajority(remembering, selfRemembers)
-            || ledPreviousTerm(store.memory())
-            || voters(peer -> peer.answer.filter(this::ledPreviousTerm).isPresent()) > 0;
+            || hasPreviousTerm(store.memory())
+            || voters(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent()) > 0;
     int silent = voters(peer -> peer.answer.isEmpty() && !peer.legacy);
     boolean heardAllReachable = isMajority(voters(peer -> true) - silent, true) && !awaitsAnswer();
     if (certain || heardAllReachable) {
       reading = false;
-      // The silent voters may be a part of a majority that remembers a start which we have not
-      // seen.
-      doubtful = !certain && isMajority(remembering + silent, selfRemembers) && !hasLegacyVoter();
+      // The records may be out of date, or silent voters may have some that we lack. With neither,
+      // the cluster is new or has forgotten everything.
+      boolean mayLackStart = !store.isEmpty() || isMajority(remembering + silent, selfRemembers);
+      doubtful = !certain && mayLackStart && !hasLegacyVoter();
       peers.values().forEach(peer -> peer.needsCall = true);
       vouch();
     }
-    return !reading;
   }
 
   private boolean awaitsAnswer() {
@@ -148,9 +152,9 @@ public final class RecordLeader {
         && Math.abs(memory.configuration() - configuration.id().version()) <= 1;
   }
 
-  /** Only leaders write, so the leader of the previous term has all records. */
-  private boolean ledPreviousTerm(Memory memory) {
-    return memory.ledTerm() > 0 && memory.ledTerm() == term - 1;
+  /** Only leaders write, so a store that is complete for the previous term has all records. */
+  private boolean hasPreviousTerm(Memory memory) {
+    return memory.completeTerm() > 0 && memory.completeTerm() == term - 1;
   }
 
   /** No write is allowed while this is true, because it could replace a record that is unread. */
@@ -201,15 +205,24 @@ public final class RecordLeader {
     return voters(peer -> !peer.legacy && !peer.failed && peer.held < position) > 0;
   }
 
-  /** Sends all records at once. Returns true when a majority has them, or no voter can get them. */
+  /**
+   * Sends all records at once, and tells the members that no claim of this term follows. The
+   * successor may then rely on them when this leader has gone. Returns true when a majority knows
+   * that, or no further voter can learn it.
+   */
   public boolean flush() {
+    urgentPosition = store.position();
     if (!flushing) {
       flushing = true;
-      // An earlier failure says little about now, so each voter gets another call.
-      peers.values().forEach(peer -> peer.failed = false);
+      for (Peer peer : peers.values()) {
+        // An earlier failure says little about now, so each voter gets another call.
+        peer.failed = false;
+        peer.needsCall = true;
+      }
     }
-    urgentPosition = store.position();
-    return isCommitted(urgentPosition) || !awaitsAnyVoter(urgentPosition);
+    Predicate<Peer> isFlushed = peer -> peer.flushed && peer.held >= urgentPosition;
+    return isMajority(voters(isFlushed), true)
+        || voters(peer -> !peer.legacy && !peer.failed && !isFlushed.test(peer)) == 0;
   }
 
   public boolean hasLegacyVoter() {
@@ -243,6 +256,8 @@ public final class RecordLeader {
     /** Whether the latest call has failed. */
     private boolean failed;
 
+    private long failedSinceNanos;
+
     /** Whether the latest call has reached the peer before the first heartbeat. */
     private boolean tooEarly;
 
@@ -260,6 +275,11 @@ public final class RecordLeader {
     /** The position in this leader's store up to which the peer has confirmed. */
     private long held;
 
+    /** Whether the latest call completes {@link #flush}, and whether such a call was confirmed. */
+    private boolean sendsFlush;
+
+    private boolean flushed;
+
     Peer(String id, long nowNanos) {
       this.id = id;
       addedNanos = nowNanos;
@@ -273,8 +293,10 @@ public final class RecordLeader {
       }
       long pauseNanos;
       if (failed) {
+        long growingNanos =
+            Math.clamp((lastCallNanos - failedSinceNanos) / 8, RETRY_NANOS, REPORT_NANOS);
         pauseNanos =
-            voter && (reading || !isCommitted(urgentPosition)) ? RETRY_NANOS : REPORT_NANOS;
+            voter && (reading || !isCommitted(urgentPosition)) ? growingNanos : REPORT_NANOS;
       } else if (reading || needsCall || (voter && held < urgentPosition)) {
         pauseNanos = tooEarly ? RETRY_NANOS : 0;
       } else {
@@ -286,6 +308,7 @@ public final class RecordLeader {
     RecordCall call(long nowNanos) {
       inFlight = true;
       needsCall = false;
+      sendsFlush = false;
       lastCallNanos = nowNanos;
       if (reading) {
         return new RecordCall(id, RecordMessage.of(Kind.READ, term, read), this);
@@ -297,7 +320,12 @@ public final class RecordLeader {
       RecordMessage append = store.changesAfter(held, Kind.APPEND, term);
       boolean isLast = append.through() == store.position();
       needsCall = !isLast;
-      Memory memory = isLast && !doubtful ? store.memory() : Memory.NONE;
+      sendsFlush = flushing && isLast;
+      Memory memory =
+          isLast && !doubtful
+              ? new Memory(
+                  store.memory().configuration(), sendsFlush && !hasLegacyVoter() ? term : 0)
+              : Memory.NONE;
       return new RecordCall(id, append.with(Kind.APPEND, memory), this);
     }
 
@@ -333,6 +361,7 @@ public final class RecordLeader {
       // The position decreases if the peer has restarted.
       needsCall |= failed || position < held;
       held = position;
+      flushed |= sendsFlush;
       inFlight = false;
       failed = false;
     }
@@ -340,6 +369,7 @@ public final class RecordLeader {
     @Override
     public void onFailure(long nowNanos) {
       inFlight = false;
+      failedSinceNanos = failed ? failedSinceNanos : nowNanos;
       failed = true;
       needsCall = true;
     }

@@ -40,9 +40,10 @@ public record RecordMessage(
    *
    * @param configuration the version of the configuration in which the store last had all records
    *     of its leader
-   * @param ledTerm the latest term in which this process was the leader and had all records
+   * @param completeTerm the latest term of which the store has every claim, because this process
+   *     led it, or got the last records of its leader
    */
-  public record Memory(long configuration, long ledTerm) {
+  public record Memory(long configuration, long completeTerm) {
 
     static final Memory NONE = new Memory(0, 0);
   }

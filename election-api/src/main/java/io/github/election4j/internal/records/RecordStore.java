@@ -94,7 +94,11 @@ public final class RecordStore {
       bytes += heapBytes(record);
       if (bytes > MAX_BYTES) {
         // More than necessary, so that the next records do not each cause a pass.
-        removeIf(old -> bytes > MAX_BYTES / 10 * 9 && !isScheduledHere.test(old.name()));
+        Predicate<JobRecord> evictable =
+            old -> bytes > MAX_BYTES / 10 * 9 && !isScheduledHere.test(old.name());
+        // Closed jobs go first, because the loss of another record can repeat a tick.
+        removeIf(evictable.and(old -> old.nextTick().isEmpty()));
+        removeIf(evictable);
       }
     }
   }

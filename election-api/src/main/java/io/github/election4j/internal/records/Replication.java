@@ -88,7 +88,12 @@ public final class Replication {
     }
     // Safety: terms only rise. So a member that has answered a read confirms no later append of an
     // earlier leader, which could then start a tick that the reader has not seen.
-    if (request.term() != term || !members.isLedBy(sender)) {
+    // A read need not wait for the first heartbeat, which a closing predecessor may never get.
+    boolean mayAsk =
+        request.kind() == Kind.READ
+            ? members.configuration().names(sender)
+            : members.isLedBy(sender);
+    if (request.term() != term || !mayAsk) {
       return RecordMessage.of(Kind.NOT_FOLLOWING, request.term(), 0);
     }
     probe.answered = true;
@@ -106,7 +111,9 @@ public final class Replication {
       held = Math.max(held, request.through());
       long version = request.memory().configuration();
       if (version > 0) {
-        store.setMemory(new Memory(version, store.memory().ledTerm()));
+        store.setMemory(
+            new Memory(
+                version, Math.max(store.memory().completeTerm(), request.memory().completeTerm())));
       }
     }
     return RecordMessage.of(Kind.APPENDED, term, held);

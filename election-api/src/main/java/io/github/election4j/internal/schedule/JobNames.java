@@ -21,7 +21,9 @@ public final class JobNames {
 
   private static final int MAX_JOBS = 10_000;
 
-  private final Map<String, Schedule> names = new ConcurrentHashMap<>();
+  private record Added(Schedule schedule, Instant time) {}
+
+  private final Map<String, Added> names = new ConcurrentHashMap<>();
 
   /** Checks a new job, and reserves its name. Calls the function of its schedule. */
   public void add(String name, Schedule schedule, Instant now) {
@@ -47,7 +49,7 @@ public final class JobNames {
     if (names.size() >= MAX_JOBS) {
       throw refusal(name, "the election already has " + MAX_JOBS + " jobs, which is the limit");
     }
-    if (names.putIfAbsent(name, schedule) != null) {
+    if (names.putIfAbsent(name, new Added(schedule, now)) != null) {
       throw refusal(name, "another job has that name; give each job a name of its own");
     }
   }
@@ -72,8 +74,11 @@ public final class JobNames {
     return names.containsKey(name);
   }
 
-  /** Implements {@code Election.jobs}: the jobs of this member, and those of others on record. */
-  public List<JobStatus> list(RecordStore store, Instant now) {
+  /**
+   * Implements {@code Election.jobs}: the jobs of this member, and those of others on record. A job
+   * that the leader lacks gets no record, and so becomes overdue.
+   */
+  public List<JobStatus> list(RecordStore store, Instant now, boolean leaderKeepsRecords) {
     Map<String, JobStatus> jobs = new TreeMap<>();
     store
         .all(now)
@@ -84,18 +89,22 @@ public final class JobNames {
                     || record.running().isPresent())
         .forEach(record -> jobs.put(record.name(), record));
     names.forEach(
-        (name, schedule) -> jobs.computeIfAbsent(name, absent -> unrecorded(name, schedule, now)));
+        (name, added) ->
+            jobs.computeIfAbsent(
+                name,
+                absent ->
+                    unrecorded(name, added.schedule(), leaderKeepsRecords ? added.time() : now)));
     return List.copyOf(jobs.values());
   }
 
-  private static JobStatus unrecorded(String name, Schedule schedule, Instant now) {
+  private static JobStatus unrecorded(String name, Schedule schedule, Instant since) {
     Optional<Instant> next;
     try {
-      next = schedule.next(now);
+      next = schedule.next(since);
     } catch (RuntimeException reportedByTheLeader) {
       next = Optional.empty();
     }
-    return JobRecord.of(name, schedule.toString(), now, next);
+    return JobRecord.of(name, schedule.toString(), since, next);
   }
 
   public int size() {

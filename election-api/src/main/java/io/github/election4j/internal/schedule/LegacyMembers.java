@@ -67,8 +67,10 @@ public final class LegacyMembers {
     legacyTerm = term;
   }
 
-  /** Whether the latest leader that this member has followed was a legacy member. */
-  boolean wasPredecessor() {
+  /**
+   * Whether the latest leader that this member has followed was a legacy member. For any thread.
+   */
+  public boolean wasPredecessor() {
     return heardTerm == legacyTerm;
   }
 

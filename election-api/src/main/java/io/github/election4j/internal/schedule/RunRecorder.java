@@ -16,7 +16,9 @@ import io.github.election4j.internal.schedule.StartedRun.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -31,7 +33,7 @@ final class RunRecorder {
   private final RunLog log;
 
   /** The writes for runs that have not waited for the read of {@link #deferredTerm}. */
-  private final List<Runnable> deferred = new ArrayList<>();
+  private final Map<String, List<Runnable>> deferred = new LinkedHashMap<>();
 
   private long deferredTerm;
 
@@ -63,7 +65,7 @@ final class RunRecorder {
         reportUnfinished(leader, record, Outcome.INTERRUPTED);
       }
     }
-    List<Runnable> writes = List.copyOf(deferred);
+    List<Runnable> writes = deferred.values().stream().flatMap(List::stream).toList();
     deferred.clear();
     if (deferredTerm == leader.term()) {
       writes.forEach(Runnable::run);
@@ -116,7 +118,10 @@ final class RunRecorder {
         deferred.clear();
         deferredTerm = run.term();
       }
-      deferred.add(() -> onStarted(job, run));
+      List<Runnable> writes = deferred.computeIfAbsent(job.name, name -> new ArrayList<>());
+      // The start and the end of the previous run suffice, however long the read takes.
+      writes.subList(0, Math.max(0, writes.size() - 2)).clear();
+      writes.add(() -> onStarted(job, run));
       return;
     }
     JobRecord record = recordOf(job, run.started());
@@ -133,8 +138,8 @@ final class RunRecorder {
 
   /** {@code delay} is the fixed delay of the job, if it has one and is still scheduled. */
   void onEnded(StartedRun run, Outcome outcome, Optional<Duration> delay, Now now) {
-    if (!deferred.isEmpty() && run.term() == deferredTerm) {
-      deferred.add(() -> onEnded(run, outcome, delay, now));
+    if (deferred.containsKey(run.name()) && run.term() == deferredTerm) {
+      deferred.get(run.name()).add(() -> onEnded(run, outcome, delay, now));
       return;
     }
     Optional<JobRecord> record = store.find(run.name()).filter(known -> isRunning(known, run));

@@ -10,8 +10,10 @@ import io.github.election4j.internal.records.JobRecord.Plan;
 import io.github.election4j.internal.records.RecordLeader;
 import io.github.election4j.internal.records.RecordStore;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * Decides from a job's record at which tick a leader continues, and records that plan (design,
@@ -54,14 +56,10 @@ final class TickPlanner {
             ? job.schedule.next(covered).filter(tick -> !tick.isAfter(gained))
             : Optional.empty();
     if (doubted.isPresent()) {
-      log.onUnfinished(
+      warnOfDoubt(
           job.name,
-          (job.schedule.repeatWindow().isEmpty()
-                  ? "skips its ticks from "
-                  : "may repeat a tick from ")
-              + doubted.get()
-              + " until now. Too few of the reachable voters remember whether an earlier leader has"
-              + " started them.");
+          job.schedule.repeatWindow().isEmpty() ? "skips its ticks" : "may repeat a tick",
+          doubted.get());
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
       covered = later(covered, unlessRepeatable(job, gained, now));
     }
@@ -71,6 +69,32 @@ final class TickPlanner {
     if (!known.equals(Optional.of(record))) {
       leader.write(record, true);
     }
+  }
+
+  /**
+   * Must follow the plans of this member's jobs. A later leader trusts the records of this one, so
+   * the doubt about the jobs that this member lacks must be recorded too.
+   */
+  void recordDoubt(Predicate<String> isScheduledHere, Now now) {
+    Instant gained = now.wallAt(gainedNanos);
+    for (JobRecord record : doubtful ? store.inOrder() : List.<JobRecord>of()) {
+      Optional<Instant> missed = record.nextTick().filter(tick -> !tick.isAfter(gained));
+      if (missed.isPresent() && !isScheduledHere.test(record.name())) {
+        warnOfDoubt(record.name(), "skips its ticks", missed.get());
+        leader.write(record.with(record.plan().covering(gained, Optional.empty())), true);
+      }
+    }
+    leader.onDoubtRecorded();
+  }
+
+  private void warnOfDoubt(String name, String effect, Instant first) {
+    log.onUnfinished(
+        name,
+        effect
+            + " from "
+            + first
+            + " until now. Too few of the reachable voters remember whether an earlier leader has"
+            + " started them.");
   }
 
   private Instant coveredByRecord(JobState job, Optional<JobRecord> known, Now now) {
@@ -89,7 +113,10 @@ final class TickPlanner {
       return now.wall();
     }
     boolean isSameSchedule = job.schedule.next(plan.covered()).equals(plan.next());
-    return isSameSchedule ? plan.covered() : later(plan.covered(), job.added(now));
+    // After its registration was closed, a job has no next tick, and counts as new.
+    Instant deployed =
+        plan.next().isEmpty() ? unlessRepeatable(job, job.added(now), now) : job.added(now);
+    return isSameSchedule ? plan.covered() : later(plan.covered(), deployed);
   }
 
   /** A clock that was a year ahead must not stop the job for a year. Skipping one tick is fine. */

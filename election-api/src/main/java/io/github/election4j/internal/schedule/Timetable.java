@@ -15,11 +15,13 @@ import io.github.election4j.internal.schedule.RunRecorder.Claim;
 import io.github.election4j.internal.schedule.StartedRun.Cause;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 
@@ -41,6 +43,11 @@ public final class Timetable {
   /** A leader polls at least this often, so that it notices when the wall clock is set. */
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /**
+   * A read or a claim that takes this long has no cause that a timeout or a lost lease would end.
+   */
+  private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
+
   private static final long START_RETRY_NANOS = Duration.ofMillis(10).toNanos();
 
   /** No run counts as stuck before it has taken this time. */
@@ -54,6 +61,9 @@ public final class Timetable {
 
     /** Returns false if the run cannot start now. Otherwise {@code onRunEnded} must follow. */
     boolean tryStart(StartedRun run);
+
+    /** Whether no tick can start, because too few voters answer. Called when that changes. */
+    void setStalled(boolean stalled);
 
     /** Lets the hand-over complete. No run is under way, and none starts in this leadership. */
     void release();
@@ -188,6 +198,11 @@ public final class Timetable {
     private Optional<TickPlanner> planner = Optional.empty();
 
     private Optional<HandOverStarts> handOver = Optional.empty();
+
+    /** Since when the read, or the present claims, have waited for the voters. */
+    private OptionalLong waitingSince = OptionalLong.empty();
+
+    private boolean stalled;
     private boolean hasLegacyVoter;
     private Instant latestWall;
 
@@ -218,16 +233,30 @@ public final class Timetable {
               .filter(own -> own.isCommitted(claims.firstEntry().getValue().position()))
               .isPresent()) {
         Map.Entry<JobState, Claim> first = claims.pollFirstEntry();
+        waitingSince = OptionalLong.empty();
         startClaimed(first.getKey(), first.getValue(), now);
       }
       watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
+      updateStall(planner.isEmpty() || !claims.isEmpty(), now);
       long waitNanos = MAX_WAIT_NANOS;
-      if (handOver.filter(HandOverStarts::hasOtherWorkEnded).isPresent()
-          && runs.isEmpty()
-          && leader.isPresent()) {
-        waitNanos = releaseIfComplete(handOver.get(), leader.get(), now);
+      if (handOver.filter(HandOverStarts::hasOtherWorkEnded).isPresent() && runs.isEmpty()) {
+        if (stalled) {
+          release(now);
+        } else if (leader.isPresent()) {
+          waitNanos = releaseIfComplete(handOver.get(), leader.get(), now);
+        }
       }
       return Math.min(waitNanos, queue.nanosUntilFirst(now));
+    }
+
+    private void updateStall(boolean waits, Now now) {
+      waitingSince =
+          waits ? OptionalLong.of(waitingSince.orElse(now.nanos())) : OptionalLong.empty();
+      boolean isStalled = waits && now.nanos() - waitingSince.getAsLong() >= STALL_NANOS;
+      if (isStalled != stalled) {
+        stalled = isStalled;
+        runner.setStalled(stalled);
+      }
     }
 
     private void planAfterRead(RecordLeader leader, Now now) {
@@ -236,10 +265,15 @@ public final class Timetable {
         plan(job, now);
         if (job.nanosUntilReady(now) <= 0 && !running.containsKey(job.name)) {
           // A tick that has come during the read is this leader's own, and replaces no missed one.
-          callSchedule(job, now, () -> job.ticks.pinLatest(now.wallAt(gainedNanos)));
+          callSchedule(
+              job,
+              now,
+              () ->
+                  job.ticks.pinLatest(
+                      Collections.max(List.of(now.wallAt(gainedNanos), job.added(now)))));
         }
       }
-      leader.onDoubtRecorded();
+      planner.get().recordDoubt(jobs::containsKey, now);
     }
 
     void plan(JobState job, Now now) {
@@ -393,13 +427,18 @@ public final class Timetable {
       List.copyOf(claims.keySet()).forEach(this::withdraw);
       // Without the flush, the successor would take the last runs for unfinished.
       if (leader.flush()) {
-        stop(now);
-        runner.release();
+        release(now);
       }
       return MAX_WAIT_NANOS;
     }
 
+    private void release(Now now) {
+      stop(now);
+      runner.release();
+    }
+
     void end(Now now) {
+      updateStall(false, now);
       List.copyOf(claims.keySet()).forEach(this::withdraw);
 
       if (handOver.isPresent() && hasLegacyVoter) {

@@ -100,7 +100,7 @@ public final class LeaderWork {
   public NamedCounters addTo(ElectionCounters counters) {
     return NamedCounters.of(counters, status(), runsCutShort())
         .with("task-working", isWorking() ? 1 : 0)
-        .with("jobs-stuck", outcomes.stuckRuns() + (jobs.isBlocked() ? 1 : 0))
+        .with("jobs-stuck", outcomes.stuckRuns() + (jobs.obstacle().isPresent() ? 1 : 0))
         .with("job-runs-unfinished", outcomes.runsUnfinished());
   }
 
@@ -110,9 +110,7 @@ public final class LeaderWork {
     tasks
         .anyFailure()
         .ifPresent(failure -> troubles.add("a task" + Outcomes.describe(failure.getClass())));
-    if (jobs.isBlocked()) {
-      troubles.add("no job starts, because the function of a schedule does not return");
-    }
+    jobs.obstacle().ifPresent(troubles::add);
     if (status().hanging()) {
       troubles.add("a task of an earlier leadership hangs");
     }

@@ -29,6 +29,8 @@ final class RecordExchange {
   /** Updates the replication, and returns the members by which it was updated. */
   private final Supplier<Members> update;
 
+  private Optional<Throwable> lastFailure = Optional.empty();
+
   RecordExchange(
       WorkHost host, BatchWorker worker, Replication replication, Supplier<Members> update) {
     this.host = host;
@@ -59,6 +61,11 @@ final class RecordExchange {
     return reply;
   }
 
+  /** On the worker. */
+  Optional<Throwable> lastFailure() {
+    return lastFailure;
+  }
+
   /** Sends what is due, and returns the time until the next call. On the worker. */
   long poll(Members members, long nowNanos) {
     return replication.poll(members, nowNanos, call -> send(members, call));
@@ -87,6 +94,7 @@ final class RecordExchange {
       call.receiver().onUnsupported();
       return;
     }
+    lastFailure = Optional.ofNullable(cause).or(() -> lastFailure);
     Optional<RecordMessage> message = Optional.empty();
     try {
       if (reply != null && reply.sender().equals(call.peer())) {

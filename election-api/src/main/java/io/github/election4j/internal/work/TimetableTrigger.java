@@ -45,6 +45,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final RunRegistry registry;
   private final TaskLauncher launcher;
   private final Outcomes outcomes;
+  private final LegacyMembers legacy;
   private final JobNames names = new JobNames();
   private final OpenNames openNames = new OpenNames();
   private final RecordStore store = new RecordStore(names::contains);
@@ -56,6 +57,9 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
   /** The latest leadership, until it has a hold. Only the executor writes it. */
   private volatile Optional<Gain> unheld = Optional.empty();
+
+  /** Only the worker writes it. */
+  private volatile boolean stalled;
 
   // Confined to the worker.
   private final Replication replication;
@@ -76,6 +80,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
     this.registry = registry;
     this.launcher = launcher;
     this.outcomes = outcomes;
+    this.legacy = legacy;
     worker = new BatchWorker(host, "jobs", this::poll);
     replication = new Replication(store, legacy::onLegacyLeader);
     timetable = new Timetable(store, replication, legacy, new Runner());
@@ -131,9 +136,14 @@ final class TimetableTrigger implements RunRegistry.Holder {
     openNames.release(run);
   }
 
-  /** Whether a function of the application has kept the worker for as long as a stuck run takes. */
-  boolean isBlocked() {
-    return worker.isInBatchFor(Timetable.MIN_STUCK_NANOS);
+  /** Why no scheduled job can start, for health; empty if they can. */
+  Optional<String> obstacle() {
+    if (worker.isInBatchFor(Timetable.MIN_STUCK_NANOS)) {
+      return Optional.of("no job starts, because the function of a schedule does not return");
+    }
+    return stalled
+        ? Optional.of("no tick starts, because too few voters confirm its record")
+        : Optional.empty();
   }
 
   boolean isEmpty() {
@@ -141,7 +151,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
   }
 
   List<JobStatus> list() {
-    return names.list(store, host.now().wall());
+    return names.list(store, host.now().wall(), !legacy.wasPredecessor());
   }
 
   CompletableFuture<Envelope> answer(Envelope request) {
@@ -259,6 +269,21 @@ final class TimetableTrigger implements RunRegistry.Holder {
     @Override
     public void onScheduleRecovered(String name) {
       outcomes.onScheduleRecovered(name);
+    }
+
+    @Override
+    public void setStalled(boolean isStalled) {
+      stalled = isStalled;
+      if (isStalled) {
+        String topic =
+            "No tick of a scheduled job can start, because too few voters confirm its record";
+        host.log(
+            Level.WARNING,
+            host.leadership().term(),
+            topic,
+            topic + ". Check that the transport, and any proxy, passes envelopes.",
+            exchange.lastFailure());
+      }
     }
 
     @Override

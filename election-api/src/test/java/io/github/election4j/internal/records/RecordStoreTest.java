@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -68,6 +69,17 @@ class RecordStoreTest {
     assertTrue(names().size() > 10_000 && names().size() < RecordStore.MAX_BYTES / 600);
     assertEquals("own", names().getFirst());
     assertEquals("job49999", names().getLast());
+  }
+
+  @Test
+  @DisplayName("evicts closed jobs before an older job that still has ticks")
+  void evictsClosedFirst() {
+    store.write(TestRecords.record("daily"), 1);
+    for (int job = 0; job < 50_000; job++) {
+      store.write(JobRecord.of("job" + job, "closed", Instant.EPOCH, Optional.empty()), 1);
+    }
+
+    assertEquals("daily", names().getFirst());
   }
 
   @Test

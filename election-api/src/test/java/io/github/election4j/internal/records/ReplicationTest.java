@@ -155,6 +155,18 @@ class ReplicationTest {
   }
 
   @Test
+  @DisplayName("is in doubt about old records if a majority has restarted, and not if all have")
+  void majorityRestarted() {
+    lead("a").write(TestRecords.record("job"), true);
+    settle();
+    List.of("a", "c").forEach(this::start);
+    assertTrue(lead("b").isDoubtful());
+
+    List.of("a", "b", "c").forEach(this::start);
+    assertFalse(lead("b").isDoubtful());
+  }
+
+  @Test
   @DisplayName("does not rely on a voter that has missed two changes of the members")
   void distantConfiguration() {
     lead("a");
@@ -188,6 +200,22 @@ class ReplicationTest {
 
     assertFalse(members.get("b").writer().orElseThrow().isDoubtful());
     assertTrue(stores.get("b").find("job").isPresent());
+  }
+
+  @Test
+  @DisplayName("lets a successor rely on the last records of a leader that has gone")
+  void reliesOnFlush() {
+    configuration = TestRecords.voters(1, "a", "b");
+    RecordLeader a = lead("a");
+    a.write(TestRecords.record("job"), true);
+    settle();
+    assertFalse(a.flush());
+    settle();
+    assertTrue(a.flush());
+    unreachable.add("a");
+    configuration = TestRecords.voters(4, "b");
+
+    assertFalse(lead("b").isDoubtful());
   }
 
   @Test

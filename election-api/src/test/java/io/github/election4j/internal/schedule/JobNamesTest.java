@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.RecordStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -85,5 +87,21 @@ class JobNamesTest {
       names.add("job-" + job, VALID, Instant.EPOCH);
     }
     assertTrue(refusal("more", VALID).contains("10000 jobs"));
+  }
+
+  @Test
+  @DisplayName(
+      "lists a job that no leader has recorded as overdue, unless the leader keeps no records")
+  void unrecorded() {
+    JobNames own = new JobNames();
+    RecordStore store = new RecordStore(own::contains);
+    own.add("job", Schedule.every(Duration.ofSeconds(10)), Instant.EPOCH);
+    Instant later = Instant.ofEpochSecond(25);
+
+    assertEquals(
+        Optional.of(Instant.ofEpochSecond(10)), own.list(store, later, true).getFirst().nextTick());
+    assertEquals(
+        Optional.of(Instant.ofEpochSecond(30)),
+        own.list(store, later, false).getFirst().nextTick());
   }
 }

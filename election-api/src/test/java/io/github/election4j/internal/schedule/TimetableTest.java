@@ -51,6 +51,7 @@ class TimetableTest {
   private final List<String> warnings = new ArrayList<>();
   private Timetable timetable = newTimetable();
   private long term;
+  private long version = 1;
   private long time;
   private long wallOffset;
   private long pollAt;
@@ -93,6 +94,11 @@ class TimetableTest {
     @Override
     public void onScheduleRecovered(String name) {
       warn(name, "recovers");
+    }
+
+    @Override
+    public void setStalled(boolean stalled) {
+      warnings.add("stalled " + stalled);
     }
 
     @Override
@@ -140,7 +146,7 @@ class TimetableTest {
     timetable.lead(++term, nanos(gained), now());
     assertTrue(
         replication.update(
-            new Members("a", term, Optional.of("a"), TestRecords.voters(1, "a")),
+            new Members("a", term, Optional.of("a"), TestRecords.voters(version, "a")),
             nanos(time),
             now().wall()));
     timetable.onRead();
@@ -378,6 +384,77 @@ class TimetableTest {
     passTo(4_500);
 
     assertEquals(List.of(4_000L), ticks("job"));
+  }
+
+  @Test
+  @DisplayName("reports a read that does not end, and hands over without it")
+  void stalledRead() {
+    add("job", every(1_000), 5);
+    add("poller", delayed(1_000), 5);
+    timetable.lead(1, nanos(time), now());
+    passTo(6_500);
+    assertEquals(List.of("stalled true"), warnings);
+
+    handOver();
+    passTo(7_000);
+
+    assertEquals(6_500, released);
+    assertEquals(List.of(), starts("job"));
+    assertEquals(7, starts("poller").size());
+  }
+
+  @Test
+  @DisplayName("treats a job whose registration was closed as a new one")
+  void closedAndRegistered() {
+    Schedule repeated = every(10_000).atLeastOnceWithin(Duration.ofSeconds(5));
+    time = 6_000;
+    add("plain", every(10_000), 5);
+    add("repeated", repeated, 5);
+    lead();
+    passTo(7_000);
+    timetable.remove("plain");
+    timetable.remove("repeated");
+    passTo(11_000);
+
+    add("plain", every(10_000), 5);
+    add("repeated", repeated, 5);
+    passTo(12_000);
+
+    assertEquals(List.of(new Run("repeated", 11_000, 10_000)), runs);
+  }
+
+  @Test
+  @DisplayName("runs only the latest tick of a job that is registered long after the gain")
+  void registeredLate() {
+    time = 8_300;
+    add("job", every(4_000).atLeastOnceWithin(Duration.ofHours(1)), 5);
+
+    leadSince(4_100);
+    passTo(9_000);
+
+    assertEquals(List.of(8_000L), ticks("job"));
+  }
+
+  @Test
+  @DisplayName("covers the missed ticks of a job that it lacks, if its records may be out of date")
+  void doubtAboutOtherJob() {
+    add("other", every(1_000), 5);
+    lead();
+    passTo(500);
+    crash();
+    time = 1_500;
+    term++;
+    version += 2;
+    lead();
+    passTo(1_600);
+
+    add("other", every(1_000), 5);
+    lead();
+    passTo(2_500);
+
+    assertEquals(List.of(2_000L), ticks("other"));
+    assertEquals(1, warnings.size());
+    assertTrue(warnings.getFirst().startsWith("other skips its ticks from 1970-01-01T00:00:01Z"));
   }
 
   @Test
