@@ -22,7 +22,8 @@ POD_LIST_SCENARIOS = {'bootstrap': pod_list.bootstrap, 'outage': pod_list.outage
                       'role': pod_list.role, 'upgrade': pod_list.upgrade, 'fixed-list': pod_list.fixed_list, 'java': pod_list.java,
                       'comparison': comparison}
 COMMON_SCENARIOS = {'broken-image': Steps.broken_image, 'crash-loop': Steps.crash_loop, 'first-release': Steps.first_release,
-                    'grace': Steps.grace, 'nodes': Steps.nodes, 'spring': Steps.spring, 'scaling': Steps.scaling}
+                    'grace': Steps.grace, 'nodes': Steps.nodes, 'spring': Steps.spring,
+                    'persistent-spring': Steps.persistent_spring, 'scaling': Steps.scaling}
 SCENARIOS = POD_LIST_SCENARIOS | COMMON_SCENARIOS
 
 # These have an image of their name in target/kubernetes, which run builds.
@@ -59,7 +60,7 @@ def options():
 
 def main():
     plan = options()
-    images = {name: f'target/kubernetes/{name}' for name in WITH_IMAGES if name in plan.scenarios}
+    images = {name: f'target/kubernetes/{name}' for name in WITH_IMAGES if any(each.endswith(name) for each in plan.scenarios)}
     if plan.list_images:
         print('' if plan.image else 'command', *images)
         return

@@ -77,6 +77,13 @@ class Cluster:
             container['env'].append({'name': 'ELECTION_REPLICA_STALENESS', 'value': f'{self.staleness}s'})
         self.apply_objects(objects)
 
+    def apply_persistent_spring(self):
+        """A blank variable overrides the replica list in the image."""
+        objects = manual.objects(self.api, manual.PERSISTENT_SPRING_MANIFEST)
+        container = container_of(objects['StatefulSet'])
+        container.update(image=SPRING_IMAGE, env=container['env'] + [{'name': 'ELECTION_REPLICAS', 'value': ' '}])
+        self.apply_objects(objects)
+
     def apply_java_with_tls(self):
         """Follows guide/tls.md for the manifest of a plain Java service."""
         self.api.shell(manual.block('guide/tls.md', 'kubectl create secret'))

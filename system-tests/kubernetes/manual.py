@@ -11,6 +11,7 @@ FIXED_LIST_MANIFEST = MANIFEST.with_name('replicas-fixed-list.yaml')
 SPRING_MANIFEST = MANIFEST.with_name('spring.yaml')
 JAVA_MANIFEST = MANIFEST.with_name('java.yaml')
 PERSISTENT_MANIFEST = MANIFEST.with_name('persistent-command.yaml')
+PERSISTENT_SPRING_MANIFEST = MANIFEST.with_name('persistent-spring.yaml')
 
 
 def page(name):

@@ -126,6 +126,16 @@ class Steps:
         self.misses += [f'the readiness of {pod.name} lacks the indicator electionVote'
                         for pod in cluster.kubelet.running() if not pod.serves(8080, '/actuator/health/readiness/electionVote', 10)]
 
+    def persistent_spring(self):
+        cluster = self.cluster
+        # Its terms begin at 1, below those of the replicas before it.
+        self.judge()
+        self.within(ORDERLY_GAP_SECONDS, 'Spring with disks: first start of 3', cluster.apply_persistent_spring)
+        self.within(CRASH_GAP_SECONDS, 'Spring with disks: kill the leader', lambda: cluster.kill(1))
+        self.within(CRASH_GAP_SECONDS, 'Spring with disks: rolling update', lambda: cluster.update('statefulset'))
+        cluster.remove()
+        self.judge()
+
     def scaling(self):
         cluster = self.cluster
         self.bootstrap('0 to 3, the first start', self.apply)

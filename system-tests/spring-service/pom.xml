@@ -73,6 +73,12 @@
       <artifactId>kafka_2.13</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-context</artifactId>
+      <version>5.0.0</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The types of two asynchronous results. -->
     <dependency>
       <groupId>org.reactivestreams</groupId>

@@ -73,11 +73,19 @@ spec:
             limits: {memory: 1Gi}
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: 8080}
-            failureThreshold: 30
-          livenessProbe:
-            httpGet: {path: /actuator/health/liveness, port: 8080}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 60
           readinessProbe:
             httpGet: {path: /actuator/health/readiness, port: 8080}
+            periodSeconds: 5
+            timeoutSeconds: 5
+          # The timeouts are long, because there is no leader if this probe restarts most pods of an overloaded cluster,
+          # and the kubelet delays each further restart by up to five minutes.
+          livenessProbe:
+            httpGet: {path: /actuator/health/liveness, port: 8080}
+            periodSeconds: 30
+            timeoutSeconds: 20
           volumeMounts: [{name: state, mountPath: /var/lib/report}]
   # An emptyDir does not work, because a pod that returns without its volume has no vote.
   volumeClaimTemplates:

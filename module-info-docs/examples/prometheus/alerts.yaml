@@ -33,9 +33,21 @@ groups:
         for: 1m
       - alert: ElectionRunCutShort
         expr: increase(election_runs_cut_short_total[1h]) > 0
-      # Covers only @LeaderScheduled methods. No success on any replica for 25 hours, across restarts.
-      # Set "for" to the period of your job.
-      # If one Prometheus job scrapes several clusters, add the label that tells them apart to "by".
+      - alert: ElectionJobStuck
+        expr: election_jobs_stuck > 0
+        for: 1m
+      # The next rules combine the replicas. If one Prometheus job scrapes several clusters, add the label that tells
+      # them apart to each "by".
+      #
+      # A run was due five minutes ago, and no replica has started it. These two rules cover only @LeaderScheduled methods.
       - alert: ElectionJobOverdue
-        expr: time() - max by (job, name) (max_over_time(election_job_last_success_seconds[1h])) > 3600
-        for: 24h
+        expr: time() - max by (job, name) (election_job_next_run_seconds > 0) > 300 unless max by (job, name) (election_job_running_since_seconds) > 0
+        for: 1m
+      # The latest run was interrupted or its leader crashed, and no leader has repeated it.
+      - alert: ElectionJobUnfinished
+        expr: min by (job, name) (election_job_unfinished) == 1
+        for: 10m
+      # No replica of a service answers. After you retire a service, this fires for a week.
+      - alert: ElectionServiceMissing
+        expr: count by (job) (count_over_time(election_leader_absence_seconds[1w])) unless count by (job) (election_leader_absence_seconds)
+        for: 5m

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Configures and starts a member of a cluster. See {@link Election} for an example.
@@ -66,6 +67,7 @@ public final class ElectionBuilder {
   private Optional<TransportProvider> transport = Optional.empty();
   private Optional<ElectionEngine> engine = Optional.empty();
   private ElectionPlan.UserThreads userThreads = ElectionPlan.UserThreads.VIRTUAL;
+  private UnaryOperator<String> wording = UnaryOperator.identity();
   private boolean rehearse = true;
   private boolean eligible = true;
   private boolean firstTermFromClock;
@@ -730,6 +732,18 @@ public final class ElectionBuilder {
   }
 
   /**
+   * Lets the Spring starter name its own properties in the member's log and health.
+   *
+   * @param rewrite gets each text, and must return quickly
+   * @return this builder
+   * @hidden
+   */
+  public ElectionBuilder wording(UnaryOperator<String> rewrite) {
+    wording = requireNonNull(rewrite, "rewrite");
+    return this;
+  }
+
+  /**
    * Sets whether the process warms up the failover code, so that the first real failover is not
    * slowed by class loading. The warm-up begins when the first member with this setting has known a
    * leader for one second. An in-memory member then repeatedly loses its leader and wins an
@@ -790,6 +804,7 @@ public final class ElectionBuilder {
             .withYieldAfter(yieldAfter)
             .withStretchUpTo(stretchUpTo())
             .withJobGrace(times.jobGrace())
+            .withWording(wording)
             .withEligible(eligible)
             .withFirstTermFromClock(firstTermFromClock);
     Optional<ReplicaChoice.Checked> replica = described.orElseThrow().replica();

@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * The settings of a member that an {@link ElectionPlan} does not contain. Immutable. Later releases
@@ -34,6 +35,7 @@ public final class StartOptions {
     int minimumFounders = 1;
     Optional<String> replicaZone = Optional.empty();
     boolean choosesAddress;
+    UnaryOperator<String> wording = UnaryOperator.identity();
 
     Values copy() {
       try {
@@ -233,6 +235,25 @@ public final class StartOptions {
    */
   public StartOptions withJobGrace(Duration grace) {
     return with(copy -> copy.jobGrace = requireNonNull(grace, "grace"));
+  }
+
+  /**
+   * Returns the function that rewrites the texts of the log and the health.
+   *
+   * @return the function; by default it changes nothing
+   */
+  public UnaryOperator<String> wording() {
+    return values.wording;
+  }
+
+  /**
+   * Returns a copy with another {@link #wording()}.
+   *
+   * @param rewrite the function
+   * @return the copy
+   */
+  public StartOptions withWording(UnaryOperator<String> rewrite) {
+    return with(copy -> copy.wording = requireNonNull(rewrite, "rewrite"));
   }
 
   @Override

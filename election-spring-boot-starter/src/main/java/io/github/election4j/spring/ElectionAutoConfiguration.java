@@ -52,12 +52,13 @@ public final class ElectionAutoConfiguration {
       return DisabledMember.create();
     }
     return settings.isStandalone()
-        ? StandaloneMember.start(settings.taskGrace())
-        : settings.builder().eligible(false).start();
+        ? StandaloneMember.start(settings.taskGrace(), settings.usesPlatformThreads())
+        : settings.start();
   }
 
   @Bean
   ElectionLifecycle electionLifecycle(Election election, ApplicationContext context) {
+    ExitOnFailure.watch(election, context);
     return new ElectionLifecycle(election, context, settings.isEligible());
   }
 

@@ -11,8 +11,10 @@ import io.github.election4j.ConfigurationException;
 import io.github.election4j.ConfigurationException.Fault;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionException;
 import io.github.election4j.internal.settings.SettingValues;
 import io.github.election4j.spring.EnvironmentProperties.Given;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -35,10 +37,13 @@ final class ElectionEnvironment {
 
   private final EnvironmentProperties properties;
   private final boolean isOnKubernetes;
+  private final boolean springUsesVirtualThreads;
 
   ElectionEnvironment(ConfigurableEnvironment environment) {
     properties = new EnvironmentProperties(environment);
     isOnKubernetes = CloudPlatform.KUBERNETES.isActive(environment);
+    springUsesVirtualThreads =
+        environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false);
   }
 
   /** The builder checks the keys and values, and refuses those that it does not know. */
@@ -49,7 +54,29 @@ final class ElectionEnvironment {
         values.putAll(properties.valuesOf(setting));
       }
     }
-    return Election.builderFrom(values, EnvironmentProperties.PREFIX);
+    ElectionBuilder builder =
+        Election.builderFrom(values, EnvironmentProperties.PREFIX)
+            .wording(isOnKubernetes ? SpringWording::withProperties : SpringWording::withAdvice);
+    return usesPlatformThreads() ? builder.platformThreads() : builder;
+  }
+
+  boolean usesPlatformThreads() {
+    return read("platform-threads", SettingValues::flag).orElse(!springUsesVirtualThreads);
+  }
+
+  /** Starts a member that is not eligible yet. */
+  Election start() {
+    try {
+      return builder().eligible(false).start();
+    } catch (ConfigurationException namesItsProperties) {
+      throw namesItsProperties;
+    } catch (ElectionException failure) {
+      boolean mayBeAnotherCopy = !isOnKubernetes && failure.getCause() instanceof IOException;
+      throw new ElectionException(
+          SpringWording.withProperties(failure.getMessage() + ".")
+              + (mayBeAnotherCopy ? SpringWording.STANDALONE_ADVICE : ""),
+          failure);
+    }
   }
 
   /** False in a training run too, which has no pod and ends before the application is ready. */

@@ -75,6 +75,9 @@ final class ElectionMeters implements MeterBinder {
             "a run continues after its leadership and the grace period have ended",
             it -> it.tasks().hanging())
         .register(registry);
+    Gauge.builder("election.jobs.stuck", election, it -> named(it, "jobs-stuck"))
+        .description("The scheduled jobs whose run takes far too long, or that cannot start")
+        .register(registry);
     FunctionCounter.builder("election.task.failures", election, it -> it.tasks().failures())
         .description("The runs of tasks and jobs that have failed")
         .register(registry);

@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -36,6 +37,7 @@ final class JobMeters {
 
   private final MeterRegistry registry;
   private final Election election;
+  private final Map<String, Timers> timers = new ConcurrentHashMap<>();
   private volatile Snapshot snapshot = new Snapshot(Map.of(), System.nanoTime());
 
   private JobMeters(MeterRegistry registry, Election election) {
@@ -49,9 +51,17 @@ final class JobMeters {
         .map(registry -> new JobMeters(registry, election));
   }
 
-  /** Must be called once for each name, because a gauge cannot be registered a second time. */
-  ScheduledJob measure(String name, ScheduledJob job) {
-    Measured measured = new Measured(name, job);
+  /** Has no effect the second time, because a gauge cannot be registered for a second object. */
+  void register(String name) {
+    timers.computeIfAbsent(name, this::newMeters);
+  }
+
+  void measure(String name, ScheduledJob job, ScheduledRun run) throws Exception {
+    timers.computeIfAbsent(name, this::newMeters).measure(job, run);
+  }
+
+  private Timers newMeters(String name) {
+    Timers measured = new Timers(name);
     // The record follows a moment after the timer, so the own last success counts too.
     time(
         name,
@@ -112,15 +122,13 @@ final class JobMeters {
     return Optional.ofNullable(snapshot.jobs().get(name));
   }
 
-  private final class Measured implements ScheduledJob {
-    private final ScheduledJob job;
+  private final class Timers {
     private final Timer successes;
     private final Timer failures;
     private final Timer cutShort;
     private volatile long lastSuccessMillis;
 
-    Measured(String name, ScheduledJob job) {
-      this.job = job;
+    Timers(String name) {
       successes = timer(name, "success");
       failures = timer(name, "failure");
       cutShort = timer(name, "cut_short");
@@ -134,8 +142,7 @@ final class JobMeters {
     }
 
     /** As in the library's counters, an exception after an interrupt is no failure. An error is. */
-    @Override
-    public void run(ScheduledRun run) throws Exception {
+    void measure(ScheduledJob job, ScheduledRun run) throws Exception {
       Timer.Sample sample = Timer.start(registry);
       Timer outcome = failures;
       try {

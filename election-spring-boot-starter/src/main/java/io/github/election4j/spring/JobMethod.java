@@ -5,6 +5,7 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.ScheduledRun;
+import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -23,6 +25,9 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotationPredicates;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.core.type.classreading.MetadataReaderFactory;
+import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.Assert;
@@ -50,7 +55,33 @@ record JobMethod(Class<?> beanType, Method method) {
           .toList();
     } catch (IllegalStateException | LinkageError missingClass) {
       // A library's bean whose methods mention an absent optional class must not stop the start.
+      if (declaresJobs(type)) {
+        throw new IllegalStateException(
+            "The @LeaderScheduled methods of %s cannot be found, because a class that it uses is missing: %s"
+                .formatted(type.getName(), NestedExceptionUtils.getMostSpecificCause(missingClass)),
+            missingClass);
+      }
       return List.of();
+    }
+  }
+
+  /** Reads the class files, which needs none of the classes that they mention. */
+  private static boolean declaresJobs(Class<?> type) {
+    MetadataReaderFactory files = new SimpleMetadataReaderFactory(type.getClassLoader());
+    try {
+      for (Class<?> each = type;
+          each != null && each != Object.class;
+          each = each.getSuperclass()) {
+        AnnotationMetadata metadata =
+            files.getMetadataReader(each.getName()).getAnnotationMetadata();
+        if (metadata.hasAnnotatedMethods(LeaderScheduled.class.getName())
+            || metadata.hasAnnotatedMethods(LeaderScheduled.List.class.getName())) {
+          return true;
+        }
+      }
+      return false;
+    } catch (IOException generatedClass) {
+      return false;
     }
   }
 

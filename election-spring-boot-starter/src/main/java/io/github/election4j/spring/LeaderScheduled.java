@@ -34,7 +34,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
  * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any
- * replica. Each run has a virtual thread, whatever {@code spring.threads.virtual.enabled} says,
+ * replica. Each run is Spring's observation of a scheduled task, inside the application's {@code
+ * TaskDecorator} beans. Its thread is virtual if {@code spring.threads.virtual.enabled} is true,
  * unless {@code election.platform-threads} is set. The starter warns if the method's transaction
  * would commit after a checked exception; it does not check the methods that the job calls.
  *
@@ -51,12 +52,13 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>Lazy beans with jobs are created at the start. If a lazy {@code Bean} method declares a return
  * type that lacks the annotation, the jobs begin only when the bean is first used, so declare the
- * class itself.
+ * class itself. The jobs of a bean in a scope, such as {@code RefreshScope}, are called through its
+ * proxy, and follow a refreshed schedule. The jobs of a destroyed bean end.
  *
  * <p>The job's name is {@code beanName.methodName}. If the annotation is repeated on a method, each
- * further annotation defines a separate job, with the suffix {@code #2}, {@code #3} and so on. An
- * overriding method that is not annotated inherits the annotation. This annotation can also be used
- * as a meta-annotation.
+ * further annotation defines a separate job, with the suffix {@code #2}, {@code #3} and so on.
+ * These jobs wait for each other. An overriding method that is not annotated inherits the
+ * annotation. This annotation can also be used as a meta-annotation.
  *
  * @since 0.1
  */

@@ -7,17 +7,24 @@ package io.github.election4j.spring;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Role;
 
 /** Enables {@link LeaderScheduled}, also if the application defines its own election. */
 @AutoConfiguration
 class LeaderScheduledAutoConfiguration {
 
-  /** The name is qualified, so that no bean of the application collides with it. */
+  /**
+   * The name is qualified, so that no bean of the application collides with it. As a fallback, the
+   * bean does not make an injection of Spring's {@code ScheduledTaskHolder} ambiguous.
+   */
+  @Fallback
   @Bean(name = "io.github.election4j.spring.jobs", destroyMethod = "close")
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static LeaderScheduledProcessor electionJobs(ConfigurableListableBeanFactory beans) {
-    return new LeaderScheduledProcessor(beans);
+  static LeaderScheduledProcessor electionJobs(
+      ApplicationContext context, ConfigurableListableBeanFactory beans) {
+    return new LeaderScheduledProcessor(context, beans);
   }
 }

@@ -6,91 +6,105 @@ package io.github.election4j.spring;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
-import io.github.election4j.Registration;
-import io.github.election4j.Schedule;
-import io.github.election4j.ScheduledJob;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.function.Supplier;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.FactoryBean;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Finds the methods with {@link LeaderScheduled}, and schedules them when the context starts.
+ * Finds the methods with {@link LeaderScheduled}, and keeps their jobs registered while the context
+ * runs and their beans exist.
  *
  * <p>It holds no lock, because Spring calls it while holding the lock for creating singletons, and
  * it asks Spring for beans in turn.
  */
-final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrdered, SmartLifecycle {
+final class LeaderScheduledProcessor
+    implements DestructionAwareBeanPostProcessor,
+        PriorityOrdered,
+        SmartLifecycle,
+        ApplicationListener<ApplicationEvent>,
+        ScheduledTaskHolder {
 
-  private static final boolean HAS_MICROMETER =
-      isPresent("io.micrometer.core.instrument.MeterRegistry");
   private static final boolean HAS_TRANSACTIONS =
-      isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource");
+      ClassUtils.isPresent(
+          "org.springframework.transaction.interceptor.TransactionAttributeSource",
+          LeaderScheduledProcessor.class.getClassLoader());
 
-  private record Job(String name, String beanName, JobMethod method, Schedule schedule) {}
+  private static final String REFRESHED =
+      "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
 
+  private final Log log = LogFactory.getLog(LeaderScheduledProcessor.class);
+  private final ApplicationContext context;
   private final ConfigurableListableBeanFactory beans;
   private final Map<Class<?>, List<JobMethod>> methodsByType = new ConcurrentHashMap<>();
-  private final Set<String> foundBeans = ConcurrentHashMap.newKeySet();
-  private final Queue<Job> pending = new ConcurrentLinkedQueue<>();
 
-  /** Kept across a stop, because a gauge cannot be registered for a second object. */
-  private final Map<Job, ScheduledJob> measuredJobs = new ConcurrentHashMap<>();
+  /** By the name of the bean, which for a scoped bean is that of its proxy. */
+  private final Map<String, List<MethodJobs>> found = new ConcurrentSkipListMap<>();
 
-  private final Set<String> names = new ConcurrentSkipListSet<>();
-  private final Map<Job, Registration> scheduled = new ConcurrentHashMap<>();
+  private final Set<MethodJobs> checked = ConcurrentHashMap.newKeySet();
 
   /** Completed by the first job, so an application without jobs is left alone. */
-  private final CompletableFuture<Election> election = new CompletableFuture<>();
+  private final CompletableFuture<JobRunner> runner = new CompletableFuture<>();
 
   /** All threads of the library are daemons, so a service without a web server needs this one. */
   private final Thread keepAlive =
       Thread.ofPlatform().daemon(false).name("election-keep-alive").unstarted(this::awaitStop);
-
-  private final Supplier<Optional<JobMeters>> meters;
 
   private volatile boolean started;
 
   /** Present while the context is stopped or paused, if the election belongs to this context. */
   private volatile Optional<Pause> pause = Optional.empty();
 
-  LeaderScheduledProcessor(ConfigurableListableBeanFactory beans) {
+  LeaderScheduledProcessor(ApplicationContext context, ConfigurableListableBeanFactory beans) {
+    this.context = context;
     this.beans = beans;
-    meters =
-        SingletonSupplier.of(
-            () -> HAS_MICROMETER ? JobMeters.of(beans, election.join()) : Optional.empty());
   }
 
-  private static boolean isPresent(String className) {
-    return ClassUtils.isPresent(className, LeaderScheduledProcessor.class.getClassLoader());
+  private List<MethodJobs> all() {
+    return found.values().stream().flatMap(List::stream).toList();
   }
 
   /** The names of the scheduled jobs, sorted. */
   List<String> jobNames() {
-    return List.copyOf(names);
+    return runner.isDone()
+        ? all().stream()
+            .flatMap(jobs -> jobs.defined().stream())
+            .map(MethodJobs.Job::name)
+            .sorted()
+            .toList()
+        : List.of();
   }
 
-  /** Sees each bean before a proxy hides its class, and the beans of other post-processors too. */
+  @Override
+  public Set<ScheduledTask> getScheduledTasks() {
+    return runner.isDone() ? new JobListing(runner.join().election(), all()).tasks() : Set.of();
+  }
+
+  // ---- beans
+
+  /** Sees each bean before a proxy hides its class, and a refresh before other listeners do. */
   @Override
   public int getOrder() {
     return LOWEST_PRECEDENCE;
@@ -98,104 +112,154 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
-    List<JobMethod> methods = methodsOf(AopProxyUtils.ultimateTargetClass(bean));
-    // The jobs of a scoped bean belong to its proxy, which is a singleton.
-    if (!methods.isEmpty() && !ScopedProxyUtils.isScopedTarget(beanName)) {
-      String name =
-          bean instanceof FactoryBean ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName;
-      List<Job> jobs = jobsOf(name, methods);
-      if (foundBeans.add(name)) {
-        pending.addAll(jobs);
-      }
-      if (started) {
-        schedulePending();
-      }
-    }
+    find(
+        bean instanceof FactoryBean ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName,
+        AopProxyUtils.ultimateTargetClass(bean));
     return bean;
   }
 
   private List<JobMethod> methodsOf(Class<?> type) {
-    return methodsByType.computeIfAbsent(type, JobMethod::allOf);
+    return methodsByType.computeIfAbsent(ClassUtils.getUserClass(type), JobMethod::allOf);
   }
 
-  private List<Job> jobsOf(String beanName, List<JobMethod> methods) {
-    List<Job> jobs = new ArrayList<>();
-    Map<String, Integer> counts = new HashMap<>();
-    for (JobMethod method : methods) {
+  private static String ownerOf(String beanName) {
+    return ScopedProxyUtils.isScopedTarget(beanName)
+        ? ScopedProxyUtils.getOriginalBeanName(beanName)
+        : beanName;
+  }
+
+  private void find(String beanName, Class<?> type) {
+    String owner = ownerOf(beanName);
+    if (methodsOf(type).isEmpty() || found.containsKey(owner)) {
+      return;
+    }
+    List<MethodJobs> all = new ArrayList<>();
+    Map<String, Integer> annotations = new HashMap<>();
+    for (JobMethod method : methodsOf(type)) {
+      String name = method.method().getName();
+      MethodJobs jobs = new MethodJobs(owner, method, annotations.getOrDefault(name, 0));
+      annotations.merge(name, method.annotations().size(), Integer::sum);
       method.orRefuse(
           () -> {
             Assert.state(
-                beans.containsBean(beanName) && beans.isSingleton(beanName),
+                beans.containsBean(owner) && beans.isSingleton(owner),
                 "its object is not a singleton bean");
             method.check();
-            String name = beanName + "." + method.method().getName();
-            for (LeaderScheduled annotation : method.annotations()) {
-              // Disabled jobs count too, so that disabling a job renames no other.
-              int count = counts.merge(name, 1, Integer::sum);
-              String unique = count == 1 ? name : name + "#" + count;
-              new ScheduleAttributes(annotation, new EmbeddedValueResolver(beans))
-                  .schedule()
-                  .ifPresent(schedule -> jobs.add(new Job(unique, beanName, method, schedule)));
-            }
+            jobs.define(beans);
           });
+      all.add(jobs);
     }
-    return jobs;
+    if (found.putIfAbsent(owner, all) == null && started) {
+      all.forEach(this::schedule);
+    }
   }
 
   @Override
-  public void start() {
-    createLazyBeans();
-    for (Job job : pending) {
-      job.method().orRefuse(() -> job.method().invocableOn(beans.getBean(job.beanName())));
-    }
-    started = true;
-    schedulePending();
-    pause.ifPresent(Pause::end);
-    pause = Optional.empty();
+  public boolean requiresDestruction(Object bean) {
+    return !methodsOf(AopProxyUtils.ultimateTargetClass(bean)).isEmpty();
   }
 
-  private void createLazyBeans() {
-    for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
-      Class<?> type = beans.getType(name, false);
-      if (type != null && !methodsOf(type).isEmpty()) {
-        boolean isScoped = ScopedProxyUtils.isScopedTarget(name);
-        beans.getBean(isScoped ? ScopedProxyUtils.getOriginalBeanName(name) : name);
+  /** The jobs of a scoped bean belong to its proxy, which outlives each target. */
+  @Override
+  @SuppressWarnings("ReferenceEquality") // A bean may equal another one.
+  public void postProcessBeforeDestruction(Object bean, String beanName) {
+    for (String name : List.copyOf(found.keySet())) {
+      // For destroyBean(Object), Spring passes the name of the class.
+      if (name.equals(beanName)
+          || name.equals(BeanFactory.FACTORY_BEAN_PREFIX + beanName)
+          || bean == beans.getSingleton(name)) {
+        Optional.ofNullable(found.remove(name))
+            .ifPresent(all -> all.forEach(jobs -> jobs.runWith(Optional.empty())));
       }
     }
   }
 
-  private void schedulePending() {
-    for (Job next = pending.poll(); next != null; next = pending.poll()) {
-      Job job = next;
-      job.method().orRefuse(() -> schedule(job));
+  /** A refresh does not create a bean again until it is used, so only this event tells of it. */
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    if (started && event.getClass().getName().equals(REFRESHED)) {
+      all().stream()
+          .filter(jobs -> beans.containsBean(ScopedProxyUtils.getTargetBeanName(jobs.beanName)))
+          .forEach(this::refresh);
     }
   }
 
-  private void schedule(Job job) {
-    if (DisabledMember.is(beans.getBean(Election.class))) {
-      // Without a job, the JVM of a migration can exit, and no meter reports an overdue run.
-      return;
+  private void refresh(MethodJobs jobs) {
+    try {
+      List<MethodJobs.Job> before = jobs.defined();
+      jobs.method.orRefuse(() -> jobs.define(beans));
+      if (!jobs.defined().equals(before)) {
+        schedule(jobs);
+        log.info(
+            "The schedule of "
+                + jobs.method.qualifiedName()
+                + (jobs.defined().isEmpty() ? " is now disabled." : " has changed."));
+      }
+    } catch (IllegalStateException invalid) {
+      log.error("A refreshed schedule is ignored. " + invalid.getMessage(), invalid);
     }
-    if (election.complete(beans.getBean(Election.class))) {
-      keepAlive.start();
+  }
+
+  // ---- the context
+
+  @Override
+  public void start() {
+    findRemainingBeans();
+    for (MethodJobs jobs : all()) {
+      // Also creates a lazy bean.
+      jobs.method.orRefuse(() -> jobs.method.invocableOn(beans.getBean(jobs.beanName)));
     }
-    if (names.add(job.name()) && HAS_TRANSACTIONS) {
-      RollbackCheck.warnIfCommits(beans, job.method());
+    started = true;
+    all().forEach(this::schedule);
+    if (runner.isDone() && pause.isEmpty()) {
+      log.info(new JobListing(runner.join().election(), all()).describe());
     }
-    // Only the bean factory has the final proxy, because this class sees a bean before its proxies.
-    ScheduledJob call = run -> job.method().invoke(beans.getBean(job.beanName()), run);
-    ScheduledJob measured =
-        measuredJobs.computeIfAbsent(
-            job,
-            absent -> meters.get().map(present -> present.measure(job.name(), call)).orElse(call));
-    scheduled.put(job, election.join().schedule(job.name(), job.schedule(), measured));
+    pause.ifPresent(Pause::end);
+    pause = Optional.empty();
+  }
+
+  /**
+   * Post-processors do not see a bean that is lazy, scoped, synthetic, registered as an object, or
+   * created before them.
+   */
+  private void findRemainingBeans() {
+    for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+      Class<?> type = beans.getType(name, false);
+      if (type != null && !methodsOf(type).isEmpty() && !found.containsKey(ownerOf(name))) {
+        // The object may be of a subclass, with further jobs.
+        find(name, AopProxyUtils.ultimateTargetClass(beans.getBean(ownerOf(name))));
+      }
+    }
+  }
+
+  private void schedule(MethodJobs jobs) {
+    jobs.method.orRefuse(
+        () -> {
+          // Without a job, the JVM of a migration can exit, and no meter reports an overdue run.
+          if (!runner.isDone()
+              && (jobs.defined().isEmpty() || DisabledMember.is(beans.getBean(Election.class)))) {
+            return;
+          }
+          if (!runner.isDone()
+              && runner.complete(new JobRunner(beans, beans.getBean(Election.class)))) {
+            keepAlive.start();
+          }
+          if (HAS_TRANSACTIONS && !jobs.defined().isEmpty() && checked.add(jobs)) {
+            RollbackCheck.warnIfCommits(beans, jobs.method);
+          }
+          jobs.defined().forEach(job -> runner.join().prepare(job.name()));
+          jobs.runWith(Optional.of(runner.join()));
+        });
   }
 
   private void awaitStop() {
     try {
-      election.join().awaitStop();
-    } catch (ElectionException | InterruptedException ended) {
-      // No job will run again, so the JVM may exit. A failed member has logged the reason.
+      runner.join().election().awaitStop();
+    } catch (ElectionException failed) {
+      // Here, because the JVM would exit with 0 as soon as this thread has ended.
+      ExitOnFailure.exit(runner.join().election(), context);
+    } catch (InterruptedException closed) {
+      // No job will run again, so the JVM may exit.
     }
   }
 
@@ -207,15 +271,13 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
   @Override
   public void stop() {
     started = false;
-    if (!election.isDone()) {
+    if (!runner.isDone()) {
       return;
     }
     if (!hasLocalBean(Election.class)) {
-      scheduled.values().forEach(Registration::close);
-      pending.addAll(scheduled.keySet());
-      scheduled.clear();
+      all().forEach(MethodJobs::cancel);
     } else if (pause.isEmpty() && !hasLocalBean(ElectionLifecycle.class)) {
-      pause = Optional.of(Pause.begin(election.join()));
+      pause = Optional.of(Pause.begin(runner.join().election()));
     }
   }
 
@@ -228,7 +290,7 @@ final class LeaderScheduledProcessor implements BeanPostProcessor, PriorityOrder
     if (started) {
       stop();
     }
-    scheduled.values().forEach(Registration::close);
+    all().forEach(MethodJobs::cancel);
     keepAlive.interrupt();
   }
 

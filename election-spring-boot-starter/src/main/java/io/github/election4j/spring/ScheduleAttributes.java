@@ -6,10 +6,16 @@ package io.github.election4j.spring;
 
 import io.github.election4j.Schedule;
 import java.time.Duration;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TimeZone;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
@@ -19,25 +25,56 @@ import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
-/** Turns the attributes of one annotation into a {@link Schedule}. */
-record ScheduleAttributes(LeaderScheduled annotation, StringValueResolver resolver) {
+/** The attributes of one annotation, with their placeholders resolved. An absent one is empty. */
+record ScheduleAttributes(
+    String cron,
+    String zone,
+    String rate,
+    String delay,
+    String initial,
+    String window,
+    TimeUnit unit) {
 
-  /** The longest delay of a schedule. A job with this delay runs once in each leadership. */
+  /** The longest time of a schedule. A job with this delay runs once in each leadership. */
   private static final Duration ONCE = Duration.ofDays(36_525);
 
-  /** Empty if the job is disabled. Throws if the attributes are invalid. */
-  Optional<Schedule> schedule() {
+  private static final String ADVICE =
+      "To disable a job, set its cron, fixedRateString or fixedDelayString to \"-\". To run it once"
+          + " in each leadership, give it only an initialDelay";
+
+  /** Throws if the attributes contradict each other. */
+  static ScheduleAttributes of(LeaderScheduled annotation, StringValueResolver resolver) {
     Assert.isTrue(
         annotation.scheduler().isEmpty(),
-        "scheduler is set, but each run has its own thread; remove that attribute");
+        "scheduler is set, but each job has its own thread; remove that attribute");
     Assert.isTrue(
         annotation.zone().isEmpty() || !annotation.cron().isEmpty(),
         "zone is set, but only cron has a time zone; remove zone, or use cron");
-    String cron = resolve(annotation.cron());
-    String rate = either("fixedRate", annotation.fixedRate(), annotation.fixedRateString());
-    String delay = either("fixedDelay", annotation.fixedDelay(), annotation.fixedDelayString());
-    String initial =
-        either("initialDelay", annotation.initialDelay(), annotation.initialDelayString());
+    UnaryOperator<String> resolve =
+        text -> Objects.requireNonNullElse(resolver.resolveStringValue(text), "").strip();
+    return new ScheduleAttributes(
+        resolve.apply(annotation.cron()),
+        resolve.apply(annotation.zone()),
+        either("fixedRate", annotation.fixedRate(), resolve.apply(annotation.fixedRateString())),
+        either("fixedDelay", annotation.fixedDelay(), resolve.apply(annotation.fixedDelayString())),
+        either(
+            "initialDelay",
+            annotation.initialDelay(),
+            resolve.apply(annotation.initialDelayString())),
+        resolve.apply(annotation.atLeastOnceWithin()),
+        annotation.timeUnit());
+  }
+
+  /** A time that has an attribute for a number and another for a text. */
+  private static String either(String attribute, long number, String text) {
+    Assert.isTrue(
+        number == -1 || text.isEmpty(),
+        () -> attribute + " and " + attribute + "String are both set; expected one of them");
+    return number == -1 ? text : Long.toString(number);
+  }
+
+  /** Empty if the job is disabled. Throws if the attributes are invalid. */
+  Optional<Schedule> schedule() {
     long given = Stream.of(cron, rate, delay).filter(text -> !text.isEmpty()).count();
     Assert.isTrue(
         given == 1 || (given == 0 && !initial.isEmpty()),
@@ -45,50 +82,55 @@ record ScheduleAttributes(LeaderScheduled annotation, StringValueResolver resolv
     if (Stream.of(cron, rate, delay).anyMatch(Scheduled.CRON_DISABLED::equals)) {
       return Optional.empty();
     }
+    ZoneId id =
+        parse("zone", zone, StringUtils::parseTimeZoneString)
+            .map(TimeZone::toZoneId)
+            .orElseGet(ZoneId::systemDefault);
     Schedule schedule =
-        parse("cron", cron, CronExpression::parse)
-            .map(expression -> Schedule.of(expression::next, zone()))
-            .or(() -> parse("fixedRate", rate, this::duration).map(Schedule::every))
-            .orElseGet(() -> Schedule.fixedDelay(limitedDelay(delay)));
-    Schedule delayed =
-        schedule.withInitialDelay(
-            parse("initialDelay", initial, this::duration).orElse(Duration.ZERO));
-    return parse(
-            "atLeastOnceWithin",
-            resolve(annotation.atLeastOnceWithin()),
-            text -> delayed.atLeastOnceWithin(duration(text)))
-        .or(() -> Optional.of(delayed));
+        parse("cron", cron, ScheduleAttributes::withTicks)
+            .map(expression -> Schedule.of(expression::next, id))
+            .or(() -> period().map(Schedule::every))
+            .orElseGet(() -> Schedule.fixedDelay(limitedDelay()))
+            .withInitialDelay(initialDelay());
+    return parse("atLeastOnceWithin", window, text -> schedule.atLeastOnceWithin(duration(text)))
+        .or(() -> Optional.of(schedule));
+  }
+
+  private static CronExpression withTicks(String text) {
+    CronExpression expression = CronExpression.parse(text);
+    Assert.isTrue(
+        expression.next(LocalDateTime.now(ZoneOffset.UTC)) != null,
+        "it has no tick, because no such day exists. " + ADVICE);
+    return expression;
+  }
+
+  Optional<Duration> period() {
+    return parse("fixedRate", rate, this::finiteDuration);
+  }
+
+  Duration initialDelay() {
+    return parse("initialDelay", initial, this::finiteDuration).orElse(Duration.ZERO);
   }
 
   /** Applications write {@code fixedDelay = Long.MAX_VALUE} for a job that runs once. */
-  private Duration limitedDelay(String delay) {
+  Duration limitedDelay() {
     return parse("fixedDelay", delay, this::duration)
         .filter(time -> time.compareTo(ONCE) < 0)
         .orElse(ONCE);
   }
 
-  private ZoneId zone() {
-    return parse("zone", resolve(annotation.zone()), StringUtils::parseTimeZoneString)
-        .map(zone -> zone.toZoneId())
-        .orElseGet(ZoneId::systemDefault);
+  private Duration finiteDuration(String text) {
+    Duration time = duration(text);
+    Assert.isTrue(time.compareTo(ONCE) <= 0, "expected at most 100 years. " + ADVICE);
+    return time;
   }
 
   private Duration duration(String text) {
-    return DurationFormatterUtils.detectAndParse(
-        text, DurationFormat.Unit.fromChronoUnit(annotation.timeUnit().toChronoUnit()));
-  }
-
-  /** A time that has an attribute for a number and another for a text; empty if neither is set. */
-  private String either(String attribute, long number, String text) {
-    String resolved = resolve(text);
-    Assert.isTrue(
-        number == -1 || resolved.isEmpty(),
-        () -> attribute + " and " + attribute + "String are both set; expected one of them");
-    return number == -1 ? resolved : Long.toString(number);
-  }
-
-  private String resolve(String text) {
-    return Objects.requireNonNullElse(resolver.resolveStringValue(text), "").strip();
+    // In days or hours, that number overflows a Duration.
+    return text.equals(Long.toString(Long.MAX_VALUE))
+        ? ChronoUnit.FOREVER.getDuration()
+        : DurationFormatterUtils.detectAndParse(
+            text, DurationFormat.Unit.fromChronoUnit(unit.toChronoUnit()));
   }
 
   private static <T> Optional<T> parse(String attribute, String text, Function<String, T> parser) {

@@ -23,14 +23,19 @@ final class StandaloneMember {
   private StandaloneMember() {}
 
   /** Returns a member that is not eligible yet. */
-  static Election start(Duration taskGrace) {
+  static Election start(Duration taskGrace, boolean platformThreads) {
     System.getLogger("io.github.election4j.spring")
         .log(
             System.Logger.Level.WARNING,
             "No election runs, because election.standalone is true. This process leads, and so does"
                 + " every other process with this property. Use it only for development and"
                 + " tests.");
-    ManualElection election = new ManualElection(EnvironmentProperties.STANDALONE, taskGrace);
+    ManualElection election =
+        new ManualElection(
+            EnvironmentProperties.STANDALONE,
+            taskGrace,
+            platformThreads,
+            SpringWording::withProperties);
     election.eligible(false);
     election.grant();
     if (ClassUtils.isPresent("org.crac.Core", StandaloneMember.class.getClassLoader())) {

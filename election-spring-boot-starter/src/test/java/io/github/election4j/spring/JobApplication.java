@@ -60,13 +60,17 @@ final class JobApplication {
 
   /** Collects the warnings of a class. Boot resets all loggers before it runs this step. */
   JobApplication withWarnings(Class<?> source, Consumer<String> warnings) {
+    return withLog(source.getName(), Level.WARNING, warnings);
+  }
+
+  JobApplication withLog(String name, Level level, Consumer<String> lines) {
     return with(
         context -> {
-          Logger logger = Logger.getLogger(source.getName());
-          logger.setLevel(Level.WARNING);
+          Logger logger = Logger.getLogger(name);
+          logger.setLevel(level);
           logger.setFilter(
               line -> {
-                warnings.accept(line.getMessage());
+                lines.accept(line.getMessage());
                 return false;
               });
           // The JDK refers to loggers weakly.

@@ -304,7 +304,7 @@ class LeaderScheduledTest {
 
     @Override
     public void work(ScheduledRun run) {
-      seen().add(Thread.currentThread().isVirtual() ? "virtual" : "platform");
+      seen().add("began");
       Await.until("the hand-over has begun", run::isHandingOver);
       seen().add(run.isValid() ? "finished" : "cut short");
     }
@@ -318,9 +318,9 @@ class LeaderScheduledTest {
   private static void assertFinishes(ConfigurableApplicationContext application) {
     Work work = application.getBean(Work.class);
     try (application) {
-      awaitSeen(work, "virtual");
+      awaitSeen(work, "began");
     }
-    assertEquals(List.of("virtual", "finished", "destroyed"), work.seen());
+    assertEquals(List.of("began", "finished", "destroyed"), work.seen());
   }
 
   @Test
@@ -332,7 +332,7 @@ class LeaderScheduledTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("of a real member has a virtual thread, and finishes with the default settings")
+  @DisplayName("of a real member finishes with the default settings")
   void realMember(@TempDir Path folder) throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -397,7 +397,7 @@ class LeaderScheduledTest {
   }
 
   @Test
-  @DisplayName("does not keep the JVM running after its member has failed")
+  @DisplayName("does not keep the JVM running after awaitStop has thrown")
   void failedMember() {
     CountDownLatch failure = new CountDownLatch(1);
     Election failing =

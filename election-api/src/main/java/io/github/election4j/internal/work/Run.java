@@ -151,8 +151,8 @@ final class Run implements Leadership {
     }
     return interrupted
         ? "a hand-over interrupted it. To let it finish, "
-            + (isInJob() ? "set" : "use runJobIfLeader with")
-            + " a taskGrace that is longer than the job"
+            + (isInJob() ? "" : "use runJobIfLeader, and ")
+            + "set taskGrace to more than the job takes"
         : "isValid() returned false during a hand-over. A job that is allowed to finish should"
             + " check isHandingOver() instead";
   }

@@ -196,6 +196,7 @@ final class RunRegistry {
   void close() {
     closed = true;
     onLeaseChanged();
+    launcher.close();
   }
 
   /** The runs of one leadership that share a grace period. */

@@ -43,6 +43,9 @@ public interface TaskLauncher {
     interrupts.run();
   }
 
+  /** Ends the threads that wait for a further run. */
+  default void close() {}
+
   /** The thread of one run. It is interrupted at most once, so that it can clean up undisturbed. */
   interface RunThread {
 

@@ -105,6 +105,7 @@ public final class CoreElectionEngine implements ElectionEngine {
 
   private void start(ElectionPlan plan, StartOptions options, DefaultElection election) {
     Components parts = election.parts();
+    parts.log().setWording(options.wording());
     Configuration onRecord = parts.view().current().cluster().configuration();
     // Not on the log's thread, which a provider that blocks would keep from all elections.
     String transport = plan.seams().transport().description();

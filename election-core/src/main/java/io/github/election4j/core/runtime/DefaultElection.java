@@ -102,7 +102,9 @@ final class DefaultElection implements Election {
 
   @Override
   public NamedCounters namedCounters() {
-    NamedCounters named = parts.monitor().namedCounters();
+    Duration shutdown = parts.driver().closeTimeout().plus(parts.driver().closeExtension());
+    NamedCounters named =
+        parts.monitor().namedCounters().with("shutdown-millis", shutdown.toMillis());
     Set<Eligibility.Reason> reasons = parts.driver().ineligibility();
     for (Eligibility.Reason reason : Eligibility.Reason.values()) {
       named = named.with("not-eligible-" + reason.key(), reasons.contains(reason) ? 1 : 0);

@@ -111,12 +111,13 @@ class AlertRulesTest {
     assertEquals(find("- alert: ", rules).size(), expressions.size());
     for (MatchResult expression : expressions) {
       List<MatchResult> metrics = find("election_\\w+", expression.group(1));
-      assertEquals(1, metrics.size(), expression::group);
-      String metric = metrics.getFirst().group();
-      assertScraped("# HELP " + metric + " \\S");
-      assertScraped(metric + "[{ ]");
-      for (String label : labels(expression.group(1))) {
-        assertScraped(metric + "\\{(.*,)?" + Pattern.quote(label));
+      assertFalse(metrics.isEmpty(), expression::group);
+      for (String metric : metrics.stream().map(MatchResult::group).toList()) {
+        assertScraped("# HELP " + metric + " \\S");
+        assertScraped(metric + "[{ ]");
+        for (String label : labels(expression.group(1))) {
+          assertScraped(metric + "\\{(.*,)?" + Pattern.quote(label));
+        }
       }
     }
   }

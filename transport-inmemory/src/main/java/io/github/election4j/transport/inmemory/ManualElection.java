@@ -52,6 +52,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * An election whose outcome the caller controls, for unit tests and for a single process on a
@@ -117,7 +118,9 @@ public final class ManualElection implements Election {
   /** The tasks of the executor, which the holder of {@link #lock} runs. */
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
 
-  private final Host host = new Host();
+  private final Host host;
+  private final ThreadTaskLauncher launcher;
+  private final long shutdownMillis;
   private final LeaderWork work;
   private final Configuration alone;
 
@@ -187,6 +190,20 @@ public final class ManualElection implements Election {
    * @throws IllegalArgumentException unless {@code taskGrace} is 0 to 1 hour
    */
   public ManualElection(String id, Duration taskGrace) {
+    this(id, taskGrace, false, UnaryOperator.identity());
+  }
+
+  /**
+   * Creates the member of the Spring starter's {@code election.standalone}.
+   *
+   * @param id the member's id
+   * @param taskGrace how long the end of a leadership waits for tasks and jobs
+   * @param platformThreads whether tasks and jobs run on platform threads
+   * @param wording as for {@code ElectionBuilder.wording}
+   * @hidden
+   */
+  public ManualElection(
+      String id, Duration taskGrace, boolean platformThreads, UnaryOperator<String> wording) {
     if (requireNonNull(taskGrace, "taskGrace").isNegative() || taskGrace.compareTo(MAX_GRACE) > 0) {
       throw new IllegalArgumentException(
           "taskGrace is %s; expected 0 to 1 hour".formatted(taskGrace));
@@ -197,7 +214,10 @@ public final class ManualElection implements Election {
     alone =
         new Configuration(
             ConfigurationId.FIRST, List.of(new ConfigurationMember(voter, "", 1, true, 0)));
-    work = new LeaderWork(host, new ThreadTaskLauncher(host), taskGrace, taskGrace);
+    host = new Host(platformThreads, wording);
+    launcher = new ThreadTaskLauncher(host);
+    shutdownMillis = taskGrace.toMillis();
+    work = new LeaderWork(host, launcher, taskGrace, taskGrace);
     members = List.of(Member.of(id, id));
   }
 
@@ -382,6 +402,7 @@ public final class ManualElection implements Election {
             changed.signalAll();
             end(true, "the member is closed");
             awaitWork();
+            launcher.close();
             events.add(new ElectionEvent.Stopped(term, Optional.empty()));
             stopped.countDown();
           }
@@ -506,7 +527,9 @@ public final class ManualElection implements Election {
 
   @Override
   public NamedCounters namedCounters() {
-    return work.addTo(NO_COUNTS).with("not-eligible-application", locked(() -> eligible) ? 0 : 1);
+    return work.addTo(NO_COUNTS)
+        .with("shutdown-millis", shutdownMillis)
+        .with("not-eligible-application", locked(() -> eligible) ? 0 : 1);
   }
 
   @Override
@@ -629,6 +652,10 @@ public final class ManualElection implements Election {
   private final class Host extends ManualHost {
 
     private boolean resigned;
+
+    Host(boolean platformThreads, UnaryOperator<String> wording) {
+      super(platformThreads, wording);
+    }
 
     @Override
     public void execute(Runnable task) {

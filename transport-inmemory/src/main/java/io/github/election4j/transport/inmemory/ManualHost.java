@@ -17,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** The clock, threads and log of a {@link ManualElection}. An idle election has no thread. */
 abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
@@ -29,6 +30,14 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
           body -> newPlatformThread("worker", body));
+
+  private final boolean platformThreads;
+  private final UnaryOperator<String> wording;
+
+  ManualHost(boolean platformThreads, UnaryOperator<String> wording) {
+    this.platformThreads = platformThreads;
+    this.wording = wording;
+  }
 
   @Override
   public long nanoTime() {
@@ -62,12 +71,17 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
   @Override
   public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
     InMemoryLog.logger()
-        .log(System.Logger.Level.valueOf(level.name()), PlainText.line(text), cause.orElse(null));
+        .log(
+            System.Logger.Level.valueOf(level.name()),
+            PlainText.line(wording.apply(text)),
+            cause.orElse(null));
   }
 
   @Override
   public Thread newUserThread(String purpose, Runnable body) {
-    return Thread.ofVirtual().name(name(purpose)).unstarted(body);
+    return (platformThreads ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
+        .name(name(purpose))
+        .unstarted(body);
   }
 
   @Override

@@ -1,0 +1,141 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.Registration;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledRun;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+
+/**
+ * The jobs of one method of one bean, one for each annotation. Their runs do not overlap, and a
+ * change of their schedules waits for the run under way. Thread-safe.
+ */
+final class MethodJobs {
+  record Job(String name, ScheduleAttributes attributes, Schedule schedule) {}
+
+  final String beanName;
+  final JobMethod method;
+
+  /** The number of annotations on earlier overloads of the method, which share its name. */
+  private final int earlier;
+
+  /** Held by a run. Fair, so that a poller cannot starve another job of its method. */
+  private final ReentrantLock running = new ReentrantLock(true);
+
+  /** Guards {@link #registered}. It is never held while a bean is created or called. */
+  private final ReentrantLock changing = new ReentrantLock();
+
+  private final Map<Job, Registration> registered = new HashMap<>();
+
+  /** The jobs that the attributes define at present. */
+  private volatile List<Job> defined = List.of();
+
+  /** Present while the jobs should be registered. */
+  private volatile Optional<JobRunner> runner = Optional.empty();
+
+  private volatile boolean outdated;
+
+  MethodJobs(String beanName, JobMethod method, int earlier) {
+    this.beanName = beanName;
+    this.method = method;
+    this.earlier = earlier;
+  }
+
+  List<Job> defined() {
+    return defined;
+  }
+
+  /**
+   * Resolves the placeholders of the annotations. Throws, and changes nothing, if one is invalid.
+   */
+  void define(ConfigurableListableBeanFactory beans) {
+    List<Job> jobs = new ArrayList<>();
+    // Disabled jobs count too, so that disabling a job renames no other.
+    int count = earlier;
+    for (LeaderScheduled annotation : method.annotations()) {
+      count++;
+      String name = beanName + "." + method.method().getName() + (count == 1 ? "" : "#" + count);
+      ScheduleAttributes attributes =
+          ScheduleAttributes.of(annotation, new EmbeddedValueResolver(beans));
+      attributes
+          .schedule()
+          .ifPresent(
+              schedule ->
+                  jobs.add(
+                      defined.stream()
+                          .filter(
+                              job -> job.name().equals(name) && job.attributes().equals(attributes))
+                          .findAny()
+                          .orElse(new Job(name, attributes, schedule))));
+    }
+    defined = List.copyOf(jobs);
+  }
+
+  /** Registers the defined jobs, or with an empty runner none, when no run is under way. */
+  void runWith(Optional<JobRunner> wanted) {
+    runner = wanted;
+    outdated = true;
+    updateIfIdle();
+  }
+
+  /** Unlike {@link #runWith}, this interrupts the run under way. */
+  void cancel() {
+    runner = Optional.empty();
+    update();
+  }
+
+  private void updateIfIdle() {
+    if (outdated && running.tryLock()) {
+      try {
+        update();
+      } finally {
+        running.unlock();
+      }
+    }
+  }
+
+  private void update() {
+    changing.lock();
+    try {
+      outdated = false;
+      Optional<JobRunner> present = runner;
+      List<Job> wanted = present.isPresent() ? defined : List.of();
+      for (Job job : List.copyOf(registered.keySet())) {
+        if (!wanted.contains(job)) {
+          requireNonNull(registered.remove(job)).close();
+        }
+      }
+      for (Job job : wanted) {
+        JobRunner own = present.orElseThrow();
+        registered.computeIfAbsent(
+            job,
+            absent ->
+                own.election().schedule(job.name(), job.schedule(), run -> run(own, job, run)));
+      }
+    } finally {
+      changing.unlock();
+    }
+  }
+
+  private void run(JobRunner own, Job job, ScheduledRun run) throws Exception {
+    running.lockInterruptibly();
+    try {
+      own.run(job.name(), beanName, method, run);
+    } finally {
+      running.unlock();
+      updateIfIdle();
+    }
+  }
+}

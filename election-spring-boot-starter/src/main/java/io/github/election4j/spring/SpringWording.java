@@ -1,0 +1,57 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import io.github.election4j.internal.settings.Setting;
+import io.github.election4j.internal.settings.Settings;
+import io.github.election4j.internal.settings.Spellings;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Rewrites the library's messages for a Spring application, which knows settings as properties. */
+final class SpringWording {
+  static final String STANDALONE_ADVICE =
+      " To run a single copy, on a laptop or in tests, set election.standalone=true.";
+
+  /** The properties by the names of their settings, in camel case and with hyphens. */
+  private static final Map<String, String> PROPERTIES = properties();
+
+  /** A name of several words that is not part of a longer one, and its option of the command. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?<![\\w.'/-])(?:--)?([a-z]+(?:[A-Z-][a-z]+)+)(?![\\w('-])(?: \\(--[a-z-]+\\))?");
+
+  private static final Pattern WAITS_FOR_OTHERS =
+      Pattern.compile(
+          "^Waiting for \\d+ of \\d+ \\w+ to start|^Waiting until the replica list has \\d+"
+              + " addresses");
+
+  private SpringWording() {}
+
+  private static Map<String, String> properties() {
+    Map<String, String> properties = new HashMap<>();
+    for (Setting setting : Settings.ALL) {
+      Spellings.of(setting.key())
+          .forEach(
+              name -> properties.put(name, EnvironmentProperties.PREFIX + "." + setting.key()));
+    }
+    return Map.copyOf(properties);
+  }
+
+  static String withProperties(String text) {
+    return NAME.matcher(text)
+        .replaceAll(
+            found ->
+                Matcher.quoteReplacement(PROPERTIES.getOrDefault(found.group(1), found.group())))
+        .replace("the option bind", "election.bind");
+  }
+
+  /** The advice is for a developer's machine. In a deployment, it would make every copy lead. */
+  static String withAdvice(String text) {
+    return withProperties(text) + (WAITS_FOR_OTHERS.matcher(text).find() ? STANDALONE_ADVICE : "");
+  }
+}

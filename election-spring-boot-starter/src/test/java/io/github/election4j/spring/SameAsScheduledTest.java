@@ -1,0 +1,338 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Election;
+import io.github.election4j.internal.log.Loggers;
+import io.github.election4j.testkit.Await;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
+import io.micrometer.core.instrument.search.RequiredSearch;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.logging.Level;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.OverridingClassLoader;
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.scheduling.config.TaskExecutionOutcome;
+
+/** {@code .ci/spring} tests refreshes, the endpoint of Actuator and the exit status. */
+@DisplayName("As a scheduled method of Spring, a job")
+class SameAsScheduledTest {
+  private static final ThreadLocal<String> USER = new ThreadLocal<>();
+
+  static class Poller {
+    final List<String> users = new CopyOnWriteArrayList<>();
+    final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+
+    @LeaderScheduled(fixedDelay = 1)
+    void poll() throws IOException {
+      threads.add(Thread.currentThread());
+      users.add(String.valueOf(USER.get()));
+      if (users.size() == 1) {
+        throw new IOException("expected by the test");
+      }
+    }
+  }
+
+  private static Poller awaitPolls(ConfigurableApplicationContext application, int count) {
+    Poller poller = application.getBean(Poller.class);
+    Await.until("it has polled", () -> poller.users.size() >= count);
+    return poller;
+  }
+
+  private static TaskDecorator setting(String user) {
+    return task ->
+        () -> {
+          USER.set(Objects.requireNonNullElse(USER.get(), "") + user);
+          try {
+            task.run();
+          } finally {
+            USER.remove();
+          }
+        };
+  }
+
+  @Test
+  @DisplayName("runs inside all decorators, and its exception still counts")
+  void decorators() {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Poller.class)
+            .with(
+                context ->
+                    context.registerBean("inner", TaskDecorator.class, () -> setting("inner")))
+            .with(
+                context ->
+                    context.registerBean("outer", TaskDecorator.class, () -> setting("outer,")))
+            .run()) {
+      assertEquals(
+          List.of("outer,inner", "outer,inner"),
+          List.copyOf(awaitPolls(application, 2).users).subList(0, 2));
+      assertInstanceOf(
+          IOException.class,
+          application.getBean(Election.class).tasks().lastFailure().orElseThrow());
+    }
+  }
+
+  @Test
+  @DisplayName("is Spring's observation in each run")
+  void observation() {
+    MeterRegistry meters = new SimpleMeterRegistry();
+    ObservationRegistry observations = ObservationRegistry.create();
+    observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(meters));
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Poller.class)
+            .with(context -> context.registerBean(ObservationRegistry.class, () -> observations))
+            .run()) {
+      awaitPolls(application, 3);
+      RequiredSearch polls =
+          meters
+              .get("tasks.scheduled.execution")
+              .tags("code.function", "poll", "code.namespace", Poller.class.getCanonicalName());
+      assertEquals(
+          Set.of("ERROR IOException", "SUCCESS none"),
+          polls.timers().stream()
+              .map(
+                  timer ->
+                      timer.getId().getTag("outcome") + " " + timer.getId().getTag("exception"))
+              .collect(Collectors.toSet()));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--none=, false",
+    "--spring.threads.virtual.enabled=true, true",
+    "--election.platform-threads=false, true",
+    "--spring.threads.virtual.enabled=true;--election.platform-threads=true, false"
+  })
+  @DisplayName(
+      "has the kind of thread that Spring has, and keeps a platform thread until the close")
+  void threads(String arguments, boolean virtual, @TempDir Path folder) throws Exception {
+    for (String member :
+        List.of(
+            "--election.standalone=true",
+            "--election.members=a=127.0.0.1:"
+                + freePort()
+                + ";--election.id=a;--election.state="
+                + folder)) {
+      Poller poller;
+      try (ConfigurableApplicationContext application =
+          new JobApplication(Poller.class).run((arguments + ";" + member).split(";"))) {
+        poller = awaitPolls(application, 20);
+      }
+      assertEquals(
+          Set.of(virtual),
+          poller.threads.stream().map(Thread::isVirtual).collect(Collectors.toSet()));
+      assertEquals(virtual, poller.threads.size() > 1);
+      assertTrue(poller.threads.iterator().next().join(Duration.ofSeconds(10)));
+    }
+  }
+
+  private static int freePort() throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return free.getLocalPort();
+    }
+  }
+
+  static class Twice {
+    final AtomicInteger open = new AtomicInteger();
+    final AtomicInteger overlaps = new AtomicInteger();
+    final AtomicInteger runs = new AtomicInteger();
+
+    @LeaderScheduled(fixedDelay = 0)
+    @LeaderScheduled(fixedRate = 1)
+    void work() {
+      overlaps.addAndGet(open.getAndIncrement());
+      LockSupport.parkNanos(1_000_000);
+      open.decrementAndGet();
+      runs.incrementAndGet();
+    }
+  }
+
+  @Test
+  @DisplayName("with two annotations does not overlap itself")
+  void twoAnnotations() {
+    try (ConfigurableApplicationContext application = new JobApplication(Twice.class).run()) {
+      Twice twice = application.getBean(Twice.class);
+      Election election = application.getBean(Election.class);
+      Await.until(
+          "both have run often",
+          () ->
+              twice.runs.get() > 100
+                  && election.jobs().stream().allMatch(job -> job.lastSuccess().isPresent()));
+      assertEquals(0, twice.overlaps.get());
+    }
+  }
+
+  @Test
+  @DisplayName("ends when its bean is destroyed")
+  void destroyed() {
+    try (ConfigurableApplicationContext application = new JobApplication(Poller.class).run()) {
+      Poller poller = awaitPolls(application, 2);
+
+      application.getBeanFactory().destroyBean("jobs", poller);
+
+      Await.until("it is gone", () -> application.getBean(Election.class).jobs().isEmpty());
+    }
+  }
+
+  @Test
+  @DisplayName("runs in a bean that no post-processor sees")
+  void unprocessed() {
+    Poller given = new Poller();
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Twice.class, bean -> ((AbstractBeanDefinition) bean).setSynthetic(true))
+            .with(context -> context.getBeanFactory().registerSingleton("given", given))
+            .run()) {
+      awaitPolls(application, 1);
+      Await.until("the synthetic bean runs", () -> application.getBean(Twice.class).runs.get() > 0);
+    }
+  }
+
+  static class Optionally {
+    @LeaderScheduled(fixedDelay = 1)
+    void work() {}
+
+    void use(Twice absent) {}
+  }
+
+  @Test
+  @DisplayName("stops the start if its class cannot be inspected")
+  void missingClass() throws Exception {
+    ClassLoader lacking =
+        new OverridingClassLoader(getClass().getClassLoader()) {
+          @Override
+          protected boolean isEligibleForOverriding(String name) {
+            return name.equals(Optionally.class.getName());
+          }
+
+          @Override
+          protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.equals(Twice.class.getName())) {
+              throw new ClassNotFoundException(name);
+            }
+            return super.loadClass(name, resolve);
+          }
+        };
+    Class<?> type = lacking.loadClass(Optionally.class.getName());
+
+    String message =
+        assertThrows(IllegalStateException.class, () -> JobMethod.allOf(type)).getMessage();
+
+    assertTrue(
+        message.contains("Optionally cannot be found") && message.contains("Twice"), message);
+  }
+
+  static class Listed {
+    @LeaderScheduled(cron = "0 0 2 1 1 *", zone = "UTC")
+    void yearly() {}
+
+    @LeaderScheduled(fixedDelay = 3_600_000)
+    void hourly() {}
+  }
+
+  @Test
+  @DisplayName("is listed with its next and last run, also in a line at the start")
+  void listed() {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Listed.class)
+            .withLog(LeaderScheduledProcessor.class.getName(), Level.INFO, lines::add)
+            .run("--election.task-grace=7s")) {
+      ScheduledTasksEndpoint endpoint =
+          new ScheduledTasksEndpoint(List.of(application.getBean(ScheduledTaskHolder.class)));
+      Election election = application.getBean(Election.class);
+      Await.until("it has run", () -> election.jobs().getFirst().lastSuccess().isPresent());
+      Instant next = election.jobs().getLast().nextTick().orElseThrow();
+
+      ScheduledTasksEndpoint.TaskDescriptor yearly = endpoint.scheduledTasks().getCron().getFirst();
+      assertEquals(Listed.class.getName() + ".yearly", yearly.getRunnable().getTarget());
+      assertEquals(
+          0, Duration.between(next, yearly.getNextExecution().getTime()).abs().toMinutes());
+      assertEquals(
+          TaskExecutionOutcome.Status.SUCCESS,
+          endpoint.scheduledTasks().getFixedDelay().getFirst().getLastExecution().getStatus());
+      assertEquals(
+          List.of(
+              "Jobs that run on the leader: jobs.hourly (next run when a leadership begins), jobs.yearly (next run at %s). A shutdown may need 7 s."
+                  .formatted(next)),
+          lines);
+    }
+  }
+
+  @Test
+  @DisplayName("names election.standalone if its copy waits for others, or its port is taken")
+  void standalone() throws IOException {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    String own = "127.0.0.1:" + freePort();
+    String[] arguments = {
+      "--election.replicas=" + own + ",127.0.0.1:" + freePort(), "--election.replica-address=" + own
+    };
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Listed.class)
+            .withLog(Loggers.CORE, Level.INFO, lines::add)
+            .run(arguments)) {
+      Await.until(
+          "it says so",
+          () ->
+              lines.stream()
+                  .anyMatch(
+                      line ->
+                          line.contains("replicas to start")
+                              && line.contains("election.standalone")),
+          () -> lines);
+      assertTrue(application.getBean(Election.class).health().live());
+
+      Exception failure =
+          assertThrows(
+              Exception.class, () -> new JobApplication(Listed.class).run(arguments).close());
+
+      assertTrue(failure.getMessage().contains("election.standalone"), failure::getMessage);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Raise closeTimeout|Raise election.close-timeout",
+        "set stretchUpTo (--stretch-up-to) to 3 s|set election.stretch-up-to to 3 s",
+        "lower replica-staleness.|lower election.replica-staleness.",
+        "Job 'taskGrace' and election.task-grace stay|Job 'taskGrace' and election.task-grace stay",
+        "a hand-over calls isValid()|a hand-over calls isValid()"
+      })
+  @DisplayName("names properties in the library's messages")
+  void wording(String text, String expected) {
+    assertEquals(expected, SpringWording.withProperties(text));
+  }
+}
