@@ -77,7 +77,11 @@ class SettingsPageTest {
     String text = Files.readString(PAGE);
     Set<String> missing = new TreeSet<>();
     for (Method method : ElectionBuilder.class.getDeclaredMethods()) {
-      boolean offered = Modifier.isPublic(method.getModifiers()) && !method.isSynthetic();
+      // Only the starter calls wording, which the Javadoc hides too.
+      boolean offered =
+          Modifier.isPublic(method.getModifiers())
+              && !method.isSynthetic()
+              && !method.getName().equals("wording");
       if (offered && !Pattern.compile("[`.]" + method.getName() + "[`(]").matcher(text).find()) {
         missing.add(method.getName());
       }

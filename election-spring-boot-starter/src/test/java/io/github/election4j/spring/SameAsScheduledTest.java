@@ -140,7 +140,7 @@ class SameAsScheduledTest {
   void threads(String arguments, boolean virtual, @TempDir Path folder) throws Exception {
     for (String member :
         List.of(
-            "--election.standalone=true",
+            "--election.group=standalone",
             "--election.members=a=127.0.0.1:"
                 + freePort()
                 + ";--election.id=a;--election.state="

@@ -141,7 +141,7 @@ final class DemoReport {
 
   /** All members agree on the first leader of each group. */
   void elected(Set<String> running, List<Tenure> leaders) {
-    agreed(running, leaders);
+    reportAgreement(running, leaders);
     Tenure last = Collections.max(leaders, Comparator.comparing(Tenure::since));
     conclude(
         "%s, %s after the processes were started"
@@ -152,7 +152,7 @@ final class DemoReport {
 
   /** All members agree on the leader of each group again, after a kill. */
   void replaced(Set<String> running, List<Tenure> leaders, List<Failover> failovers) {
-    agreed(running, leaders);
+    reportAgreement(running, leaders);
     Failover first = failovers.getFirst();
     if (several) {
       conclude(
@@ -181,7 +181,7 @@ final class DemoReport {
     show(Table.fit("  => " + result, 5));
   }
 
-  private void agreed(Set<String> running, List<Tenure> leaders) {
+  private void reportAgreement(Set<String> running, List<Tenure> leaders) {
     end();
     for (Tenure tenure : leaders) {
       Duration gap = Duration.between(zero, tenure.since());

@@ -52,10 +52,10 @@ final class HandOverAttempt {
       Answer answer;
       if (leader.isPresent()) {
         answer = client.with(client.members(), timeLeft()).execute(named.orElseThrow(), request);
-        if (is(answer, Outcome.NOT_FINISHED)) {
+        if (hasOutcome(answer, Outcome.NOT_FINISHED)) {
           return awaitNext(leader.get(), answer);
         }
-        if (!is(answer, Outcome.NOT_LEADER)) {
+        if (!hasOutcome(answer, Outcome.NOT_LEADER)) {
           return answer;
         }
       } else {
@@ -95,7 +95,7 @@ final class HandOverAttempt {
         Optional.of(leader.id()));
   }
 
-  private static boolean is(Answer answer, Outcome outcome) {
+  private static boolean hasOutcome(Answer answer, Outcome outcome) {
     return answer.outcome().equals(Values.word(outcome));
   }
 

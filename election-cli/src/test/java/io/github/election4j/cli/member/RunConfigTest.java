@@ -304,6 +304,16 @@ class RunConfigTest {
   void neverYields(String never) throws Exception {
     Files.writeString(file, "member = a=127.0.0.1:1\nstate = 100%free/a%20b\nyield-after = 1ms\n");
     assertEquals(0, check(Map.of(), "--id", "a", "--yield-after", never), messages::toString);
+    String table = output.toString(StandardCharsets.UTF_8);
+    assertTrue(
+        table
+            .lines()
+            .map(line -> List.of(line.strip().split(" +")))
+            .toList()
+            .contains(List.of("yield-after", "--yield-after", never)),
+        table);
+    // The file's value is too short, so the check above could pass only because it is not in force.
+    assertEquals(2, check(Map.of(), "--id", "a"));
   }
 
   @Test

@@ -400,11 +400,11 @@ final class RaftState {
 
   void onPromiseRefused(String peer, long promiseNanos) {
     long shorter = settings.shorterThan(promiseNanos);
-    promiseLimits = promiseLimits.with(peer, incarnations, shorter, this::isCalled);
+    promiseLimits = promiseLimits.with(peer, incarnations, shorter, this::mayCall);
   }
 
   /** Whether this node may send requests to a peer. A leader also calls those that it removes. */
-  private boolean isCalled(String peer) {
+  private boolean mayCall(String peer) {
     return configuration().names(peer)
         || (role instanceof RoleState.Leader leading && leading.change().wasMember(peer));
   }

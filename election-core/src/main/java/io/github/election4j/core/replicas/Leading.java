@@ -63,6 +63,7 @@ final class Leading implements Phase {
     parts.lookups.lookUp(review);
     MemberFacts facts = monitor.observe(status, parts.state.isLeaving(), review.nowNanos);
     Optional<ConfigurationMember> successor = parts.doubt.successor(term, facts);
+    successor.ifPresent(any -> parts.doubt.onHandOverBegun(term));
     MemberChoice.Result choice =
         MemberChoice.next(
             status.configuration(),

@@ -65,15 +65,17 @@ public final class ListingDoubt {
       return Optional.empty();
     }
     String self = book.self().id();
-    Optional<ConfigurationMember> next =
-        facts
-            .select(each -> each.state() == MemberFacts.State.RESPONSIVE && each.eligible())
-            .stream()
-            .min(
-                Comparator.comparing((ConfigurationMember each) -> !each.voter())
-                    .thenComparing(each -> each.id().compareTo(self) < 0)
-                    .thenComparing(ConfigurationMember::id));
-    next.ifPresent(any -> handOverTerm = OptionalLong.of(term));
-    return next;
+    return facts
+        .select(each -> each.state() == MemberFacts.State.RESPONSIVE && each.eligible())
+        .stream()
+        .min(
+            Comparator.comparing((ConfigurationMember each) -> !each.voter())
+                .thenComparing(each -> each.id().compareTo(self) < 0)
+                .thenComparing(ConfigurationMember::id));
+  }
+
+  /** A refusal alone causes no hand-over in a later term, until a lookup has succeeded. */
+  public void onHandOverBegun(long term) {
+    handOverTerm = OptionalLong.of(term);
   }
 }

@@ -52,11 +52,6 @@ public record Keys(SSLContext context, List<X509Certificate> chain) {
    */
   private static final Duration SHORT_LIFE = Duration.ofDays(2);
 
-  /** For a context of which at most this side's certificate is known. */
-  public Keys(SSLContext context, Optional<X509Certificate> own) {
-    this(context, own.stream().toList());
-  }
-
   public static Keys create(KeyPairFile.KeyPair pair, PeerCheck check)
       throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
