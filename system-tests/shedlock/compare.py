@@ -55,13 +55,28 @@ def restart_all(service):
     service.start_missing()
 
 
+def next_report(service):
+    """Skips the repetition of an earlier tick, so that each fault hits another tick."""
+    while (report := service.next_run('report')).begin % REPORT_PERIOD > 1:
+        pass
+    return report
+
+
 def signal_in_report(how):
     def fault(service):
-        report = service.next_run('report')
+        report = next_report(service)
         pause(0)
         service.stop([report.process], how)
         service.start_missing()
     return fault
+
+
+def freeze_in_report(service):
+    process = next_report(service).process
+    pause(0)
+    process.send_signal(signal.SIGSTOP)
+    time.sleep(3)
+    process.send_signal(signal.SIGCONT)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -71,6 +86,7 @@ class Result:
     repeated: int
     overlaps: int
     cut_short: int
+    unfinished: int
     gap: float
 
 
@@ -92,13 +108,16 @@ def stories(restarts, repeats):
         Story('Frozen for 5 s during a poll', freeze_in_poll, repeats, {}),
         Story('Restart of all', restart_all, repeats, {}),
         Story('SIGTERM during the report', signal_in_report(signal.SIGTERM), repeats, dict(gap=0.999, cut_short=0), with_report=True),
-        Story('`kill -9` during the report', signal_in_report(signal.SIGKILL), repeats, dict(gap=1.499), with_report=True),
+        Story('`kill -9` during the report', signal_in_report(signal.SIGKILL), repeats, dict(gap=1.499, unfinished=0), with_report=True),
+        Story('Frozen for 3 s during the report', freeze_in_report, repeats, dict(unfinished=0), with_report=True),
     ]
 
 
 def measure(runs, begin, end, periods):
     """Knows nothing of the libraries: a run counts for the latest tick before its start."""
     counts = []
+    finished = {math.floor((run.begin + EARLY) / REPORT_PERIOD) for run in runs if run.job == 'report' and run.end and not run.cut_short}
+    started = {math.floor((run.begin + EARLY) / REPORT_PERIOD) for run in runs if run.job == 'report' and begin <= run.begin < end and run.end}
     for job, period in periods.items():
         runs_of_tick = collections.Counter(math.floor((run.begin + EARLY) / period) for run in runs if run.job == job)
         counts += [runs_of_tick[tick] for tick in range(math.ceil(begin / period), math.ceil(end / period))]
@@ -107,7 +126,7 @@ def measure(runs, begin, end, periods):
                   if any(other is not run and other.job == run.job and run.begin <= other.begin < (run.end or end) for other in inside)]
     polls = sorted(run.begin for run in runs if run.job == 'poller')
     return Result(ticks=len(counts), lost=counts.count(0), repeated=sum(count > 1 for count in counts), overlaps=len(overlapped),
-                  cut_short=sum(run.cut_short for run in inside),
+                  cut_short=sum(run.cut_short for run in inside), unfinished=len(started - finished),
                   gap=round(max(later - earlier for earlier, later in zip(polls, polls[1:]) if begin <= later < end), 3))
 
 
@@ -133,6 +152,9 @@ def play(service, all_stories):
         for _ in range(story.times):
             story.fault(service)
         await_recovery(service)
+        if story.with_report:
+            # By the next tick, the last report has ended or was repeated.
+            next_report(service)
         periods = dict(cleanup=CLEANUP_PERIOD, **(dict(report=REPORT_PERIOD) if story.with_report else {}))
         results.append(measure(list(service.runs), begin, time.time(), periods))
         print(f'{service.folder.name}, {story.name}, {begin:.3f} to {time.time():.3f}: {results[-1]}', file=sys.stderr)
@@ -150,14 +172,14 @@ def check_migration():
 
 
 def print_table(all_stories, results):
-    print("| Story | Library | Ticks lost | Ticks repeated | Overlaps | Runs cut short | Poller's longest gap |")
-    print('|---|---|---|---|---|---|---|')
+    print("| Scenario | Library | Ticks lost | Ticks repeated | Overlaps | Runs interrupted | Reports unfinished | Poller's longest gap |")
+    print('|---|---|---|---|---|---|---|---|')
     for index, story in enumerate(all_stories):
         title = f'{story.name} ({story.times}×)'
         for library in results:
             result = results[library][index]
             print(f'| {title} | {library} | {result.lost} of {result.ticks} | {result.repeated} | {result.overlaps} '
-                  f'| {result.cut_short} | {result.gap:.2f} s |')
+                  f'| {result.cut_short} | {result.unfinished if story.with_report else ""} | {result.gap:.2f} s |')
             title = ''
 
 

@@ -1,6 +1,6 @@
--- One row: the highest term that has written. Terms of replicas, and terms after a recovery, need 64 bits.
-CREATE TABLE fence (term BIGINT NOT NULL);
-INSERT INTO fence VALUES (0);
+-- For each job, the highest term that has written. Terms of replicas, and terms after a recovery, need 64 bits.
+CREATE TABLE fence (job TEXT PRIMARY KEY, term BIGINT NOT NULL);
+INSERT INTO fence VALUES ('report', 0), ('outbox', 0);
 
 -- All periods before done_until are complete.
 CREATE TABLE schedule (job TEXT PRIMARY KEY, period INTERVAL NOT NULL, done_until TIMESTAMPTZ NOT NULL);

@@ -9,7 +9,18 @@
  * recording is running, the module records nothing and costs almost nothing.
  *
  * <p>The names of the events are {@code io.github.election4j.*} and their category is {@code
- * Election4j}.
+ * Election4j}. The first command describes each event and its fields, and the second prints the
+ * events of a recording:
+ *
+ * <pre>
+ * jfr metadata --categories Election4j recording.jfr
+ * jfr print --categories Election4j recording.jfr
+ * </pre>
+ *
+ * <p>The field {@code took} is more exact than {@code duration}. Only {@code ForcedWrite} has a
+ * threshold, of 20 ms, which {@code
+ * -XX:StartFlightRecording:+io.github.election4j.ForcedWrite#threshold=1ms} changes. An event
+ * without a duration is never recorded if you give it a threshold.
  *
  * @provides io.github.election4j.spi.ElectionObserverProvider that writes the events
  */

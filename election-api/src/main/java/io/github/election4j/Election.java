@@ -414,7 +414,8 @@ public interface Election extends AutoCloseable {
    * }
    *
    * <ul>
-   *   <li>Different jobs do not wait for each other, and runs of the same job never overlap.
+   *   <li>Different jobs do not wait for each other, and runs under the same name never overlap on
+   *       a member, even after the job was closed and registered again.
    *   <li>If a tick passes while no leader is active, or while the previous run is still in
    *       progress, the job runs late. Several missed ticks result in a single run. A new job or a
    *       changed schedule runs no tick from before this call.
@@ -425,8 +426,11 @@ public interface Election extends AutoCloseable {
    *   <li>If the lease is lost, the run is interrupted immediately.
    *   <li>The next leader logs a warning for each run that was interrupted or whose process
    *       crashed. It repeats the run only with {@link Schedule#atLeastOnceWithin}.
-   *   <li>If a run throws, the exception is logged and counted in {@link #tasks()}, and the
-   *       schedule continues.
+   *   <li>If a run throws, the exception is logged at ERROR and counted in {@link #tasks()}, and
+   *       the schedule continues. If the function of the schedule throws, it is called again after
+   *       a delay.
+   *   <li>A run is <em>stuck</em> if it takes 20 s, longer than its period, and five times as long
+   *       as the job's earlier runs. The member warns once, and names the job in {@link #health()}.
    * </ul>
    *
    * <p>The members keep one record for each job in memory, which {@link #jobs()} returns. A
@@ -491,11 +495,15 @@ public interface Election extends AutoCloseable {
    * of an enclosing task interrupts the job immediately, so close the election before the
    * registration.
    *
-   * <p>Calls may be concurrent. A nested call is part of the enclosing job, so it runs even during
-   * a hand-over. The library never interrupts the thread on behalf of this job after the call has
-   * returned. The call clears the library's interrupt, unless the interrupt is also meant for an
-   * enclosing task or job. An interrupt from another source is preserved, unless it arrives after
-   * the library's interrupt. Blocks only while the job runs.
+   * <p><b>With the name of a {@linkplain #schedule scheduled job},</b> the call is a run of that
+   * job by hand. It returns false if that job is running. Otherwise it has that job's grace period,
+   * delays its next run, and appears in {@link #jobs()}.
+   *
+   * <p>Calls with other names may be concurrent. A nested call is part of the enclosing job, so it
+   * runs even during a hand-over. The library never interrupts the thread on behalf of this job
+   * after the call has returned. The call clears the library's interrupt, unless the interrupt is
+   * also meant for an enclosing task or job. An interrupt from another source is preserved, unless
+   * it arrives after the library's interrupt. Blocks only while the job runs.
    *
    * @param name identifies the job in the log; use the same name for every run of the job. After a
    *     failure, {@link TaskStatus#failing()} is true until a job of that name succeeds

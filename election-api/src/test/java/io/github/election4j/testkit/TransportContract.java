@@ -46,6 +46,18 @@ import org.junit.jupiter.api.Test;
  *   protected Collection<String> liveThreads() { return platformThreads("pigeon-"); }
  * }
  * }</pre>
+ *
+ * <p>These failures have a usual cause:
+ *
+ * <ul>
+ *   <li>The address is not free when {@code close} returns: it does not wait for a receiving
+ *       thread.
+ *   <li>A call that races with the close does not end: {@code call} must register the call before
+ *       it checks whether the transport is closed.
+ *   <li>A call without an answer outlasts its timeout: the timeout covers only part of the call.
+ *   <li>A late reply is taken for the reply to another call: replies are matched by order instead
+ *       of by number.
+ * </ul>
  */
 public abstract class TransportContract extends TransportEnvelopeContract {
 

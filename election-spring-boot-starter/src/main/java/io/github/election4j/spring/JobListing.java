@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.Election;
 import io.github.election4j.JobStatus;
+import io.github.election4j.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -88,7 +89,7 @@ final class JobListing {
   private ScheduledTask taskOf(JobMethod method, MethodJobs.Job job) {
     ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
     registrar.setTaskScheduler(
-        new NextRun(status(job).flatMap(JobStatus::nextTick).orElse(Instant.EPOCH)));
+        new NextRun(status(job).flatMap(JobStatus::nextTick), job.schedule()));
     Runnable target = new Target(method.qualifiedName());
     TaskExecutionOutcome last =
         status(job)
@@ -159,15 +160,24 @@ final class JobListing {
   /** A scheduler that starts nothing, and is its own future, which only tells the next run. */
   private static final class NextRun extends CompletableFuture<Object>
       implements TaskScheduler, ScheduledFuture<Object> {
-    private final Instant time;
+    private final Optional<Instant> recorded;
+    private final Schedule schedule;
 
-    NextRun(Instant time) {
-      this.time = time;
+    NextRun(Optional<Instant> recorded, Schedule schedule) {
+      this.recorded = recorded;
+      this.schedule = schedule;
     }
 
+    /** Spring hides a time in the past, and the record of a frequent job is up to a second old. */
     @Override
     public long getDelay(TimeUnit unit) {
-      return unit.convert(Duration.between(Instant.now(), time));
+      Instant now = Instant.now();
+      Optional<Instant> next =
+          recorded
+              .filter(now::isBefore)
+              .or(() -> schedule.next(now))
+              .or(() -> recorded.flatMap(past -> schedule.delay()).map(now::plus));
+      return unit.convert(Duration.between(now, next.orElse(now)));
     }
 
     @Override

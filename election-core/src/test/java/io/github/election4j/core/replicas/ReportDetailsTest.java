@@ -25,7 +25,8 @@ class ReportDetailsTest {
     "9000.80.3.77.6f1c-0a, 6f1c-0a",
     "9000.80.3.77.6f1c-0a.more.fields, 6f1c-0a"
   })
-  @DisplayName("are read as protocol.md says, also with fields and flags of a later release")
+  @DisplayName(
+      "are read as the package comment says, also with fields and flags of a later release")
   void areRead(String text, String podUid) {
     ReportDetails details =
         new ReportDetails(

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 @Component
 class Election4jJobs {
 
-  @LeaderScheduled(cron = "${report.cron}")
+  @LeaderScheduled(cron = "${report.cron}", atLeastOnceWithin = "19s")
   public void report() throws InterruptedException {
     Work.report();
   }

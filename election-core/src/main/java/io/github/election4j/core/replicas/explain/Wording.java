@@ -45,8 +45,10 @@ public final class Wording {
     list = settings.listName();
   }
 
-  private static long seconds(long nanos) {
-    return Math.ceilDiv(nanos, Times.SECOND);
+  /** With at most one decimal. */
+  private static String seconds(long nanos) {
+    long tenths = Math.round(nanos * 10.0 / Times.SECOND);
+    return tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
   }
 
   // ---- waits
@@ -99,7 +101,7 @@ public final class Wording {
           waitingFor(silent.addresses(), silent.total(), "start");
       case BootstrapDecision.JustOmitted at ->
           waiting(
-              "until %s has been absent from the replica list for %d s"
+              "until %s has been absent from the replica list for %s s"
                   .formatted(at.address(), seconds(times.leaseWaitNanos())));
       case BootstrapDecision.OtherProcess at ->
           waiting("until the replica list includes the pod that now responds at " + at.address());
@@ -116,7 +118,7 @@ public final class Wording {
               .withMoreDetails("See that replica's log for the cause.");
       case BootstrapDecision.NotEmpty ignored ->
           waiting(
-              "until every listed replica has run for %d s"
+              "until every listed replica has run for %s s"
                   .formatted(seconds(times.bootstrapWaitNanos())));
       case BootstrapDecision.LeaseMayLast ignored ->
           waiting("until the lease of any earlier leader has expired");
@@ -155,7 +157,7 @@ public final class Wording {
     }
     long roundedNanos = Math.ceilDiv(remainingNanos, Times.COUNTDOWN_STEP) * Times.COUNTDOWN_STEP;
     String summary =
-        "%s The bootstrap delay ends within %d s."
+        "%s The bootstrap delay ends within %s s."
             .formatted(obstacle.summary(), seconds(Math.min(roundedNanos, waitNanos)));
     return new Explanation(summary, obstacle.details()).withMoreDetails(remedies.forLongWait());
   }

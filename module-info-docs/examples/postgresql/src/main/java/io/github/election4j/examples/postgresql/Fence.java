@@ -10,10 +10,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Transactions that PostgreSQL commits one at a time, and never after one of a higher term.
+ * The transactions of a job, which PostgreSQL commits one at a time, and never after one of a
+ * higher term.
  *
- * <p>Each transaction locks the row of the fence until its commit, so all jobs take turns. If one
- * job has long transactions and the jobs share no rows, give each job its own fence row.
+ * <p>Each transaction locks its job's row of the fence until the commit, so a long report does not
+ * block the outbox. Jobs that write the same rows must use the same row of the fence.
  */
 final class Fence {
 
@@ -30,10 +31,10 @@ final class Fence {
    * Returns the result of the step. After an exception the caller must close the connection.
    *
    * <p>A leader that freezes inside a transaction holds the lock of the fence, and its successor
-   * waits. The two timeouts let the server end that wait: after 5 s for each job if the session is
-   * between statements, and after 30 s if it runs a statement or waits for a lock. They also apply
-   * to a healthy leader, so raise them for slower work. Set no {@code lock_timeout} below them, or
-   * a job fails while it waits for its turn.
+   * waits. The two timeouts let the server end that wait: after 5 s if the session is between
+   * statements, and after 30 s if it runs a statement or waits for a lock. They also apply to a
+   * healthy leader, so raise them for slower work. Set no {@code lock_timeout} below them, or a job
+   * fails while it waits for its predecessor.
    *
    * <p>Neither timeout applies to a session that has sent part of a statement, or does not read a
    * large result. This example avoids both: each result is one short row, and the driver sends a
@@ -41,25 +42,27 @@ final class Fence {
    * 17's {@code transaction_timeout}, or end the session with {@code pg_terminate_backend}. The
    * jobs are delayed until then, but nothing is written twice.
    */
-  static boolean transact(Connection connection, long term, Step step) throws Exception {
+  static boolean transact(Connection connection, String job, long term, Step step)
+      throws Exception {
     try (Statement limits = connection.createStatement()) {
       limits.execute("SET LOCAL idle_in_transaction_session_timeout = '5s'");
       limits.execute("SET LOCAL statement_timeout = '30s'");
     }
-    raise(connection, term);
+    raise(connection, job, term);
     boolean worked = step.run(connection, term);
     connection.commit();
     return worked;
   }
 
   /**
-   * Raises the fence to the term, or throws if a higher term has written. Every part is needed:
+   * Raises the fence to the term, or throws if a higher term has written or the job has no row.
+   * Every part is needed:
    *
    * <ul>
    *   <li>Without {@code SET}, the row would keep its old value, and every former leader would
    *       pass.
-   *   <li>Without {@code WHERE}, a former leader would lower the row. With {@code <} instead of
-   *       {@code <=}, a leader could write only once.
+   *   <li>Without the comparison of the terms, a former leader would lower the row. With {@code <}
+   *       instead of {@code <=}, a leader could write only once.
    *   <li>Without the check of the row count, the work would go on, because an update of no rows is
    *       not an error.
    *   <li>If this were not the first statement that touches a table, the job could read the
@@ -68,14 +71,15 @@ final class Fence {
    *       the check and the commit.
    * </ul>
    */
-  private static void raise(Connection connection, long term) throws SQLException {
+  private static void raise(Connection connection, String job, long term) throws SQLException {
     try (PreparedStatement raise =
-        connection.prepareStatement("UPDATE fence SET term = ? WHERE term <= ?")) {
+        connection.prepareStatement("UPDATE fence SET term = ? WHERE job = ? AND term <= ?")) {
       raise.setLong(1, term);
-      raise.setLong(2, term);
+      raise.setString(2, job);
+      raise.setLong(3, term);
       if (raise.executeUpdate() != 1) {
         connection.rollback();
-        throw new SQLException("The fence refuses term " + term + ": a higher term has written");
+        throw new SQLException("The fence refuses term " + term + " for " + job);
       }
     }
   }

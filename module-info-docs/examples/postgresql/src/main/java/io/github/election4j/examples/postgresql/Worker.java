@@ -35,8 +35,8 @@ public final class Worker {
     Election election =
         Election.builderFrom(System.getProperties(), "election").handOverOnShutdown(true).start();
     Schedule often = Schedule.fixedDelay(Duration.ofMillis(500));
-    election.schedule("report", often, run -> catchUp(run, url, Report::writeNext));
-    election.schedule("outbox", often, run -> catchUp(run, url, Outbox::sendNext));
+    election.schedule("report", often, run -> catchUp("report", run, url, Report::writeNext));
+    election.schedule("outbox", often, run -> catchUp("outbox", run, url, Outbox::sendNext));
     election.whileLeader(
         leadership -> watchJobs(election), OnFailure.resign(INELIGIBLE, INELIGIBLE));
     // A failed member makes this call throw, so the process exits with status 1.
@@ -44,7 +44,8 @@ public final class Worker {
   }
 
   /** An exception closes the connection, which rolls back. The next run tries again. */
-  private static void catchUp(ScheduledRun run, String url, Fence.Step step) throws Exception {
+  private static void catchUp(String job, ScheduledRun run, String url, Fence.Step step)
+      throws Exception {
     try (Connection connection = DriverManager.getConnection(url)) {
       connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
       // At a higher level, a job would fail whenever it has waited for the lock of the fence.
@@ -52,7 +53,7 @@ public final class Worker {
       connection.setAutoCommit(false);
       boolean more;
       do {
-        more = Fence.transact(connection, run.term(), step);
+        more = Fence.transact(connection, job, run.term(), step);
       } while (more && run.isValid() && !run.isHandingOver());
     }
   }

@@ -19,7 +19,7 @@ import java.util.List;
 final class Database implements AutoCloseable {
 
   static final String REPEATED_PERIOD = "a period is recorded more than once";
-  static final String LOWER_TERM = "a write of a lower term follows a higher one";
+  private static final String LOWER_TERM = "a write of a lower term follows a higher one";
 
   /** A place at which the test can hold a transaction of the example. */
   enum Gate {
@@ -105,7 +105,7 @@ final class Database implements AutoCloseable {
     }
     if (hasRows(
         """
-        SELECT 1 FROM (SELECT term, lag(term) OVER (ORDER BY position) AS previous FROM writes) pairs
+        SELECT 1 FROM (SELECT term, lag(term) OVER (PARTITION BY message IS NULL ORDER BY position) AS previous FROM writes) pairs
         WHERE term < previous
         """)) {
       found.add(LOWER_TERM);

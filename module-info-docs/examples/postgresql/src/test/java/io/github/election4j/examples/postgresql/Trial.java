@@ -6,6 +6,7 @@ package io.github.election4j.examples.postgresql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.examples.postgresql.Database.Gate;
@@ -59,6 +60,20 @@ final class Trial implements AutoCloseable {
     awaitCaughtUp();
   }
 
+  /** Holds a report inside its transaction, until the same leader has sent further messages. */
+  void sendDuringReport() {
+    Held held = hold(Gate.IN_REPORT);
+    database.addMessages(10);
+    await("the outbox is sent", database::isOutboxEmpty);
+    assertTrue(
+        database.hasRows(
+            "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'advisory' AND pid = "
+                + held.backend()),
+        this::describe);
+    open(Gate.IN_REPORT);
+    awaitCaughtUp();
+  }
+
   /** Ends the leader's sessions and refuses its logins, until a successor has caught up. */
   void lockOut() {
     String role = Server.role(databaseName, hold(Gate.IN_REPORT).worker());
@@ -85,9 +100,9 @@ final class Trial implements AutoCloseable {
   }
 
   /**
-   * Freezes the leader, and delays its commit until both jobs of a successor have gone as far as
-   * they can. With the fence, both wait for its lock. Without it, the outbox is marked in the
-   * higher term, and the same period is inserted again before the job waits for the schedule.
+   * Freezes the leader, and delays the commit of its report until a successor has sent the outbox
+   * and waits for a lock. With the fence, that is the report's row. Without it, the successor has
+   * inserted the same period again, and waits for the schedule.
    */
   void freezeInCommit() throws IOException {
     awaitCaughtUp();
@@ -102,9 +117,7 @@ final class Trial implements AutoCloseable {
             .formatted(held.worker());
     await(
         "the jobs of a successor can go no further",
-        () ->
-            database.column(waiting + "AND query LIKE 'UPDATE fence%'").size() >= 2
-                || (database.isOutboxEmpty() && database.hasRows(waiting)));
+        () -> database.isOutboxEmpty() && database.hasRows(waiting));
     open(Gate.IN_COMMIT);
     Programs.signal(cluster.process(held.worker()), "CONT");
     awaitCaughtUp();

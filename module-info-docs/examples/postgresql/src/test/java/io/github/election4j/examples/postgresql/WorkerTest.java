@@ -35,11 +35,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <ul>
  *   <li>Each period is recorded exactly once, even though the table's primary key is removed. Each
  *       message is sent, and is marked as sent once.
- *   <li>No write of a lower term is committed after a write of a higher term.
+ *   <li>No job commits a write of a lower term after a write of a higher term.
  *   <li>The server ends the session of a frozen leader, and a hand-over lets the running
  *       transaction commit.
- *   <li>In a copy of the example without the fence, the same check finds a repeated period and a
- *       write that is out of order.
+ *   <li>In a copy of the example without the fence, the same check finds a repeated period.
  * </ul>
  */
 @DisplayName("Three processes of the example with PostgreSQL")
@@ -99,6 +98,18 @@ class WorkerTest {
   }
 
   @Test
+  @DisplayName("send the outbox while a long report holds its own row of the fence")
+  void longReport() throws Exception {
+    try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
+      trial.start();
+
+      trial.sendDuringReport();
+
+      assertEquals(List.of(), trial.database.violations(), trial::describe);
+    }
+  }
+
+  @Test
   @DisplayName("go on with another leader if the database locks the leader out")
   void lockedOut() throws Exception {
     try (Trial trial = new Trial(server, Kind.REPLICAS, folder)) {
@@ -125,7 +136,7 @@ class WorkerTest {
   }
 
   @Test
-  @DisplayName("record a period twice, and write out of order, if the fence is taken out")
+  @DisplayName("record a period twice if the fence is taken out")
   void withoutFence() throws Exception {
     compileWithoutFence();
     try (Trial trial = new Trial(server, Kind.DISKS, folder)) {
@@ -133,9 +144,7 @@ class WorkerTest {
       trial.freezeInCommit();
 
       List<String> violations = trial.database.violations();
-      assertTrue(
-          violations.containsAll(List.of(Database.REPEATED_PERIOD, Database.LOWER_TERM)),
-          violations::toString);
+      assertTrue(violations.contains(Database.REPEATED_PERIOD), violations::toString);
     }
   }
 
@@ -143,7 +152,7 @@ class WorkerTest {
     String source =
         Files.readString(
             Path.of("src/main/java", Fence.class.getName().replace('.', '/') + ".java"));
-    String changed = source.replace("raise(connection, term);", "");
+    String changed = source.replace("raise(connection, job, term);", "");
     assertNotEquals(source, changed);
     Path copy = Files.writeString(folder.resolve("Fence.java"), changed);
     String[] words = {"-proc:none", "-d", folder.resolve("classes").toString(), copy.toString()};
@@ -168,7 +177,7 @@ class WorkerTest {
 
       assertEquals(List.of(), trial.database.violations(), trial::describe);
       assertEquals(
-          1,
+          2,
           trial.database.number(
               "SELECT count(*) FROM fence WHERE term >= " + trial.database.highestTerm()),
           "the fence stores the term");
