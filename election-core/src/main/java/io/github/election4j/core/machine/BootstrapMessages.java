@@ -15,7 +15,9 @@ import java.util.TreeSet;
 /** Builds the operator's messages about founders with different member lists. */
 final class BootstrapMessages {
 
-  /** The remedy if a cluster is already bootstrapped: new members must join it. */
+  /**
+   * The advice for the operator if the cluster is already bootstrapped: new members must join it.
+   */
   private static final String ALREADY_BOOTSTRAPPED =
       "The cluster is already bootstrapped. Start a new member as a joining member with an empty"
           + " state directory, and run on the leader's machine: election members add ID=HOST:PORT."
@@ -23,13 +25,18 @@ final class BootstrapMessages {
 
   private BootstrapMessages() {}
 
-  /** The warning of a node that ignores the other list and carries on without that peer. */
+  /**
+   * Returns the warning for a node that ignores the member list of {@code peer} and continues
+   * without that peer.
+   */
   static String describe(Configuration ours, Configuration theirs, String peer) {
     return "This member and '%s' were given different members for configuration %s, so they do not vote for each other: %s. %s"
         .formatted(peer, ours.id(), describeDifferences(ours, theirs), remedy(ours, theirs));
   }
 
-  /** The warning of a founder that abstains until the lists agree. */
+  /**
+   * Returns the warning for a founder that abstains from elections until the member lists agree.
+   */
   static String warning(String differences, String peer, Configuration theirs) {
     return "This member and '%s' were given different members: %s. %s"
         .formatted(
@@ -42,13 +49,16 @@ final class BootstrapMessages {
                     + " restart this member if it is still waiting.");
   }
 
-  /** The warning of a founder that has met an existing cluster. */
+  /** Returns the warning for a founder that has found an existing cluster and waits to be added. */
   static String waitsToJoin(String self, String peer, String evidence) {
     return "This member does not bootstrap a cluster, because '%2$s' already has one, which %3$s. It waits to be added. If no leader contacts it, run on the leader's machine: 'election members add %1$s=HOST:PORT', or 'election members replace %1$s %1$s=HOST:PORT' if it has lost its disk, or 'election members move %1$s=HOST:PORT' if its address has changed."
         .formatted(self, peer, evidence);
   }
 
-  /** The warning of a founder that waits for a discovered member outside its list. */
+  /**
+   * Returns the warning for a founder that waits for a reply from a discovered member outside its
+   * list of founders.
+   */
   static String waitsForAnswer(Member peer) {
     return "This member does not bootstrap a cluster until the discovered member '%s' at %s confirms that it has no cluster and no other list of initial members. Start that member, make it reachable, or remove it from the service discovery."
         .formatted(peer.id(), peer.address());
@@ -84,8 +94,9 @@ final class BootstrapMessages {
   }
 
   /**
-   * Ignores priorities, which founders need not know of each other, and an empty address, because a
-   * bootstrapped cluster withholds its addresses.
+   * Whether two member lists have the same entry for a member. Priorities are ignored, because
+   * founders need not know each other's priorities. An empty address in {@code there} is also
+   * ignored, because a bootstrapped cluster withholds its addresses.
    */
   private static boolean isSame(
       Optional<ConfigurationMember> here, Optional<ConfigurationMember> there) {

@@ -8,31 +8,38 @@ import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
 
 /**
- * The options with which a member would bootstrap a cluster if it had no record. A member that has
- * one ignores them, so a cluster can outgrow them unnoticed (design, section 5 rule 12, Bootstrap).
+ * The options with which a member would bootstrap a cluster if it had no vote record. A member with
+ * a vote record ignores these options, so they can become outdated unnoticed as the cluster grows
+ * (design, section 5 rule 12, Bootstrap). A member therefore warns while its options would allow a
+ * second cluster:
  *
- * <p>A member warns while its list has a quorum that includes the member, but that contains no
- * majority of the current voters. Another founder counts as a voter only at its listed address.
- * With discovered founders, a member warns while their number is less than a majority of the
- * current voters. The member cannot foresee discovered founders that are not voters, so the absence
- * of this warning proves nothing.
+ * <ul>
+ *   <li>With listed founders, the member warns if a quorum of the list includes this member but no
+ *       majority of the current voters. Another founder counts as a current voter only if it still
+ *       has its listed address.
+ *   <li>With discovered founders, the member warns if their number is less than a majority of the
+ *       current voters. A lookup may also return processes that are not voters, which the member
+ *       cannot foresee. So the absence of this warning does not rule out a second cluster.
+ * </ul>
  */
 public sealed interface BootstrapOptions {
 
   /**
    * Whether these options allow a bootstrap in which no majority of the voters of {@code current}
-   * takes part. False for a configuration without voters, which shows no cluster.
+   * takes part. Returns false if {@code current} has no voters, because no cluster is known then.
    */
   boolean allowMinorityBootstrap(Configuration current);
 
   /**
-   * Whether the replacement of a founder under its own id passes through {@code current}. The
-   * voters outside a bootstrap are then no majority either, so two leaders cannot be elected.
+   * Whether {@code current} may be the intermediate configuration in which a founder has been
+   * removed in order to be added again under the same id. In that configuration, the voters that
+   * take no part in a second bootstrap are not a majority either, so two leaders cannot be elected.
    */
   boolean mayBeReplacingFounder(Configuration current);
 
   /**
-   * A given list of founders, of which a quorum bootstraps if the others are silent.
+   * A configured list of founders. A quorum of the list bootstraps a cluster if the other founders
+   * do not reply.
    *
    * @param self the id of the member that has this list
    */
@@ -45,7 +52,8 @@ public sealed interface BootstrapOptions {
       if (current.voterCount() == 0 || !founders.isVoter(self) || quorum > founders.voterCount()) {
         return false;
       }
-      // The quorum with the fewest current voters: this member, then founders that do not vote.
+      // Count the current voters in the bootstrap quorum that has the fewest of them. That quorum
+      // consists of this member and as many founders as possible that are no longer voters.
       int own = current.isVoter(self) ? 1 : 0;
       int othersNotVoting = founders.voterCount() - 1 - (foundersVotingIn(current) - own);
       int fewestVoters = own + Math.max(0, quorum - 1 - othersNotVoting);
@@ -62,7 +70,10 @@ public sealed interface BootstrapOptions {
       return (int) founders.members().stream().filter(each -> votesIn(current, each)).count();
     }
 
-    /** A founder that has moved does not count: another process can run at its listed address. */
+    /**
+     * Whether {@code founder} is still a voter in {@code current}. A peer that has changed its
+     * address does not count, because another process could run at its listed address.
+     */
     private boolean votesIn(Configuration current, ConfigurationMember founder) {
       return founder.voter()
           && current
@@ -74,9 +85,10 @@ public sealed interface BootstrapOptions {
   }
 
   /**
-   * A number of founders to discover, all of which must take part (design, section 5 rule 16,
-   * Founders that find each other). They are assumed to be voters: no number protects against a
-   * name that shows only other processes.
+   * The number of founders to discover, all of which must take part in the bootstrap (design,
+   * section 5 rule 16, Founders that find each other). The discovered processes are assumed to be
+   * current voters, because no {@code count} is safe if the DNS name resolves only to other
+   * processes.
    */
   record Discovered(int count) implements BootstrapOptions {
 

@@ -19,27 +19,31 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The rules for a cluster's first election (design, section 5 rule 12, Bootstrap). Safety: a
- * founder may have lost its record of a cluster that still runs, or have another list than its
- * peers. So it neither votes nor campaigns before it has asked them.
+ * The rules for a cluster's first election (design, section 5 rule 12, Bootstrap). A
+ * <em>founder</em> is an initial member. Safety: a founder may have lost its vote record while its
+ * cluster is still running, or its list of founders may differ from its peers' lists. So a founder
+ * neither votes nor campaigns before it has polled its peers.
  *
  * <ul>
- *   <li><b>Answers.</b> A founder asks every listed or discovered address. A peer has a cluster if
- *       it refuses the founder's identity or membership, or presents a later configuration. When
- *       all peers have presented the founder's list, the highest in rank campaigns at once, and
- *       each lower rank three heartbeat intervals later. Among replicas, the proposer goes first.
+ *   <li><b>Answers.</b> A founder polls every listed or discovered address. When all peers have
+ *       confirmed the founder's list, the founder of the highest rank campaigns at once, and each
+ *       lower rank waits three more heartbeat intervals. Among replicas, the proposer campaigns
+ *       first. A peer already has a cluster if it refuses the founder's identity or membership, or
+ *       sends a later configuration.
  *   <li><b>Calls from an existing cluster.</b> Members that joined later are on no founder's list,
  *       so they must call the founder. A member sends its configuration at once to a peer that
- *       reconnects, and a leader also sends it to a peer that replies without its recorded
- *       identity. Otherwise a leader calls a silent member once per shortest election timeout,
- *       which may be stretched. A call comes too late if, for example, the JVM's DNS cache (30 s by
- *       default) still has the founder's old address.
- *   <li><b>The contact wait</b> ({@link MachineSettings#contactWaitNanos}) begins when the first
- *       record is durable, and does not count pauses of the process.
+ *       reconnects. A leader also sends the configuration to a peer that replies without the
+ *       identity recorded for that peer. Otherwise a leader calls a silent member once per shortest
+ *       election timeout, which may be stretched. The call can come too late, for example if the
+ *       JVM's DNS cache (30 s by default) still has the founder's old address.
+ *   <li><b>The contact wait</b> ({@link MachineSettings#contactWaitNanos}) is how long a founder
+ *       waits for silent peers. It begins when the first vote record is durable, and is extended by
+ *       pauses of the process.
  *   <li><b>A wrong list</b> can be corrected by a restart. The new list replaces an unconfirmed
- *       list, and the vote and the promises stay. A cluster of another origin therefore ends a
- *       listed founder's bootstrap only if it names that founder. Otherwise it counts as another
- *       list.
+ *       list, and the vote and the promises are kept. To keep this correction possible, a founder
+ *       with a configured list abandons its bootstrap for a cluster of another origin only if that
+ *       cluster lists the founder as a member. Otherwise the founder treats that cluster as a
+ *       conflicting list.
  *   <li><b>The bootstrap ends</b> when a quorum has confirmed the first version of the
  *       configuration, and an active leader writes the next version. From then on, other lists are
  *       refused and reported.
@@ -56,7 +60,8 @@ final class BootstrapRules {
   private final Warnings warnings;
 
   /**
-   * When the wait for missing answers ends. Empty before the first write, and after an election.
+   * The time at which this founder stops waiting for silent peers. Empty until the first vote
+   * record is durable, and again after a leader has been elected.
    */
   private OptionalLong waitEndNanos = OptionalLong.empty();
 
@@ -78,15 +83,16 @@ final class BootstrapRules {
     return BootstrapState.isInProgress(state.configuration()) && !state.durable.isStaging();
   }
 
-  /** Whether this node abstains because of another list. */
+  /** Whether this node must neither vote nor campaign, because a peer has different founders. */
   boolean abstains() {
     return !state.bootstrap().disagreements().isEmpty()
         && state.bootstrap().disagreements().values().stream().anyMatch(this::requiresAbstention);
   }
 
   /**
-   * Whether a disagreement makes this node abstain. It does not if both lists were discovered:
-   * discovery runs again, and a winner needs every founder on its list anyway.
+   * Whether a peer's different list of founders makes this node abstain from elections. It does,
+   * unless both lists were discovered: discovery will run again, and the winner becomes active only
+   * when every founder on the winner's list has confirmed that list.
    */
   private boolean requiresAbstention(Disagreement disagreement) {
     return !BootstrapState.isDiscovered(state.configuration())
@@ -94,8 +100,9 @@ final class BootstrapRules {
   }
 
   /**
-   * Begins the wait for answers at the first write of this process. Until then no request or reply
-   * leaves, so an existing cluster cannot have shown itself.
+   * Starts the contact wait, in which a founder waits for silent peers, when the first write of
+   * this process is durable. No request or reply is sent before that write, so this node cannot
+   * have detected an existing cluster earlier.
    */
   void onDurable(long nowNanos) {
     if (BootstrapState.hasElectedLeader(state.configuration())) {
@@ -105,7 +112,10 @@ final class BootstrapRules {
     }
   }
 
-  /** Safety: a paused process reads no call of its cluster, so a pause is no part of the wait. */
+  /**
+   * Extends the contact wait by a pause of this process. Safety: a paused process cannot read the
+   * requests of an existing cluster, so the pause must not count as waiting time.
+   */
   void onPaused(long pauseNanos) {
     if (waitEndNanos.isPresent()) {
       waitEndNanos = OptionalLong.of(waitEndNanos.getAsLong() + pauseNanos);
@@ -113,9 +123,11 @@ final class BootstrapRules {
   }
 
   /**
-   * Whether this node must not help to elect the first leader of a given list yet: not all founders
-   * have shown that list, and the wait for them is not over. A sole voter has nobody to ask, and
-   * always waits. A discovered list has no such wait, because its winner needs all its members.
+   * Whether this node must not yet vote or campaign in the first election with a configured {@code
+   * list}. The node waits until all founders have confirmed the same list, or the contact wait has
+   * ended. A sole voter has no peer to ask, so it always waits for the whole contact wait. A
+   * discovered list needs no wait, because the winner needs the confirmation of every listed
+   * member.
    */
   boolean awaitsAnswers(Configuration list, long nowNanos) {
     return BootstrapState.isBeforeFirstElection(list)
@@ -125,8 +137,9 @@ final class BootstrapRules {
   }
 
   /**
-   * Whether a won pre-vote may lead to a candidacy. A discovered list needs the agreement of all
-   * its founders, or a candidate could bind them to a list that others have replaced.
+   * Whether this node may become a candidate after winning a pre-vote. With a discovered list, all
+   * listed founders must have confirmed that list first. Otherwise the candidate could bind
+   * founders to a list that other founders have already replaced.
    */
   boolean allowsCampaign(long nowNanos) {
     return !abstains()
@@ -135,8 +148,8 @@ final class BootstrapRules {
   }
 
   /**
-   * Before a new pre-vote, forgets who agreed to a discovered list, because a founder may have
-   * replaced its list since.
+   * Forgets which founders have confirmed a discovered list. Called before each new pre-vote,
+   * because a founder may have replaced its list since confirming it.
    */
   void resetAgreement() {
     if (DiscoveredBootstrap.isReplaceable(state.configuration())) {
@@ -144,12 +157,12 @@ final class BootstrapRules {
     }
   }
 
-  /** Whether this node is one of several founders, and all have shown the same list. */
+  /** Whether this node is one of several founders, and all of them have confirmed the same list. */
   boolean allFoundersAgree() {
     return isInProgress() && !abstains() && !state.isSoleVoter() && haveAllAgreed();
   }
 
-  /** Forgets the lists of the others when the first configuration is confirmed. */
+  /** Forgets the other founders' lists once the bootstrap is over. */
   void forgetListsIfOver() {
     if (!isInProgress()) {
       state.setBootstrap(state.bootstrap().cleared());
@@ -159,8 +172,9 @@ final class BootstrapRules {
   // ---- existing clusters
 
   /**
-   * Takes any reply, also an anonymous one, after the other rules have seen it. Safety: one reply
-   * that shows a cluster ends this node's bootstrap, however many founders agree with it.
+   * Checks a reply, even an anonymous reply, for evidence of an existing cluster. Runs after the
+   * other rules have handled the reply. Safety: a single reply with such evidence ends this node's
+   * bootstrap, however many founders have confirmed this node's list.
    */
   void onAnswer(String peer, ReplyHeader reply, long nowNanos) {
     boolean mayBootstrap =
@@ -178,9 +192,13 @@ final class BootstrapRules {
   }
 
   /**
-   * How a refusal shows that the peer has a cluster. A member hides its incarnation once its
-   * bootstrap is over. In an earlier release, a member without a configuration also replies {@code
-   * NOT_A_MEMBER} to a discovered list, but names no leader.
+   * Returns the evidence that {@code peer} already has a cluster, as text for a warning, or empty
+   * if {@code reply} contains no such evidence.
+   *
+   * <p>{@code NOT_A_MEMBER} alone is not evidence: in previews 1 to 3, a member without a
+   * configuration also gives that verdict to a discovered list, although without a leader hint.
+   * {@code FOUNDERS_DIFFER} is evidence only with an unknown incarnation, because a member
+   * withholds its incarnation from non-members once its bootstrap is over.
    */
   private Optional<String> evidenceOfCluster(String peer, ReplyHeader reply) {
     return switch (reply.verdict()) {
@@ -202,7 +220,10 @@ final class BootstrapRules {
     };
   }
 
-  /** Drops this node's list for good, so that it can only be added to the cluster of a peer. */
+  /**
+   * Discards this node's list of founders permanently. The node can then become a member only by
+   * being added to an existing cluster.
+   */
   private void waitToJoin(String peer, String evidence, long nowNanos) {
     warnings.warnUnlessReplica(
         peer, "yielded", BootstrapMessages.waitsToJoin(state.self, peer, evidence));
@@ -212,12 +233,13 @@ final class BootstrapRules {
     }
   }
 
-  // ---- lists of others
+  // ---- other founders' lists
 
   /**
-   * Handles a request with a different list. Returns whether that list has changed anything: its
-   * owner is on our list, or has a cluster that names this node. An owner that only names this node
-   * abstains by itself when it gets the refusal.
+   * Handles a request whose list of founders differs from this node's list. Returns true if this
+   * node is affected: {@code peer} is on this node's list, or has a cluster that lists this node as
+   * a member. If only the peer's list of founders contains this node, nothing changes here, and the
+   * peer abstains when it receives the refusal.
    */
   boolean onRequestWithOtherList(String peer, Configuration theirs, long nowNanos) {
     boolean named = state.configuration().names(peer);
@@ -234,8 +256,9 @@ final class BootstrapRules {
   }
 
   /**
-   * Handles a reply that carries a different list. With another verdict than {@code
-   * FOUNDERS_DIFFER} it is not the peer's own, but one that an earlier release passes on.
+   * Handles a reply that carries a different list of founders. The list is the sender's own only if
+   * the verdict is {@code FOUNDERS_DIFFER}. With another verdict the list is ignored, because
+   * previews 1 to 3 use such replies to forward a third member's list.
    */
   void onReplyWithOtherList(PeerReply reply, Configuration theirs, long nowNanos) {
     Sender sender = reply.header().sender();
@@ -267,9 +290,10 @@ final class BootstrapRules {
   }
 
   /**
-   * Drops a list without a leader for one that has had a leader, and returns whether it did. A
-   * given list gives way only to a bootstrapped cluster that names this node: otherwise its address
-   * for the peer may be mistyped, and the user must be able to correct it.
+   * Discards this node's list of founders if a leader has been elected with {@code theirs} but not
+   * with this node's list. Returns whether the list was discarded. A configured list is discarded
+   * only for a bootstrapped cluster that lists this node as a member. Otherwise the configured
+   * address of {@code peer} may be mistyped, and the user must be able to correct it.
    */
   private boolean givesWayTo(String peer, Configuration theirs, long nowNanos) {
     Configuration ours = state.configuration();
@@ -282,7 +306,8 @@ final class BootstrapRules {
       String differences = BootstrapMessages.describeDifferences(ours, theirs);
       waitToJoin(peer, "has a different list: " + differences, nowNanos);
     } else if (named && discovered) {
-      // Not for good: their winner may crash before any disk has its list.
+      // Keep discovering instead of waiting to join, because the peer's leader may crash before its
+      // list is durable on any member.
       installer.replaceFirst(Configuration.NONE, nowNanos);
     }
     return state.configuration().equals(Configuration.NONE);
@@ -295,7 +320,7 @@ final class BootstrapRules {
     }
   }
 
-  /** A member has shown our list in a request. */
+  /** Records that the sender of a request has the same list of founders as this node. */
   void onRequestWithSameList(RequestHeader request) {
     if (isInProgress()) {
       recordAgreement(request.sender().id());
@@ -306,7 +331,10 @@ final class BootstrapRules {
     }
   }
 
-  /** Records that a peer agrees with our list, given a reply that carries no different one. */
+  /**
+   * Handles a reply that carries no conflicting list of founders. Records that the peer agrees with
+   * this node's list, unless the verdict or an outdated request leaves that open.
+   */
   void onReplyWithSameList(PeerRequest request, PeerReply reply) {
     // This node may have replaced its discovered list since it sent the request.
     Optional<Configuration> shown = Configurations.shownIn(request);
@@ -328,7 +356,10 @@ final class BootstrapRules {
     state.setBootstrap(state.bootstrap().withAgreed(peer));
   }
 
-  /** The list to attach to the refusal of a peer that has a different one. */
+  /**
+   * Returns this node's member list, to attach to a {@code FOUNDERS_DIFFER} refusal. Returns empty
+   * for other verdicts, and if the sender of {@code request} must not learn the list.
+   */
   Optional<Configuration> configurationForRefusal(PeerRequest request, Verdict verdict) {
     return verdict == Verdict.FOUNDERS_DIFFER
         ? ownConfigurationFor(request)
@@ -337,7 +368,10 @@ final class BootstrapRules {
         : Optional.empty();
   }
 
-  /** Only members, and peers that name this node as one, learn our members. */
+  /**
+   * Returns this node's configuration if the sender of {@code request} may learn it: the sender is
+   * a member, or the sender's list contains this node.
+   */
   private Optional<Configuration> ownConfigurationFor(PeerRequest request) {
     Configuration ours = state.configuration();
     boolean concerned =
@@ -356,7 +390,10 @@ final class BootstrapRules {
                 member.id(), "", member.priority(), member.voter(), member.identity()));
   }
 
-  /** A peer with another list must not learn the identities of our state directories. */
+  /**
+   * Strips the identities of the state directories, because a peer with a different list of
+   * founders must not learn them.
+   */
   private static Configuration withoutIdentities(Configuration list) {
     return list.mapMembers(member -> member.withIdentity(ConfigurationMember.UNKNOWN_IDENTITY));
   }

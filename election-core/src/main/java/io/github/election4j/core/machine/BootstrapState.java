@@ -18,25 +18,28 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What this node knows of the other founders' lists, until the first configuration is confirmed
- * (design, section 5 rule 12, Bootstrap). Immutable.
+ * What this node knows about the other founders' member lists, until the first configuration is
+ * confirmed (design, section 5 rule 12, Bootstrap). Immutable.
  */
 record BootstrapState(
     Set<String> agreed, Map<String, Disagreement> disagreements, boolean yielded) {
 
-  /** No list is known, or the first configuration is confirmed. */
+  /** The state when no other founder's list is known, or the first configuration is confirmed. */
   static final BootstrapState NONE = new BootstrapState(Set.of(), Map.of(), false);
 
   /** As {@link #NONE}, for a node that has given up its own list to join another cluster. */
   static final BootstrapState YIELDED = new BootstrapState(Set.of(), Map.of(), true);
 
-  /** Another list of a member of ours. It counts until that member shows ours. */
+  /**
+   * A peer's list of founders that differs from this node's list. The disagreement lasts until the
+   * peer confirms this node's list.
+   */
   record Disagreement(Configuration list, String differences) {}
 
   /**
-   * Whether the bootstrap is still in progress. It ends when an active leader writes the second
-   * version, and versions never go back, so the version shows this at every member, also after a
-   * restart. A configuration of unknown origin has no bootstrap.
+   * Whether the bootstrap of {@code configuration} is still in progress. The bootstrap ends when an
+   * active leader writes the second version. Versions never decrease, so every member can tell from
+   * the version alone, even after a restart. Returns false for a configuration of unknown origin.
    */
   static boolean isInProgress(Configuration configuration) {
     return configuration.id().version() == ConfigurationId.FIRST.version()
@@ -48,25 +51,34 @@ record BootstrapState(
     return configuration.origin() < 0;
   }
 
-  /** Whether a leader was elected with this list: it has written it again under its term. */
+  /**
+   * Whether a leader has been elected with {@code configuration}. A new leader rewrites the
+   * configuration under its own term, so the id is then newer than {@link ConfigurationId#FIRST}.
+   */
   static boolean hasElectedLeader(Configuration configuration) {
     return configuration.id().isNewerThan(ConfigurationId.FIRST);
   }
 
-  /** Whether this is a list of founders, with which no leader was elected yet. */
+  /**
+   * Whether {@code configuration} is a list of founders with which no leader has been elected yet.
+   */
   static boolean isBeforeFirstElection(Configuration configuration) {
     return isInProgress(configuration) && !hasElectedLeader(configuration);
   }
 
-  /** Whether a leader was active with this list and a quorum has confirmed it. */
+  /**
+   * Whether the bootstrap of {@code configuration} is complete: a quorum has confirmed the first
+   * version, and an active leader has written a later version.
+   */
   static boolean isComplete(Configuration configuration) {
     return configuration.id().version() > ConfigurationId.FIRST.version();
   }
 
   /**
    * Whether {@code other}, a configuration of the same cluster, replaces {@code ours}. Normally the
-   * newer id wins. A founder that was always alone also accepts a higher version from a lower term:
-   * only it could have written that version, so it must have lost its record.
+   * configuration with the newer id wins. A founder that has always been the only member also
+   * accepts a higher version from a lower term. Only that founder could have written the higher
+   * version, so the founder must have lost its vote record.
    */
   static boolean isOutdated(Configuration ours, Configuration other) {
     boolean alwaysAlone =
@@ -86,7 +98,8 @@ record BootstrapState(
   }
 
   /**
-   * A stored record without members, at a node that was given a list, shows that it has yielded.
+   * Returns the state at startup. If founders are configured but the vote record has no members,
+   * the node discarded its list before this restart, and still waits to join an existing cluster.
    */
   static BootstrapState initial(VoteRecord record, Configuration given) {
     return record.configuration().equals(Configuration.NONE) && isInProgress(given)
@@ -94,7 +107,10 @@ record BootstrapState(
         : NONE;
   }
 
-  /** The record that a node starts with. */
+  /**
+   * Returns the vote record with which a node starts: the stored record, or a new record at the
+   * first start.
+   */
   static VoteRecord initialRecord(Optional<VoteRecord> stored, Configuration given, long identity) {
     return stored
         .map(record -> withCorrectedFounders(record, given))
@@ -102,15 +118,16 @@ record BootstrapState(
   }
 
   /**
-   * Gives a restarted founder its new list if the stored one is unconfirmed, so that a mistyped
-   * list can be corrected without a new state directory. Vote and promise are kept. Safety: a
-   * discovered list with which a leader was elected stays, because that leader may be active. Any
-   * other discovered list is dropped.
+   * Replaces an unconfirmed stored list of founders with the {@code given} list, so that a mistyped
+   * list can be corrected without a new state directory. The vote and the promise are kept. A
+   * stored discovered list is dropped if no leader has been elected with it. Safety: once a leader
+   * has been elected, the discovered list is kept, because that leader may be active.
    */
   private static VoteRecord withCorrectedFounders(VoteRecord stored, Configuration given) {
     boolean bound =
         isDiscovered(stored.configuration()) && hasElectedLeader(stored.configuration());
-    // Safety: the other discovered members may have bootstrapped a cluster since they were asked.
+    // Safety: discovery must run again, because the other discovered members may have bootstrapped
+    // a cluster since this node last polled them.
     boolean unasked =
         isDiscovered(stored.configuration()) && isBeforeFirstElection(stored.configuration());
     boolean corrected =
@@ -128,7 +145,10 @@ record BootstrapState(
         : stored;
   }
 
-  /** Records that a member has shown our list, which ends a disagreement with it. */
+  /**
+   * Records that {@code member} has confirmed this node's list of founders, and removes any
+   * disagreement with that member.
+   */
   BootstrapState withAgreed(String member) {
     if (agreed.contains(member)) {
       return this;
@@ -141,7 +161,9 @@ record BootstrapState(
         Collections.unmodifiableSet(agreeing), Collections.unmodifiableMap(others), yielded);
   }
 
-  /** Records that a member has another list. */
+  /**
+   * Records that {@code peer} has a different list of founders, and no longer counts as agreeing.
+   */
   BootstrapState with(String peer, Disagreement disagreement) {
     Set<String> agreeing = new HashSet<>(agreed);
     agreeing.remove(peer);

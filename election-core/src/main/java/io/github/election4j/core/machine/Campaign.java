@@ -24,21 +24,24 @@ import java.util.Set;
 
 /**
  * Runs this node's candidacy: an election timeout or evidence of the leader's failure starts a
- * pre-vote, and a won pre-vote starts a vote (Raft 5.2, thesis 9.6).
+ * pre-vote, and winning the pre-vote starts a vote (Raft 5.2, thesis 9.6).
  *
  * <p><b>Ties</b> (design, section 3 rule 5). A new follower draws one random timeout and keeps it.
- * If two pre-candidates collide anyway, the one of lower {@link Rank} grants the pre-vote and calls
- * {@link #deferTo}. Followers never defer, because they would wait for a candidate that cannot win,
- * and then all time out together.
+ * If two pre-candidates collide anyway, the pre-candidate of lower {@link Rank} grants the pre-vote
+ * and calls {@link #deferTo}. Followers never defer, because they might wait for a candidate that
+ * cannot win, and would then all time out together.
  *
- * <p><b>Proof of death</b> (design, section 6 rule 7). A voter that has no proof yet refuses the
- * vote, and the candidate asks again after a few round trips. A transport reports nothing while the
- * leader's port still accepts and then resets connections, because the port may close a moment
- * later.
+ * <p><b>Proof of death</b> (design, section 6 rule 7). A voter that has no proof of the leader's
+ * death yet refuses the vote, and the candidate asks again after a few round trips. A transport
+ * reports nothing while the leader's port still accepts and then resets connections, because the
+ * port may close a moment later.
  */
 final class Campaign {
 
-  /** The head start of a member over the next in rank, which lets it win even in a cold JVM. */
+  /**
+   * A member's head start over the member of the next lower rank, in heartbeat intervals. It is
+   * long enough to win an election even in a JVM that has not warmed up.
+   */
   private static final long HEARTBEATS_PER_RANK = 3;
 
   private final RaftState state;
@@ -71,7 +74,8 @@ final class Campaign {
       stepDown.forgetSilentLeader(nowNanos);
     }
     if (state.isSoleVoter() && bootstrap.awaitsAnswers(state.configuration(), nowNanos)) {
-      // A pre-vote would ask nobody.
+      // A sole voter has no peer to send a pre-vote to, so it only checks again later whether the
+      // bootstrap's contact wait has ended.
       state.updateRoleState(new Follower(nowNanos + state.settings.timing().heartbeatNanos()));
     } else if (state.mayCampaign()) {
       beginPreVote(
@@ -88,7 +92,10 @@ final class Campaign {
     }
   }
 
-  /** The last term of an era is never begun, because the next era must be above it. */
+  /**
+   * Warns if the current {@link Era} has no term left for an election. An era's last term is never
+   * used, because the terms of the next era must be higher.
+   */
   private void warnIfNoTermIsLeft() {
     if (Era.leftAfter(state.term()) == 0) {
       warnings.warnOnce(
@@ -108,9 +115,10 @@ final class Campaign {
   }
 
   /**
-   * Polls the known members for the leader and a newer configuration, on behalf of a node that
-   * hears no leader and may not campaign. A new founder also uses it to show its list. The request
-   * is a pre-vote for the current term rather than the next, so it cannot start an election.
+   * Polls the known members for the leader and for a newer configuration. Used by a node that
+   * receives no heartbeats and may not campaign, and by a new founder to send its list of founders
+   * to its peers. The request is a pre-vote for the current term rather than the next term, so it
+   * cannot start an election.
    */
   void pollForLeader(long nowNanos) {
     PreVoteRequest poll = newPoll();
@@ -141,7 +149,8 @@ final class Campaign {
       if (state.isBallotDurable()) {
         beginPreVote(nowNanos, Cause.TIMED_OUT, "the votes did not come in time");
       } else {
-        // The own vote is not durable yet, and a new term would only queue behind the same write.
+        // This node's own vote is not durable yet, and a new term would only queue behind that
+        // write. So extend the deadline instead of starting a new election.
         state.updateRoleState(candidate.until(state.randomDeadline(nowNanos)));
       }
     } else if (NanoTime.isDue(candidate.round().resendAtNanos(), nowNanos)) {
@@ -162,9 +171,10 @@ final class Campaign {
   }
 
   /**
-   * Begins the first election when all founders have shown the same list. No answer is missing
-   * then, so the highest in rank waits for no timeout (design, section 5 rule 12, Bootstrap). The
-   * others follow in the order of their ranks, because the highest may not be eligible.
+   * Begins the first election once all founders have confirmed the same list. No reply is
+   * outstanding then, so the founder of the highest rank campaigns without waiting for a timeout
+   * (design, section 5 rule 12, Bootstrap). The other founders follow in the order of their ranks,
+   * because the highest-ranked founder may not be eligible.
    */
   void beginFirstElection(long nowNanos) {
     if (state.term() > 0
@@ -177,7 +187,8 @@ final class Campaign {
     if (!state.mayCampaign() || !state.isBallotDurable()) {
       return;
     }
-    // Among replicas only the proposer asks all founders, so no higher rank would go first.
+    // Among replicas, only the proposer polls all founders and gets here, so it need not wait for a
+    // replica of higher rank.
     int position = state.replica ? 0 : Rank.position(state, state.self);
     if (position == 0) {
       beginPreVote(nowNanos, Cause.NO_LEADER, "all initial members are reachable");
@@ -187,8 +198,9 @@ final class Campaign {
   }
 
   /**
-   * A follower without a leader has just become able to campaign, so it does not wait for the rest
-   * of its election timeout. With other voters it first leaves time for an election under way.
+   * Shortens the election timeout of a leaderless follower that has just become able to campaign. A
+   * sole voter campaigns at once. Any other voter waits a few heartbeat intervals, depending on its
+   * rank, so that an election already in progress can finish.
    */
   void campaignSoon(long nowNanos) {
     if (state.role() instanceof Follower follower
@@ -209,8 +221,10 @@ final class Campaign {
   // ---- evidence
 
   /**
-   * Evidence says that the leader's process is gone. So the pre-vote begins now, the highest rank
-   * first (design, section 6). Each voter needs evidence of its own.
+   * Handles evidence that the process of {@code peer} has ended. If {@code peer} is the leader,
+   * this node begins a pre-vote without waiting for the election timeout, after a short delay for
+   * each member of higher rank (design, section 6). Another voter grants that pre-vote early only
+   * if it has its own evidence.
    */
   void onSuspicion(String peer, long nowNanos) {
     Optional<LeaderContact> suspect =
@@ -231,14 +245,14 @@ final class Campaign {
   }
 
   /**
-   * Handles proof that the leader's process has ended, which voids the promise to it. The first in
-   * rank skips the pre-vote, because there is no healthy leader to disturb (design, section 6 rule
-   * 7, Proof of death). The others begin with a pre-vote, because two candidates in one term would
-   * split the votes.
+   * Handles proof that the leader's process has ended, which voids this node's promise to that
+   * leader. The member of the highest rank skips the pre-vote, because there is no healthy leader
+   * to disturb (design, section 6 rule 7, Proof of death). The other members begin with a pre-vote,
+   * because two candidates in one term would split the votes.
    *
-   * <p>Safety: the death of another incarnation of the same member proves nothing. Neither does
-   * that of an id that has had two state directories, because the leader may have the same number
-   * as the dead process.
+   * <p>Safety: the proof is ignored if it concerns another incarnation of the leader. It is also
+   * ignored if the leader's id may have had two state directories, because the live leader may then
+   * have the same incarnation number as the dead process.
    */
   void onProofOfDeath(String peer, long incarnation, long nowNanos) {
     Optional<LeaderContact> dead =
@@ -263,7 +277,10 @@ final class Campaign {
         && bootstrap.allowsCampaign(nowNanos);
   }
 
-  /** A few round trips in a local network, relative to the heartbeat interval. */
+  /**
+   * Returns the delay between the campaigns of consecutive ranks after the leader has failed. This
+   * fraction of the heartbeat interval amounts to a few round trips in a local network.
+   */
   private long staggerNanos() {
     return Math.max(1, state.settings.timing().heartbeatNanos() / 16);
   }
@@ -284,7 +301,8 @@ final class Campaign {
       return;
     }
     boolean evidence = state.leader().map(LeaderContact::suspected).orElse(false);
-    // Resend early: the others will soon have the same evidence, or have met the same founders.
+    // Resend early, because the voters will soon have the same evidence of the leader's failure, or
+    // will also have the confirmations of all founders.
     boolean resendEarly = evidence || (state.term() == 0 && bootstrap.allFoundersAgree());
     bootstrap.resetAgreement();
     long resend = resendEarly ? staggerNanos() : state.settings.timing().heartbeatNanos();
@@ -311,8 +329,8 @@ final class Campaign {
     if (pre.round().number() != reply.header().round()) {
       return;
     }
-    // A refusal can complete a won pre-vote, because it may show that all founders have the same
-    // list.
+    // Check the result even after a refusal: a quorum may already have granted the pre-vote, and
+    // the refusal may be the last missing confirmation of the list of founders.
     Round round = reply.granted() ? pre.round().withGrant(voter) : pre.round();
     state.updateRoleState(pre.with(round));
     if (isWon(round) && !pre.isHeld(nowNanos) && bootstrap.allowsCampaign(nowNanos)) {
@@ -321,9 +339,9 @@ final class Campaign {
   }
 
   /**
-   * Lets another candidate go first, so that simultaneous timeouts do not split the vote. This
-   * happens once before the next heartbeat, and for a bounded time (design, section 3 rule 5,
-   * Ties).
+   * Delays this node's candidacy if {@code other} has a higher rank, so that simultaneous timeouts
+   * do not split the vote. A node defers for a bounded time, and at most once until it receives the
+   * next heartbeat (design, section 3 rule 5, Ties).
    */
   void deferTo(String other, long nowNanos) {
     if (Rank.isHigher(state, other, state.self)) {
@@ -332,8 +350,9 @@ final class Campaign {
   }
 
   /**
-   * A voter has begun the term that this pre-candidate proposes. Another member is probably about
-   * to win that term, and a candidacy for the next would depose it at once.
+   * Delays this node's candidacy if a voter has already reached the term that this pre-candidate
+   * proposes. Another member is probably about to win that term, and a candidacy for the following
+   * term would depose the winner at once.
    */
   void deferToTerm(long votersTerm, long nowNanos) {
     if (votersTerm >= state.nextTerm()) {
@@ -356,14 +375,17 @@ final class Campaign {
   // ---- vote
 
   /**
-   * Begins a new term and asks for votes in it. The other members are asked while the own vote is
-   * being written (design, section 3 rule 3, Counting).
+   * Begins a new term and requests votes for it. The requests are sent while this node's own vote
+   * is still being written (design, section 3 rule 3, Counting).
    */
   void beginVote(long nowNanos, Cause cause, String reason) {
     beginVote(nowNanos, cause, reason, state.settings.timing().heartbeatNanos());
   }
 
-  /** A short {@code resendNanos} suits voters that will soon have the same proof of death. */
+  /**
+   * Begins a new term and requests votes, which are first resent after {@code resendNanos}. The
+   * caller passes a short time if the voters will soon have their own proof of the leader's death.
+   */
   private void beginVote(long nowNanos, Cause cause, String reason, long resendNanos) {
     state.beginTerm(state.nextTerm(), Optional.of(state.self));
     state.useWantedTimes();
@@ -381,15 +403,16 @@ final class Campaign {
   }
 
   /**
-   * Counts the own vote once it is durable. Also restarts the election timeout, because the voters'
-   * disks may be as slow as this one.
+   * Counts the candidate's own vote once it is durable. Also restarts the election timeout, because
+   * the voters' disks may be as slow as this node's disk.
    */
   void onDurable(Candidate candidate, long nowNanos) {
     if (!state.isBallotDurable()) {
       return;
     }
     if (candidate.round().granted().contains(state.self)) {
-      // The vote is already counted. This write may have made a raised incarnation durable.
+      // The candidate's own vote is already counted, but the win may have been waiting for the
+      // write of a raised incarnation.
       beginToLeadIfWon(candidate, nowNanos);
       return;
     }
@@ -401,7 +424,10 @@ final class Campaign {
     beginToLeadIfWon(counted, nowNanos);
   }
 
-  /** Restarts the election timeout, because the reply with this node's vote leaves only now. */
+  /**
+   * Restarts the election timeout when a follower's vote has become durable, because the reply with
+   * that vote is sent only now.
+   */
   void onDurable(Follower follower, long nowNanos) {
     if (state.vote().isPresent()) {
       long deadline = state.randomDeadline(nowNanos);
@@ -439,7 +465,10 @@ final class Campaign {
     }
   }
 
-  /** A voter has refused the length of the promise, so the votes are requested again with less. */
+  /**
+   * Requests the votes again with a shorter promise, after {@code voter} has refused the promise as
+   * too long.
+   */
   void onPromiseRefused(Candidate candidate, String voter, long nowNanos) {
     Candidate shorter = candidate.askingAtMost(state.promiseLimit(voter, candidate.promiseNanos()));
     state.updateRoleState(shorter);
@@ -477,14 +506,20 @@ final class Campaign {
     }
   }
 
-  /** The leader has consented, so no pre-vote is needed (thesis 3.10). */
+  /**
+   * Starts an election at the request of the leader that hands over. No pre-vote is needed, because
+   * the leader has consented (thesis 3.10).
+   */
   void onTimeoutNow(TimeoutNow request, long nowNanos) {
     state.acceptRelease(request.release());
     state.inherit(request.unfinished().filter(this::isValidReconfiguration));
     beginVote(nowNanos, Cause.HAND_OVER, "leader '" + request.release().leader() + "' hands over");
   }
 
-  /** Validates an inherited reconfiguration by the same rules as an operator's proposal. */
+  /**
+   * Validates the unfinished membership change in a {@code TimeoutNow} request by the same rules as
+   * an operator's proposal.
+   */
   private boolean isValidReconfiguration(List<ConfigurationMember> wanted) {
     List<Member> members = wanted.stream().map(Configurations::member).toList();
     return ReconfigurationPlanner.validate(members, state.settings.minimumQuorum()).isEmpty();
@@ -495,12 +530,13 @@ final class Campaign {
   }
 
   /**
-   * Sends a request to the voters that have not granted it. During the bootstrap, pre-votes also go
-   * to observers, whose replies show their lists.
+   * Sends {@code request} to the voters that have not granted it yet. During the bootstrap,
+   * pre-votes also go to observers, because their replies reveal whether they have the same list of
+   * founders.
    */
   private void broadcast(Round round, PeerRequest request, long timeoutNanos) {
-    // Replicas may be many, so only those ask all that have a proposal to spread or need all
-    // answers.
+    // There may be many replicas, so a replica polls observers only if it is a pre-candidate, which
+    // needs all replies, or the proposer, which must distribute its list of founders.
     boolean asksAll =
         !state.replica
             || state.role() instanceof PreCandidate

@@ -5,9 +5,13 @@
 package io.github.election4j.core.machine;
 
 /**
- * The reasons not to campaign for a while. Immutable. While {@code quiet}, the node does not vote
- * either, because a leader may be alive. It is {@code backingOff} after it has resigned, and {@code
- * deferred} once it has let another pre-candidate go first.
+ * The reasons why a node temporarily does not campaign. Immutable.
+ *
+ * @param quiet whether the node neither campaigns nor votes until {@code quietUntilNanos}, because
+ *     a leader may be alive
+ * @param backingOff whether the node has resigned, and does not campaign before {@code
+ *     campaignFromNanos}
+ * @param deferred whether the node has already let another pre-candidate campaign first
  */
 record CampaignHolds(
     boolean quiet,

@@ -4,16 +4,16 @@
  */
 package io.github.election4j.core.machine;
 
-/** Why a node changes its role, or gives up a leadership. */
+/** Why a node changes its role or gives up its leadership. */
 public enum Cause {
   NONE,
-  /** No leader is known to live, so this node may be elected. */
+  /** This node knows of no live leader, so it campaigns. */
   NO_LEADER,
   /** The leader hands over to this node. */
   HAND_OVER,
-  /** This node has won. */
+  /** This node has won the election. */
   ELECTED,
-  /** The votes did not come in time. */
+  /** The candidate did not receive a quorum of votes before its election timeout. */
   TIMED_OUT,
   /** So many voters refused that this node cannot win. */
   REFUSED,
@@ -23,13 +23,13 @@ public enum Cause {
   OVERTAKEN,
   /** No quorum has replied for the length of the lease. */
   LEASE_ENDED,
-  /** This leader hands over, or gives way although nobody can take over. */
+  /** This leader hands over, or resigns without a successor. */
   RESIGNED,
   /** A user has reset this node. */
   RESET,
   /** The host was suspended. */
   SUSPENDED,
-  /** Another configuration is in force. */
+  /** A new configuration was installed. */
   RECONFIGURED,
   /** The founders were given different members. */
   FOUNDERS_DIFFER,

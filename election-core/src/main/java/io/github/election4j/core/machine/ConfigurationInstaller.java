@@ -9,12 +9,13 @@ import io.github.election4j.core.machine.RoleState.PreCandidate;
 import io.github.election4j.wire.Configuration;
 
 /**
- * Puts a newer configuration of another member in force (design, section 5).
+ * Installs a newer configuration that was received from another member (design, section 5).
  *
- * <p>A sole founder that has bootstrapped its cluster a second time returns to the first cluster by
- * {@link #rejoin}. If the founder was always alone, a configuration with a higher version counts as
- * newer even if its term is lower, because the founder's own terms may have overtaken the
- * cluster's. The founder then follows only once the cluster has reached the founder's term.
+ * <p>A sole founder that has bootstrapped its cluster a second time returns to the original cluster
+ * through {@link #rejoin}. If the founder has always been the only member of its second cluster, a
+ * configuration with a higher version counts as newer even if its term is lower, because the
+ * founder's term may have overtaken the original cluster's term. The founder then follows a leader
+ * only once the original cluster has reached the founder's term.
  */
 final class ConfigurationInstaller {
 
@@ -31,8 +32,8 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * Installs a newer configuration and its term in one write (design, section 5 rule 7, Term). This
-   * ends a candidacy, because its votes belong to the old configuration.
+   * Installs a newer configuration and adopts its term in one write (design, section 5 rule 7,
+   * Term). This ends any candidacy, because the votes were requested under the old configuration.
    */
   void install(Configuration newer, long nowNanos) {
     terms.follow(newer.id().term(), nowNanos);
@@ -48,8 +49,9 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * Rejoins the cluster as a sole voter that is shown a newer configuration. Only the sole voter
-   * could have written one, so its state directory was lost, and others may have led since.
+   * Steps down and installs a newer configuration that this node has received while it is the sole
+   * voter. Only the sole voter can write a newer configuration, so this node must have lost its
+   * state directory, and other members may have led the cluster since.
    */
   void rejoin(Configuration newer, long nowNanos) {
     stepDown.stepDown(
@@ -57,7 +59,10 @@ final class ConfigurationInstaller {
     install(newer, nowNanos);
   }
 
-  /** Replaces a discovered, given or empty first configuration with which no leader was elected. */
+  /**
+   * Replaces the first configuration, which may be discovered, configured or empty. No leader may
+   * have been elected with it yet.
+   */
   void replaceFirst(Configuration other, long nowNanos) {
     Configuration before = state.configuration();
     state.durable.replaceFirst(other);
@@ -66,7 +71,10 @@ final class ConfigurationInstaller {
     afterChange(before, nowNanos);
   }
 
-  /** Drops the configuration of a replica together with its identity. The term stays. */
+  /**
+   * Discards this replica's configuration and replaces its identity, so that it continues as a new
+   * member. The term is kept.
+   */
   void leaveCluster(long newIdentity, long nowNanos) {
     stepDown.stepDown(nowNanos, Cause.RESET, "it starts again as a new member");
     Configuration before = state.configuration();
@@ -78,8 +86,8 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * Puts in force a configuration whose write was in flight when this node stepped down as leader.
-   * A restart would find it, so it cannot be dropped.
+   * Applies a staged configuration that was still being written when this node stepped down as
+   * leader. The configuration cannot be dropped, because a restart would load it from disk.
    */
   void onDurable(long nowNanos) {
     Configuration before = state.configuration();
@@ -103,7 +111,9 @@ final class ConfigurationInstaller {
   }
 
   /**
-   * Warns if this voter can never campaign, which a leader with a lower minimum quorum can cause.
+   * Warns if this voter cannot campaign because the configuration has fewer voters than this node's
+   * {@code minimumQuorum}. A leader with a lower {@code minimumQuorum} can write such a
+   * configuration.
    */
   private void warnOfTooFewVoters() {
     int voters = state.configuration().voterCount();
@@ -117,7 +127,10 @@ final class ConfigurationInstaller {
                 .formatted(state.configuration().id(), voters, state.self, minimum));
   }
 
-  /** A member with a new state directory may have voted and forgotten it. */
+  /**
+   * Warns if this node is listed as a voter, but with the identity of another state directory. The
+   * node then has no vote, because it may have lost the record of a vote that it has already cast.
+   */
   private void warnOfWipedDisk() {
     warnings.warnOrClear(
         state.configuration().isVoter(state.self) && !state.isVoter() && !state.replica,

@@ -17,14 +17,20 @@ import java.util.Optional;
 /** Converts between the API's {@link Member} lists and {@link Configuration}s. */
 public final class Configurations {
 
-  /** FNV-1a with 64 bits is enough to tell mistyped lists apart. */
+  /**
+   * The seed of the 64-bit FNV-1a hash from which a configuration's origin is computed. That hash
+   * is strong enough to distinguish a mistyped list of founders from the correct list.
+   */
   private static final long ORIGIN_SEED = 0xcbf29ce484222325L;
 
   private static final long ORIGIN_PRIME = 0x100000001b3L;
 
   private Configurations() {}
 
-  /** The first configuration of founders with a list. */
+  /**
+   * Returns the first configuration for a configured list of founders, or {@link
+   * Configuration#NONE} if the list is empty.
+   */
   public static Configuration bootstrap(List<Member> founders) {
     return founders.isEmpty()
         ? Configuration.NONE
@@ -41,8 +47,9 @@ public final class Configurations {
   }
 
   /**
-   * The first configuration of replicas, to which the rules for discovered lists apply. Its origin
-   * covers the identities, so later processes at the same addresses are another cluster.
+   * Returns the first configuration for replicas. The rules for discovered lists apply to it. The
+   * members' identities are hashed into the origin, so later processes at the same addresses form a
+   * different cluster.
    */
   static Configuration ofReplicas(List<ConfigurationMember> founders) {
     Configuration first = withOrigin(founders);
@@ -68,21 +75,25 @@ public final class Configurations {
     };
   }
 
-  /** Whether discovery may still set or replace this configuration. */
+  /**
+   * Whether discovery may still set or replace {@code current}: it is empty, or it is a discovered
+   * list with which no leader has been elected.
+   */
   public static boolean allowsDiscovery(Configuration current) {
     return current.equals(Configuration.NONE)
         || (BootstrapState.isDiscovered(current) && !BootstrapState.hasElectedLeader(current));
   }
 
-  /** Whether this is a discovered list whose bootstrap is still in progress. */
+  /** Whether {@code current} is a discovered list whose bootstrap is still in progress. */
   public static boolean isDiscoveryInProgress(Configuration current) {
     return BootstrapState.isDiscovered(current) && BootstrapState.isInProgress(current);
   }
 
   /**
-   * Whether two lists name the same founders, ignoring the case of host names and the spelling of
-   * IPv6 addresses. Their origins still differ, because the hash must stay the same across
-   * releases. All members adopt the winner's origin.
+   * Whether two lists contain the same founders, ignoring the case of host names and the spelling
+   * of IPv6 addresses. Lists that differ only in these ways still have different origins, because
+   * the hash function must not change between releases. All members adopt the origin of the
+   * election's winner.
    */
   static boolean areSameFounders(Configuration one, Configuration other) {
     return BootstrapState.isInProgress(one)

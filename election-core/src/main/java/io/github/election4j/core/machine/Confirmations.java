@@ -5,12 +5,16 @@
 package io.github.election4j.core.machine;
 
 /**
- * One moment for each peer that has made a promise to a leader, such as the end of the lease that
- * the promise supports, or the sending of its request.
+ * Supplies one timestamp for each peer that has made a promise to the leader. The meaning depends
+ * on the use: for example, the end of the lease that the promise supports, or the time at which the
+ * leader sent the request for the promise.
  */
 @FunctionalInterface
 public interface Confirmations {
 
-  /** The latest such moment of a peer, or {@code neverNanos} if it has confirmed nothing. */
+  /**
+   * Returns the latest timestamp for {@code peer}, or {@code neverNanos} if the peer has confirmed
+   * nothing.
+   */
   long momentNanos(String peer, long neverNanos);
 }

@@ -20,26 +20,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The bootstrap of founders that discover each other instead of being given a list (design, section
- * 5 rule 16, Founders that find each other). They may discover different members at first. A
- * discovered list can therefore be replaced until a leader is elected with it, and that leader is
- * active only when every member of the list is bound to it.
+ * The bootstrap of founders that discover each other instead of having a configured list (design,
+ * section 5 rule 16, Founders that find each other). The founders may discover different members at
+ * first, so a discovered list can be replaced until a leader is elected with it. A member that has
+ * stored the list under that leader's term is <em>bound</em> to the list. The leader becomes active
+ * only when every listed member is bound.
  *
- * <p>Safety: the discovered members beyond the expected number may already have a cluster. A node
- * holds its list only while all of them have answered that they have none, so the list in its
- * messages also stands for those answers.
+ * <p>Safety: a lookup may return more than the expected number N of members, and the extra members
+ * may already have a cluster. A node uses its list only while all extra members have replied that
+ * they have no cluster. So a message that carries the list also implies those replies.
  *
  * <ul>
- *   <li>A member that is not among the first N by id joins the cluster instead. It accepts no
- *       unbound list from its peers, because it could receive a list that it has just discarded. An
- *       unbound member does accept a bound list that names it.
- *   <li>After each lookup, a founder asks all members beyond its list. Two founders cannot wait for
- *       each other, because each asks only ids that are higher than those on its own list.
- *   <li>A candidate needs the agreement of all listed members since its latest pre-vote began. So a
- *       founder need not abstain when a peer has a different list. Abstaining would let a changing
- *       name service stop all founders.
- *   <li>If a founder is lost before the bootstrap, it must return under its id, or all founders
- *       must start again with empty directories.
+ *   <li>The founders are the first N members by id. Any other member joins the cluster later, and
+ *       accepts no unbound list from its peers, because it could receive a list that it has just
+ *       discarded. An unbound member does accept a bound list that contains the member.
+ *   <li>After each lookup, a founder polls all discovered members outside its list. Two founders
+ *       cannot wait for each other, because a founder polls only ids that are higher than all ids
+ *       on its own list.
+ *   <li>A candidate needs all listed members to have confirmed its list since its latest pre-vote
+ *       began. So a founder need not abstain when a peer has a different list. If founders
+ *       abstained, changing DNS results could block all of them.
+ *   <li>If a founder is lost before the bootstrap, it must return under the same id, or all
+ *       founders must start again with empty directories.
  *   <li>The ids come from reverse DNS, which needs no request that an unauthenticated client could
  *       answer, and which works with TLS.
  * </ul>
@@ -47,7 +49,8 @@ import java.util.stream.Collectors;
 final class DiscoveredBootstrap {
 
   /**
-   * An answer counts for this many lookups, because its sender may bootstrap a cluster afterwards.
+   * For how many lookups a peer's reply that it has no cluster remains valid. The reply expires
+   * because the peer may bootstrap a cluster afterwards.
    */
   private static final int MAX_CONSENT_LOOKUPS = 3;
 
@@ -55,19 +58,25 @@ final class DiscoveredBootstrap {
   private final ConfigurationInstaller installer;
   private final Warnings warnings;
 
-  /** The list of the latest lookup; {@link Configuration#NONE} if it does not name this node. */
+  /**
+   * The founders from the latest lookup, or {@link Configuration#NONE} if this node is not among
+   * them.
+   */
   private Configuration found = Configuration.NONE;
 
-  /** The ids of the other members of the latest lookup, if this node is among the founders. */
+  /**
+   * The ids of the members in the latest lookup that are not founders. Empty unless this node is a
+   * founder.
+   */
   private Set<String> others = Set.of();
 
   /**
-   * Those of {@link #others} whose latest answer said that they have no cluster and no list, with
-   * the number of lookups since that answer.
+   * The members in {@link #others} whose latest reply said that they have no cluster and no list of
+   * founders. Each id maps to the number of lookups since that reply.
    */
   private Map<String, Integer> consenting = Map.of();
 
-  /** Since when an answer is missing, for the warning. */
+  /** When this node began to wait for a reply from {@link #others}. Used only for a warning. */
   private OptionalLong waitingSinceNanos = OptionalLong.empty();
 
   DiscoveredBootstrap(RaftState state, ConfigurationInstaller installer, Warnings warnings) {
@@ -76,7 +85,10 @@ final class DiscoveredBootstrap {
     this.warnings = warnings;
   }
 
-  /** Takes the result of a lookup, and asks all members in it that are no founders, again. */
+  /**
+   * Handles the result of a lookup. If this node is a founder, it polls every discovered member
+   * that is not a founder, even if that member has replied before.
+   */
   void onDiscovered(Input.FoundersDiscovered discovered, long nowNanos) {
     if (!isDiscovering()) {
       return;
@@ -107,8 +119,9 @@ final class DiscoveredBootstrap {
   }
 
   /**
-   * Takes an answer that shows no cluster. A node without a configuration replies {@code
-   * NOT_A_VOTER}, or {@code NOT_A_MEMBER} in term 0 if it is of an earlier release.
+   * Handles a reply that contains no evidence of an existing cluster, and records whether {@code
+   * peer} has no configuration. Such a peer replies {@code NOT_A_VOTER}, or, in previews 1 to 3,
+   * {@code NOT_A_MEMBER} with term 0.
    */
   void onAnswer(String peer, ReplyHeader reply, long nowNanos) {
     if (isAsking(peer)) {
@@ -143,16 +156,18 @@ final class DiscoveredBootstrap {
   }
 
   /**
-   * Whether a node may still replace its list. It keeps the list when a leader was elected with it
-   * and that is on disk, because the leader counts on it.
+   * Whether a node may still replace {@code list} with the result of a later lookup. A discovered
+   * list is final once it is stored under an elected leader's term, because that leader relies on
+   * the node to keep the list.
    */
   static boolean isReplaceable(Configuration list) {
     return BootstrapState.isDiscovered(list) && !BootstrapState.hasElectedLeader(list);
   }
 
   /**
-   * Whether every member of a discovered list has the leader's configuration on disk, and is thus
-   * bound to it. Safety: of two lists that share a member, at most one gets an active leader.
+   * Whether every member of a discovered list has the leader's configuration on disk, and so can no
+   * longer replace the list. Safety: if two lists share a member, at most one of the lists can
+   * therefore have an active leader.
    */
   boolean isDurableAtAll(Leader leading) {
     Configuration ours = state.configuration();

@@ -12,23 +12,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Detects two processes with one peer's id. It refuses a later incarnation while an earlier one is
- * still heard; a real restart passes, because a restarted process is silent at first (design,
- * section 5 rule 14, Two processes with one id).
+ * Detects two processes that use the same peer id (design, section 5 rule 14, Two processes with
+ * one id). A later incarnation is refused while messages from an earlier incarnation still arrive.
+ * A real restart is not refused, because a restarted process waits for the shortest election
+ * timeout before it campaigns.
  *
- * <p>A restarted process waits for the shortest election timeout before it campaigns. The earlier
- * process counts as alive only if it sends a message after the later process has asked. The refused
- * incarnation is not recorded, because recording it would prevent the original process from voting.
- * However, a voter that knows only the copy refuses the original until that voter restarts.
+ * <p>The earlier process counts as alive only if it sends a message after a request of the later
+ * process. The refused incarnation is not recorded, because recording it would prevent the original
+ * process from voting. However, a voter that knows only the process on the copied state directory
+ * refuses the original process until that voter restarts.
  *
- * <p>A vote record holds the candidate's id but not its incarnation. So a voter that restarts
- * between the requests of two copies can vote for both in one term.
+ * <p>A vote record holds the candidate's id but not the candidate's incarnation. So a voter that
+ * restarts between the requests of two such processes can vote for both in one term.
  */
 final class DuplicatePeerCheck {
 
   private final RaftState state;
 
-  /** By peer: when the earlier incarnation was last heard, as of the later one's last request. */
+  /**
+   * For each peer id, the time of the earlier incarnation's last message, as known when the later
+   * incarnation's last request arrived.
+   */
   private Map<String, Long> heardAtNanos = Map.of();
 
   DuplicatePeerCheck(RaftState state) {
@@ -36,9 +40,11 @@ final class DuplicatePeerCheck {
   }
 
   /**
-   * Returns {@code GRANTED} if no earlier incarnation is heard, and {@code UNAVAILABLE} while it
-   * may have ended since it was last heard. Returns {@code ANOTHER_ALIVE} if it was heard again
-   * after the later one's previous request, which alone proves that both run.
+   * Checks whether an earlier incarnation of {@code sender} is still running. Returns {@code
+   * GRANTED} if no earlier incarnation has sent a message recently. Returns {@code UNAVAILABLE} if
+   * an earlier incarnation has sent a message recently but may have ended since. Returns {@code
+   * ANOTHER_ALIVE} if the earlier incarnation has sent another message since the previous request
+   * of {@code sender}, because only this proves that both processes are running.
    */
   Verdict check(Sender sender, long nowNanos) {
     long known = state.incarnations().incarnationOf(sender.id());
@@ -61,7 +67,10 @@ final class DuplicatePeerCheck {
     heardAtNanos = Collections.unmodifiableMap(all);
   }
 
-  /** When a member was heard, if that was within the shortest election timeout. */
+  /**
+   * Returns when this node last received a heartbeat or a heartbeat reply from {@code peer}, or
+   * empty if none arrived within the shortest election timeout.
+   */
   private Optional<Long> heardAt(String peer, long nowNanos) {
     long within = state.timing().minElectionNanos();
     if (state.role() instanceof RoleState.Leader leading) {

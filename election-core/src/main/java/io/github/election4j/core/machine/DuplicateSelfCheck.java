@@ -14,10 +14,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Fails this node if another process runs on a copy of its state directory, because both could vote
- * (design, section 5 rule 14, Two processes with one id). One peer may be wrong or late, so a
- * quorum must report the duplicate for longer than a restart takes. Only the leader knows whether a
- * follower is alive, so peers that follow a reporting leader count as reporting too.
+ * Fails this node if another process runs on a copy of this node's state directory, because both
+ * processes could vote (design, section 5 rule 14, Two processes with one id). A single peer's
+ * report may be wrong or outdated, so a quorum must keep reporting the duplicate for longer than a
+ * restart takes. Only the leader knows whether a follower is alive, so if the leader reports a
+ * duplicate, the leader's followers count as reporting it too.
  */
 final class DuplicateSelfCheck {
 
@@ -25,9 +26,13 @@ final class DuplicateSelfCheck {
   private Optional<Reports> reports = Optional.empty();
 
   /**
-   * The {@code peers} that report a duplicate, and the {@code followers} whose leader is such a
-   * peer, each with its latest round. A reply may be delivered twice, so only rounds from {@code
-   * countedFrom} count, which is set once the reports have lasted long enough.
+   * The current reports of a duplicate of this node.
+   *
+   * @param countedFrom the first round whose replies count, set once the reports have lasted long
+   *     enough. Earlier rounds are ignored, because an old reply may be delivered twice.
+   * @param peers the peers that report a duplicate, each with the round of its latest reply
+   * @param followers the peers whose leader is in {@code peers}, each with the round of its latest
+   *     reply
    */
   private record Reports(
       long sinceNanos, long countedFrom, Map<String, Long> peers, Map<String, Long> followers) {
@@ -73,8 +78,8 @@ final class DuplicateSelfCheck {
   /** Handles a peer's verdict on this node's incarnation. */
   void onReply(PeerReply reply, long nowNanos) {
     Verdict verdict = reply.header().verdict();
-    // On its first start a node raises its incarnation instead: see
-    // RaftState.raiseIncarnationAbove.
+    // On a node's first start, STALE_INCARNATION does not indicate a duplicate. The node raises its
+    // incarnation instead: see RaftState.raiseIncarnationAbove.
     boolean outdated = verdict == Verdict.STALE_INCARNATION && !state.isFirstStart();
     String peer = reply.header().sender().id();
     long round = reply.header().round();

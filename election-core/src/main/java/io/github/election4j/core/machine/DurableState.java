@@ -13,13 +13,17 @@ import io.github.election4j.wire.WireLimits;
 import java.util.Optional;
 
 /**
- * The state that survives a crash: ballot, configuration and longest promise. Tracks how many
- * writes each part still needs to be durable, by which {@link Outbox} holds effects back. One write
- * is in flight at a time, and changes made meanwhile share the next one.
+ * The state that survives a crash: the ballot, the configuration and the longest promise. For each
+ * part, this class tracks how many writes must still complete until the part is durable. {@link
+ * Outbox} uses these counts to delay effects. Only one write is in flight at a time, and all
+ * changes made meanwhile go into the next write.
  */
 final class DurableState {
 
-  /** A selection of the record's parts, such as those that must be durable before an effect. */
+  /**
+   * A selection of the vote record's parts, such as the parts that must be durable before an effect
+   * is emitted.
+   */
   record Parts(boolean ballot, boolean configuration, boolean promise) {
 
     static final Parts NONE = new Parts(false, false, false);
@@ -39,12 +43,18 @@ final class DurableState {
   private VoteRecord durable;
   private Optional<VoteRecord> inFlight = Optional.empty();
 
-  /** How many writes must end until the latest change of each part is durable: 0, 1 or 2. */
+  /**
+   * How many writes must complete until the latest change of the ballot is durable: 0, 1 or 2.
+   * {@link #configurationWrites} is the same count for the configuration.
+   */
   private int ballotWrites = 1;
 
   private int configurationWrites = 1;
 
-  /** The length of the latest promise, which is the one that {@link Parts#promise} stands for. */
+  /**
+   * The length of the most recent promise. An effect that depends on {@link Parts#promise} waits
+   * until at least this length is on disk.
+   */
   private long latestPromiseNanos;
 
   /** Whether there is anything to write, even if no effect waits for it. */
@@ -70,7 +80,9 @@ final class DurableState {
     return configuration;
   }
 
-  /** Whether the leader writes a configuration and has not put it in force yet. */
+  /**
+   * Whether the leader has staged a new configuration, which takes effect only once it is durable.
+   */
   boolean isStaging() {
     return staged.isPresent();
   }
@@ -84,7 +96,7 @@ final class DurableState {
     return inFlight.isPresent();
   }
 
-  /** The record that a crash would leave now. */
+  /** Returns the last vote record known to be durable. */
   VoteRecord durable() {
     return durable;
   }
@@ -110,8 +122,9 @@ final class DurableState {
   }
 
   /**
-   * Replaces the first configuration. No leader was elected with the old or the new one, so nothing
-   * is rolled back (design, section 5 rule 16, Founders that find each other).
+   * Replaces the first configuration with {@code other}. No leader has been elected with either
+   * configuration, so nothing is rolled back (design, section 5 rule 16, Founders that find each
+   * other).
    */
   void replaceFirst(Configuration other) {
     Invariants.check(
@@ -138,14 +151,17 @@ final class DurableState {
         ballot.term());
   }
 
-  /** Writes a configuration that comes into force when it is durable. */
+  /** Schedules the write of a configuration that takes effect only once it is durable. */
   void stage(Configuration newer) {
     checkNewer(newer);
     staged = Optional.of(newer);
     configurationWrites = nextWrite();
   }
 
-  /** Puts the staged configuration in force if it is durable. */
+  /**
+   * Makes the staged configuration the current configuration if it is durable, and returns whether
+   * it did.
+   */
   boolean applyStaged() {
     boolean ready = staged.filter(durable.configuration()::equals).isPresent();
     if (ready) {
@@ -156,8 +172,8 @@ final class DurableState {
   }
 
   /**
-   * The leader that staged a configuration has stepped down. If the write has begun, a restart may
-   * find the configuration, so it still comes into force. Otherwise it is dropped.
+   * Drops the staged configuration after the leader has stepped down, unless the write has already
+   * begun. In that case a restart may load the configuration, so it must still take effect.
    */
   void dropStagedUnlessInFlight() {
     boolean begun = staged.equals(inFlight.map(VoteRecord::configuration));
@@ -167,7 +183,9 @@ final class DurableState {
   }
 
   /**
-   * Stores {@code storedNanos}, which is no shorter, unless the stored length covers the promise.
+   * Makes sure that the vote record covers a promise of {@code promiseNanos}. If the recorded
+   * length is shorter, it is raised to {@code storedNanos}, which must be at least {@code
+   * promiseNanos}.
    */
   void raiseLongestPromise(long promiseNanos, long storedNanos) {
     latestPromiseNanos = promiseNanos;
@@ -178,7 +196,8 @@ final class DurableState {
   }
 
   /**
-   * Lowers the stored promise length after longer promises have run out. No effect waits for it.
+   * Lowers the stored promise length after all longer promises have expired. No effect waits for
+   * this write.
    */
   void lowerLongestPromise(long promiseNanos) {
     if (promiseNanos < longestPromiseNanos) {
@@ -187,7 +206,7 @@ final class DurableState {
     }
   }
 
-  /** Becomes another member, without a configuration. */
+  /** Makes this node a new member, with the given identity and no configuration. */
   void restart(long identity) {
     sender = new Sender(sender.id(), sender.incarnation(), identity, sender.priority());
     configuration = Configuration.NONE;
@@ -196,7 +215,9 @@ final class DurableState {
     ballotWrites = nextWrite();
   }
 
-  /** Takes the id and the incarnation of a new process. {@link #restart} must follow. */
+  /**
+   * Sets the id and the incarnation of a new process. The caller must then call {@link #restart}.
+   */
   void rename(String id, long incarnation) {
     sender = new Sender(id, incarnation, sender.identity(), sender.priority());
   }
@@ -225,8 +246,9 @@ final class DurableState {
   }
 
   /**
-   * A promise that the disk covers already does not wait for the write of a longer one, so a slow
-   * disk delays a stretch and ends no lease.
+   * Returns how many writes must complete until the disk covers the latest promise. A promise that
+   * is already covered does not wait for the write of a longer promise. So a slow disk only delays
+   * the lengthening of promises, and does not cause a lease to expire.
    */
   private int promiseWrites() {
     if (inFlight.isPresent() && latestPromiseNanos > inFlight.get().longestPromiseNanos()) {
@@ -235,7 +257,7 @@ final class DurableState {
     return latestPromiseNanos > durable.longestPromiseNanos() ? 1 : 0;
   }
 
-  /** The longest promise that the disk covers, and that no pending write will lower. */
+  /** Returns the longest promise length that is on disk and that no pending write will lower. */
   long durablePromiseNanos() {
     long written = inFlight.orElse(durable).longestPromiseNanos();
     return Math.min(longestPromiseNanos, Math.min(written, durable.longestPromiseNanos()));
@@ -251,7 +273,10 @@ final class DurableState {
     return inFlight;
   }
 
-  /** Ends the present write. Returns whether it has made the latest ballot durable. */
+  /**
+   * Records that the write in flight has completed. Returns whether that write has made the latest
+   * ballot durable.
+   */
   boolean endWrite() {
     Invariants.check(inFlight.isPresent(), "a record is durable, and none was being written");
     durable = inFlight.orElseThrow();

@@ -13,19 +13,22 @@ import io.github.election4j.wire.VoteRecord;
 import java.util.Optional;
 
 /**
- * An action for the driver, which starts effects in list order, and those of one step before those
- * of the next. No effect blocks. The machine holds back an effect that depends on a write, and
- * emits it in a later step.
+ * An action that {@link ElectionMachine} asks its driver to perform. The driver starts the effects
+ * of a step in list order, and before any effect of the next step. No effect blocks. If an effect
+ * depends on a write, the machine emits the effect in a later step, once the write is durable.
  */
 public sealed interface Effect {
 
   /**
-   * Starts to make a record durable. The driver reports the result as {@link Input.RecordDurable}
-   * or {@link Input.Failed}. One write is in flight at a time.
+   * Starts writing a vote record to disk. The driver reports the result as {@link
+   * Input.RecordDurable} or {@link Input.Failed}. Only one write is in flight at a time.
    */
   record Persist(VoteRecord record) implements Effect {}
 
-  /** Replies to a request of this step or of an earlier one. */
+  /**
+   * Replies to the {@link Input.RequestReceived} with the same {@code number}, which may have
+   * arrived in an earlier step.
+   */
   record Respond(long number, PeerReply reply) implements Effect {}
 
   /**
@@ -43,13 +46,13 @@ public sealed interface Effect {
   /** Requests {@link Input.TimerFired} at {@code atNanos}, replacing any earlier request. */
   record ArmTimer(long atNanos) implements Effect {}
 
-  /** Shows the node's state to readers that take no lock. */
+  /** Publishes the node's state to readers that take no lock. */
   record Publish(NodeView view) implements Effect {}
 
   /**
-   * Ends all repetitions of this leader's heartbeats, so that no confirmation renews a later view.
-   * It comes with the loss of the lease, and before a new configuration is published or sent
-   * (design, section 4 rule 16, Repetition).
+   * Stops the transport from repeating this leader's heartbeats, so that confirmations of those
+   * heartbeats cannot renew the lease in a later {@link NodeView}. Emitted when the lease is lost,
+   * and before a new configuration is published or sent (design, section 4 rule 16, Repetition).
    */
   record StopRepeating() implements Effect {}
 
@@ -57,25 +60,29 @@ public sealed interface Effect {
   record Announce(ElectionEvent event, Cause cause, String topic) implements Effect {
 
     /**
-     * For any event but a warning. Only a warning has a {@code topic}, by which the log counts it.
+     * Announces an event that is not a warning. The {@code topic} is empty, because the log uses it
+     * only to count repeated warnings.
      */
     public Announce(ElectionEvent event, Cause cause) {
       this(event, cause, "");
     }
 
-    /** For an event without a cause. */
+    /** Announces an event with {@link Cause#NONE}. */
     public Announce(ElectionEvent event) {
       this(event, Cause.NONE);
     }
   }
 
-  /** A reply was refused, because no correct member sends it. */
+  /**
+   * Reports that this node has discarded a peer's reply, for the reason given by {@code refusal}.
+   */
   record ReplyRefused(Refusal refusal) implements Effect {}
 
   /**
-   * Ends the tasks of a leadership for a hand-over, and returns {@link Input.TasksEnded}, or {@link
-   * Input.TasksOverran} when the grace is over. After any other loss {@link Publish} interrupts the
-   * tasks, and nothing waits for them.
+   * Asks the driver to end the leader's tasks for a hand-over. The driver reports {@link
+   * Input.TasksEnded}, or {@link Input.TasksOverran} if the grace period expires first. When
+   * leadership is lost in any other way, {@link Publish} interrupts the tasks, and nothing waits
+   * for them to end.
    */
   record EndTasks(long term) implements Effect {}
 
@@ -84,17 +91,21 @@ public sealed interface Effect {
 
   enum HandOverOutcome {
     /**
-     * The successor campaigns with this node's release. {@code LeaderElected} tells when it has
-     * won.
+     * This node has released its lease, and the successor is campaigning. A {@code LeaderElected}
+     * event follows when the successor has won.
      */
     RELEASED,
     /** This node does not lead. */
     NOT_LEADER,
     /**
-     * No member can take over, or not the named one. The leader leads on, or its lease runs out.
+     * No member can take over, or the requested successor cannot. The leader either continues to
+     * lead, or steps down and lets its lease expire.
      */
     NO_SUCCESSOR,
-    /** A task did not end in time. Nothing was released, and the lease runs out. */
+    /**
+     * A task did not end within its grace period. The lease was not released, so the next leader
+     * must wait for it to expire.
+     */
     TASKS_OVERRAN
   }
 
@@ -102,25 +113,27 @@ public sealed interface Effect {
   record MembersProgress(MembersOutcome outcome, String detail, Optional<String> successor)
       implements Effect {
 
-    /** Without a successor. */
     public MembersProgress(MembersOutcome outcome, String detail) {
       this(outcome, detail, Optional.empty());
     }
   }
 
   enum MembersOutcome {
-    /** A quorum has confirmed one step, and more follow. */
+    /** A quorum has confirmed one step of the membership change, and more steps follow. */
     STEP_CONFIRMED,
-    /** The wanted members are in force and confirmed. */
+    /** The requested members are in effect, and a quorum has confirmed them. */
     DONE,
-    /** Only the removal of this leader is left. It hands over, and its successor does the rest. */
+    /**
+     * Only the removal of this leader remains. The leader hands over, and its successor completes
+     * the membership change.
+     */
     LEFT_TO_SUCCESSOR,
     /**
-     * This node does not lead, or has lost its leadership half-way. Its view shows the present
-     * members.
+     * This node is not the leader, or lost its leadership during the membership change. The node's
+     * {@link NodeView} contains the current members.
      */
     NOT_LEADER,
-    /** The wanted members break a rule. Nothing was changed. */
+    /** The requested member list is invalid. Nothing was changed. */
     REFUSED
   }
 }

@@ -24,8 +24,9 @@ import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 
 /**
- * The algorithm: it takes one input and the time, and returns an ordered list of effects. It has no
- * thread, clock, lock, I/O or random source of its own. Not thread-safe.
+ * The election algorithm as a state machine. Each step takes one input and the current time, and
+ * returns an ordered list of effects. The machine has no thread, clock, lock, I/O or random source
+ * of its own. Not thread-safe.
  *
  * <p>The rules are those of Raft's election (Ongaro and Ousterhout, section 5.2; Ongaro's thesis,
  * 3.4, 3.10, 4.2.3, 6.2 and 9.6), with an exclusive lease (design, section 4) and configurations
@@ -51,7 +52,10 @@ public final class ElectionMachine {
   private boolean started;
   private OptionalLong armedNanos = OptionalLong.empty();
 
-  /** The node takes no part before {@link Input.Started}. */
+  /**
+   * Creates the machine for one node. The node takes no part in elections until it receives {@link
+   * Input.Started}.
+   */
   public ElectionMachine(
       NodeIdentity identity,
       MachineSettings settings,
@@ -78,8 +82,8 @@ public final class ElectionMachine {
   }
 
   /**
-   * Takes an input. Never throws: a broken invariant or another fault fails the node (design,
-   * section 3 rule 9, Invariants).
+   * Processes one input and returns the resulting effects. Never throws: a violated invariant or
+   * any other runtime exception fails the node instead (design, section 3 rule 9, Invariants).
    */
   public List<Effect> step(Input input, long nowNanos) {
     try {
@@ -181,7 +185,7 @@ public final class ElectionMachine {
     }
   }
 
-  // ---- life
+  // ---- lifecycle
 
   private void start(boolean eligible, long nowNanos) {
     state.setEligible(eligible);
@@ -206,9 +210,10 @@ public final class ElectionMachine {
   }
 
   /**
-   * Sends the configuration to a member at once, whatever the times. Safety: the member may have
-   * lost its disk, and bootstraps a second cluster if it hears of none (design, section 5 rule 12,
-   * Bootstrap). A candidate needs nothing, because it repeats its requests without stretching.
+   * Sends the configuration to a reconnected member at once, however long the timeouts are. Safety:
+   * the member may have lost its disk, and would bootstrap a second cluster unless the existing
+   * cluster contacts it (design, section 5 rule 12, Bootstrap). A candidate sends nothing here,
+   * because it resends its requests at the configured heartbeat interval anyway.
    */
   private void onReconnected(String peer, long nowNanos) {
     if (!state.configuration().names(peer) || peer.equals(state.self)) {
@@ -240,7 +245,8 @@ public final class ElectionMachine {
     if (becomesEligible) {
       campaign.campaignSoon(nowNanos);
     }
-    // A replica that has begun a term goes on as a caretaker, or all would wait for a timeout.
+    // A replica that is already a candidate continues, so that it can become a caretaker (a leader
+    // that runs no tasks). If it withdrew, all members would have to wait for an election timeout.
     if (!eligible
         && (state.role() instanceof PreCandidate
             || (state.role() instanceof Candidate && !state.replica))) {
@@ -255,8 +261,9 @@ public final class ElectionMachine {
   }
 
   /**
-   * Handles a suspension during which the monotonic clock stood still. Safety: the voters' clocks
-   * ran on, so the promises behind a lease or a candidacy may have ended unnoticed.
+   * Handles a suspension of the host during which the monotonic clock stood still, by ending this
+   * node's leadership or candidacy. Safety: the voters' clocks kept running, so their promises to
+   * this node may have expired unnoticed.
    */
   private void onClockJump(long nanos, long nowNanos) {
     boolean leads = state.role() instanceof Leader && !state.isSoleVoter();
@@ -312,7 +319,11 @@ public final class ElectionMachine {
 
   // ---- time
 
-  /** A node that hears a leader keeps the times of that leader's promise. */
+  /**
+   * Records the promise length that this process needs for its observed delays. A node without a
+   * leader adjusts its timeouts to that length at once. A node that receives heartbeats keeps the
+   * timeouts that match the promise requested by its leader.
+   */
   private void onPromiseWanted(long promiseNanos, long nowNanos) {
     state.wantPromise(promiseNanos);
     if (state.role() instanceof Leader) {
@@ -320,7 +331,8 @@ public final class ElectionMachine {
     } else if (state.leader().filter(LeaderContact::heard).isEmpty()) {
       long before = state.timing().minElectionNanos();
       state.useWantedTimes();
-      // A process that starts hundreds of elections learns of that only after the first have begun.
+      // Extend the running timeout too: a process that starts hundreds of elections notices the
+      // resulting delays only after the first elections have set their deadlines.
       if (state.role() instanceof Follower follower && state.timing().minElectionNanos() > before) {
         long longer = state.timing().minElectionNanos() - before;
         state.updateRoleState(new Follower(follower.deadlineNanos() + longer));
@@ -346,11 +358,12 @@ public final class ElectionMachine {
   }
 
   /**
-   * Detects a pause of this process by a very late timer. The leader's messages may still be
-   * queued, so the node stays quiet for one heartbeat interval before it treats the leader as
-   * silent (design, section 4 rule 11, Late wake-ups). It does not wait for a leader that it
-   * suspects or knows only from hints: no heartbeat is expected, and nodes that are always late
-   * would refuse each other's pre-votes forever.
+   * Detects a pause of this process from a timer that is more than one heartbeat interval late. The
+   * leader's messages may still be queued, so the node neither campaigns nor votes for one more
+   * heartbeat interval (design, section 4 rule 11, Late wake-ups). The node does not wait if it
+   * suspects the leader, or knows the leader only from other members' hints. No heartbeat is
+   * expected then, and nodes whose timers are always late would refuse each other's pre-votes
+   * forever.
    */
   private void detectLateTimer(long nowNanos) {
     long limit = state.settings.timing().heartbeatNanos();
@@ -368,8 +381,9 @@ public final class ElectionMachine {
   }
 
   /**
-   * Arms the single timer. An armed timer only moves earlier; one that fires too early is armed
-   * again. Inputs that report beats clear {@code armedNanos}, so they can also move it later.
+   * Arms the node's single timer. An armed timer is normally only moved to an earlier time, and is
+   * armed again if it fires too early. {@link Input.LeaderHeard} and {@link Input.HeartbeatsAcked}
+   * clear {@code armedNanos}, so these inputs can also move the timer to a later time.
    */
   private void rearm(long nowNanos) {
     if (state.isEnded()) {
@@ -411,17 +425,23 @@ public final class ElectionMachine {
     return state.replica;
   }
 
-  /** Whether each input must follow an {@link Input.WallClockRead}. */
+  /** Whether the driver must send an {@link Input.WallClockRead} before each input. */
   public boolean needsWallClock() {
     return state.needsWallClock();
   }
 
-  /** The promise that the times in force belong to: see {@link MachineSettings#stretched}. */
+  /**
+   * Returns the promise length from which the current timeouts are derived: see {@link
+   * MachineSettings#stretched}.
+   */
   public long promiseInForceNanos() {
     return state.promiseInForceNanos();
   }
 
-  /** Whether this node has accepted heartbeats of a leader, and has not given that leader up. */
+  /**
+   * Whether this node has accepted a leader's heartbeats and still regards that member as the
+   * leader.
+   */
   public boolean followsLeader() {
     return (state.role() instanceof Follower || state.role() instanceof Observer)
         && state.leader().filter(LeaderContact::heard).isPresent();
@@ -439,12 +459,18 @@ public final class ElectionMachine {
     return repetition;
   }
 
-  /** The rule for {@link #view()} between steps. Unlike this machine it is safe for any thread. */
+  /**
+   * Returns a {@link LeaseRenewal}, which extends the lease in {@link #view()} between steps.
+   * Unlike this machine, the returned object is thread-safe.
+   */
   public LeaseRenewal leaseRenewal() {
     return new LeaseRenewal(() -> state.self, state.settings);
   }
 
-  /** Whether an input would change nothing: evidence matters only if it is about the leader. */
+  /**
+   * Whether {@code input} is known to change nothing. This is true for evidence or proof that a
+   * peer's process has ended, unless that peer is the leader.
+   */
   public boolean ignores(Input input) {
     return switch (input) {
       case Input.PeerSuspected suspected -> !state.isLeader(suspected.peer());
@@ -453,12 +479,14 @@ public final class ElectionMachine {
     };
   }
 
-  /** The member as it was started, or as {@link Input.Moved} has left it. */
+  /**
+   * Returns this node's member entry, as given at the start or as changed by {@link Input.Moved}.
+   */
   public Member self() {
     return self;
   }
 
-  /** The sender of this node's messages. */
+  /** Returns the {@link Sender} that identifies this node in its messages. */
   public Sender sender() {
     return state.sender();
   }

@@ -7,31 +7,41 @@ package io.github.election4j.core.machine;
 import io.github.election4j.wire.WireLimits;
 
 /**
- * Terms are divided into eras, and a recovery begins the next one (design, section 5 rule 15,
- * Recovery). No cluster uses up the terms of an era. So the fencing tokens of a lost cluster are
- * lower than those of the recovered one. 2^22 recoveries are possible.
+ * Divides the terms into <em>eras</em> of 2^40 terms each. A recovery after the loss of a majority
+ * begins the next era (design, section 5 rule 15, Recovery). No cluster uses up the terms of an
+ * era, so all fencing tokens of the lost cluster are lower than the tokens of the recovered
+ * cluster. 2^22 recoveries are possible.
  */
 public final class Era {
 
   private static final int BITS = 40;
 
-  /** The last era with elections, because the highest term begins no other. */
+  /**
+   * The last era in which elections are possible. The following era contains only {@link
+   * WireLimits#MAX_TERM}, which no higher term can follow.
+   */
   static final int LAST = (int) (WireLimits.MAX_TERM >> BITS) - 1;
 
   /** One message may advance the term by at most the era's remaining terms divided by this. */
   private static final long MAX_JUMP_DIVISOR = 1_000_000;
 
-  /** The highest first term from the clock: half of the first era, which is the year 2144. */
+  /**
+   * The highest first term that is derived from the wall clock. This is the middle of the first
+   * era, and corresponds to the year 2144.
+   */
   static final long MAX_CLOCK_TERM = 1L << (BITS - 1);
 
   private Era() {}
 
-  /** The term for a time of the wall clock (design, section 8 rule 6, Terms keep rising). */
+  /**
+   * Converts a wall-clock time to a term, at one term per hundredth of a second (design, section 8
+   * rule 6, Terms keep rising).
+   */
   static long termAt(long wallMillis) {
     return Math.clamp(wallMillis / 10, 0, MAX_CLOCK_TERM);
   }
 
-  /** The era of a term; the first is 0. */
+  /** Returns the era that contains {@code term}. The first era is 0. */
   static int of(long term) {
     return (int) (term >> BITS);
   }
@@ -44,19 +54,26 @@ public final class Era {
     return term >> BITS == other >> BITS;
   }
 
-  /** The first term of the next era; it may be above the highest possible term. */
+  /**
+   * Returns the first term of the era after the era of {@code term}. The result may exceed {@link
+   * WireLimits#MAX_TERM}.
+   */
   static long firstOfNext(long term) {
     return ((term >> BITS) + 1) << BITS;
   }
 
-  /** How many terms of its era can still begin after a term. The last one never begins. */
+  /**
+   * Returns how many more terms can begin after {@code term} in the same era. The era's last term
+   * is not counted, because it is never used.
+   */
   static long leftAfter(long term) {
     long last = Math.min(firstOfNext(term) - 1, WireLimits.MAX_TERM);
     return Math.max(0, last - 1 - term);
   }
 
   /**
-   * The highest term that a node of this term adopts at once (design, section 3 rule 8, Bounds).
+   * Returns the highest term that a node in {@code term} adopts from a single message (design,
+   * section 3 rule 8, Bounds).
    */
   public static long highestPlausible(long term) {
     long left = leftAfter(term);

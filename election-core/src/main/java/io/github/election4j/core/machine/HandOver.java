@@ -18,27 +18,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a leader hands over (thesis 3.10; design, section 4 rule 8, Hand-over). It stops being
- * active, its tasks end, and then it sends its release to a successor. Afterwards it lets others
- * lead for a while.
+ * Transfers the leadership to another member (thesis 3.10; design, section 4 rule 8, Hand-over).
+ * The leader stops being active, waits for its tasks to end, and then sends a successor the
+ * <em>release</em>, which voids the voters' promises to this leader. Afterwards the former leader
+ * does not campaign for a while.
  *
- * <p><b>The successor</b> must hold the current configuration and have replied within the shortest
- * election timeout. {@link #bestSuccessor} chooses among such voters; a voter is near if the
- * configured lease tolerates its round trip. Without a successor, the tasks get their grace period,
- * and a resigning leader then starts an election in which it does not take part. A transfer to a
- * member that cannot lead changes nothing.
+ * <p><b>The successor</b> must hold the current configuration and must have replied within the
+ * shortest election timeout. {@link #bestSuccessor} chooses among such voters. If there is no
+ * successor, the tasks still get their grace period, and the leader then steps down and does not
+ * campaign in the next election. A transfer to a specific member that cannot lead changes nothing.
  *
- * <p><b>Rolling updates.</b> The member that joined last is preferred only if it has replied within
- * two heartbeat intervals. Replicas are ordered by their wall clocks at their starts, so a wrong
- * clock can cause extra hand-overs, but nothing worse. Other members are ordered by their first
- * replies to this leader. Such a member is preferred only when the longest lease has passed since
- * that reply, because it may owe a promise from before its restart. Only voters can be successors,
- * so the leadership moves again if all other voters are still to be replaced.
+ * <p><b>Rolling updates.</b> The member that joined last is preferred, provided that it has replied
+ * within two heartbeat intervals. Replicas are ordered by the wall-clock time of their start, so a
+ * wrong clock can cause extra hand-overs, but nothing worse. Other members are ordered by the time
+ * of their first reply to this leader. Such a member is preferred only once the longest lease has
+ * passed since that reply, because the member may owe a promise from before its restart. Only
+ * voters can be successors, so another hand-over is needed if the update has not replaced any other
+ * voter yet.
  *
- * <p><b>Yielding.</b> {@link #yieldToPriority} treats a silence of the shortest election timeout as
- * a gap. A new leader counts from zero, so the leadership moves at most once per {@code
- * yieldAfter}. No leader yields during a change of members. A preferred voter that replies to the
- * leader but cannot win causes an election each time. That happens if it cannot reach the other
+ * <p><b>Yielding.</b> In {@link #yieldToPriority}, a voter must have replied continuously for
+ * {@code yieldAfter}. This period starts again when the voter is silent for the shortest election
+ * timeout, and with each new leader, so the leadership moves at most once per {@code yieldAfter}.
+ * No leader yields during a membership change. A preferred voter that replies to the leader but
+ * cannot win causes an election in each period. That happens if the voter cannot reach the other
  * voters, or has a higher {@code minimumQuorum}.
  */
 final class HandOver {
@@ -83,8 +85,8 @@ final class HandOver {
   }
 
   /**
-   * Restarts the deadline of a hand-over that has waited for the new configuration, which the
-   * successor must still receive.
+   * Restarts the deadline of a pending hand-over when a new configuration has taken effect, because
+   * the successor needs time to receive that configuration.
    */
   void onConfigured(long nowNanos) {
     if (state.role() instanceof Leader leading
@@ -94,9 +96,10 @@ final class HandOver {
   }
 
   /**
-   * Begins the hand-over once a successor is ready. A new leader waits up to one heartbeat interval
-   * for the replies to its first heartbeats. A staged configuration comes into force first, because
-   * voters would refuse a successor with an older one.
+   * Begins a requested hand-over once a successor is ready. A new leader waits up to one heartbeat
+   * interval for the replies to its first heartbeats. The hand-over also waits until a staged
+   * configuration has taken effect, because voters would refuse a successor with an older
+   * configuration.
    */
   void tryToBegin(long nowNanos) {
     if (!(state.role() instanceof Leader leading)
@@ -114,7 +117,10 @@ final class HandOver {
     }
   }
 
-  /** Gives up the lease, and keeps its promises alive while the tasks have their grace. */
+  /**
+   * Gives up the lease and asks the driver to end the tasks. The leader keeps sending heartbeats
+   * during the tasks' grace period, so that no other member becomes active.
+   */
   private void endTasks(Leader leading, String reason, long nowNanos) {
     backOff(nowNanos);
     long deadlineNanos = nowNanos + state.timing().handOverNanos();
@@ -130,7 +136,7 @@ final class HandOver {
           HandOverOutcome.NO_SUCCESSOR,
           refusalReason(wanted.get(), active, leading.tenure().stage()));
     } else if (active) {
-      // An orderly end gives the tasks their grace, whether or not a member can take over.
+      // The tasks get their grace period even if no member can take over.
       endTasks(leading, "it resigned, and no other voter can take over yet", nowNanos);
     } else {
       resignWithoutRelease(
@@ -153,10 +159,11 @@ final class HandOver {
   }
 
   /**
-   * Hands over to the voter of the highest priority, if {@code yieldAfter} is set (design, section
-   * 6 rule 9, Return to the preferred member). The voter must have replied for that long without a
-   * gap, so leadership does not follow a flapping member. A voter that has replied for half of that
-   * time is waited for, so leadership moves once, not twice.
+   * Hands over to the voter with the highest priority, if {@code yieldAfter} is set (design,
+   * section 6 rule 9, Return to the preferred member). The voter must have replied continuously for
+   * {@code yieldAfter}, so that the leadership does not move to a flapping member. If a voter of
+   * even higher priority has replied for half of that time, the leader waits for this voter, so
+   * that the leadership moves only once.
    */
   void yieldToPriority(long nowNanos) {
     long steadyNanos = state.settings.timing().yieldNanos();
@@ -186,9 +193,12 @@ final class HandOver {
   }
 
   /**
-   * Runs after every input, so also when a transfer has been refused meanwhile. An ineligible
-   * replica resigns only on request: see {@link RaftState#isIneligibleReplica}. A caretaker that
-   * has given up its lease cannot use it when it is eligible again, so it resigns too.
+   * Resigns if this leader is not eligible. Runs after every input, so a leader also resigns if it
+   * became ineligible during a transfer that was then refused.
+   *
+   * <p>An ineligible replica resigns only on request: see {@link RaftState#isIneligibleReplica}. If
+   * such a replica has given up its lease and then becomes eligible again, it resigns here, because
+   * it cannot become active again in this term.
    */
   void resignIfIneligible(long nowNanos) {
     if (state.role() instanceof Leader leading
@@ -203,7 +213,10 @@ final class HandOver {
     return duties.isActiveOrCaretaker(leading, nowNanos) && hasSuccessor(leading, nowNanos);
   }
 
-  /** Whether no hand-over is under way, and this leader will yield to no member. */
+  /**
+   * Whether no hand-over is in progress, and {@link #yieldToPriority} cannot start a hand-over
+   * because yielding is disabled or this leader has the highest rank.
+   */
   boolean keepsLeading(Leader leading) {
     return !leading.handOver().isInProgress()
         && (state.settings.timing().yieldNanos() == 0 || Rank.position(state, state.self) == 0);
@@ -224,8 +237,9 @@ final class HandOver {
   }
 
   /**
-   * If the tasks report nothing, the leader steps down after a deadline. It has given up its lease,
-   * and while it is heard nobody else can become active.
+   * Steps down if the driver has not reported the end of the tasks by the hand-over's deadline.
+   * Otherwise the cluster could stay without an active leader: this leader has given up its lease,
+   * but its heartbeats prevent any other member from becoming active.
    */
   void onTimer(long nowNanos) {
     if (state.role() instanceof Leader leading
@@ -235,7 +249,10 @@ final class HandOver {
     }
   }
 
-  /** Safety: a task may still act as the leader, so nothing is released and the lease runs out. */
+  /**
+   * Steps down after a task has overrun its grace period. Safety: the task may still act as the
+   * leader, so no release is sent, and the next leader must wait for the lease to expire.
+   */
   void onTasksOverran(long term, long nowNanos) {
     if (isWaitingForTasks(term)) {
       resignWithoutRelease(
@@ -260,7 +277,8 @@ final class HandOver {
     if ((successor.isEmpty() || state.durable.isStaging())
         && state.isIneligibleReplica()
         && leading.handOver().tried().isEmpty()) {
-      // The other voters may all be closing too, or lack a change of members that has just begun.
+      // Cancel the hand-over, but remain the leader. The other voters may all be closing too, or
+      // may not yet have the configuration of a membership change that has just begun.
       state.updateRoleState(leading.with(HandOverProgress.NONE));
       return;
     }
@@ -317,11 +335,14 @@ final class HandOver {
   }
 
   /**
-   * Picks by priority, then a near member, then the latest to join, then the newest granted round,
-   * then the shortest round trip (design, section 6 rule 6, Orderly end).
+   * Chooses the successor among the voters that are {@linkplain #isReady ready} (design, section 6
+   * rule 6, Orderly end). The criteria, in order, are: a prompt last reply, the highest priority, a
+   * round trip that is short enough for the configured lease, the latest {@link #joinOrder}, the
+   * newest acknowledged heartbeat round, and the shortest round trip.
    */
   private Optional<String> bestSuccessor(Leader leading, HandOverProgress handOver, long nowNanos) {
-    // With stretched times, a member that has replied recently may have hung for seconds.
+    // isReady uses the stretched timeout, so a ready member may have been hanging for seconds.
+    // Prefer members that have replied within the shorter promptNanos.
     MachineSettings.Timing configured = state.settings.timing();
     long promptNanos =
         configured.minElectionNanos()
@@ -334,7 +355,9 @@ final class HandOver {
                     (ConfigurationMember member) ->
                         leading.progress().hasAckedWithin(promptNanos, member.id(), nowNanos))
                 .thenComparingInt(ConfigurationMember::priority)
-                // A distant member gets plain heartbeats, so its round is the newest.
+                // Compare distances before round numbers. Heartbeats to a distant member are not
+                // repeated but sent as new rounds, so that member would always have the newest
+                // round.
                 .thenComparing(
                     member ->
                         !state.settings.isDistant(
@@ -347,16 +370,17 @@ final class HandOver {
   }
 
   /**
-   * Higher for a member that has joined later. A rolling update has already replaced that member,
-   * so the leadership need not move again. It is 0 or less for a member that might not take over at
-   * once.
+   * Returns a sort key that is higher the later {@code peer} joined. A rolling update has already
+   * replaced a member that joined late, so choosing that member avoids another hand-over. The key
+   * is 0 or less for a member that might not take over at once.
    *
-   * <p>A replica's incarnation is its wall clock at its start, so it also orders the replicas that
-   * joined before this leader's election. Other members count their own starts, so only an arrival
-   * under this leader tells anything.
+   * <p>A replica's incarnation is the wall-clock time of its start, so it also orders the replicas
+   * that joined before this leader's election. The incarnation of any other member only counts that
+   * member's starts. Such members are therefore ordered by their first reply to this leader, and
+   * get 0 if they were already present at the election.
    */
   private long joinOrder(Leader leading, String peer, long nowNanos) {
-    // One reply may be under way, but a member that has missed two heartbeats may have hung.
+    // One reply may still be in flight, but a member that has missed two heartbeats may be hanging.
     if (!leading.progress().hasAckedWithin(2 * state.timing().heartbeatNanos(), peer, nowNanos)) {
       return 0;
     }
@@ -366,19 +390,22 @@ final class HandOver {
     }
     long afterElectionNanos = arrival.firstReplyNanos() - leading.tenure().start().electedAtNanos();
     boolean wasPresent = afterElectionNanos < state.settings.timing().minElectionNanos();
-    // A restarted member waits for the promise that it assumes, which no release voids.
+    // A restarted member assumes that it still owes a promise, which no release voids. As the
+    // successor, it could not become active until that promise has expired.
     boolean mayOwePromise = nowNanos - arrival.firstReplyNanos() < state.settings.maxPromiseNanos();
     return wasPresent ? 0 : mayOwePromise ? -1 : afterElectionNanos;
   }
 
   /**
-   * Whether a successor may yet become ready: it has replied recently, or the leader is in its
-   * first heartbeat interval and cannot know.
+   * Whether a possible successor may still become ready. This is assumed if a possible successor
+   * has replied recently, or if the leader was elected less than one heartbeat interval ago and may
+   * not have received any replies yet.
    */
   private boolean mayCatchUp(Leader leading, HandOverProgress handOver, long nowNanos) {
     boolean isNew =
         nowNanos - leading.tenure().start().electedAtNanos() < state.timing().heartbeatNanos();
-    // If the times have just shrunk, the latest reply is as old as a stretched interval.
+    // If the timeouts have just shrunk, a healthy member's latest reply may be as old as the
+    // longest stretched heartbeat interval.
     long recentNanos =
         state.timing().minElectionNanos()
             + state.settings.ceiling().heartbeatNanos()
@@ -403,8 +430,8 @@ final class HandOver {
   }
 
   /**
-   * Whether a member has replied recently and holds the current configuration. Voters would refuse
-   * a candidate with an older one.
+   * Whether {@code peer} has replied recently and holds the current configuration. Voters would
+   * refuse a candidate with an older configuration.
    */
   boolean isReady(Leader leading, String peer, long nowNanos) {
     return hasRepliedRecently(leading, peer, nowNanos)
@@ -425,7 +452,10 @@ final class HandOver {
     reportOutcome(outcome, detail);
   }
 
-  /** Lets another member win the next election. A sole voter would only prolong the outage. */
+  /**
+   * Keeps this node from campaigning for a while, so that another member wins the next election. A
+   * sole voter does not back off, because that would only prolong the outage.
+   */
   private void backOff(long nowNanos) {
     if (!state.isSoleVoter()) {
       state.setHolds(state.holds().backOffUntil(nowNanos + 2 * state.timing().maxElectionNanos()));

@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The progress of a hand-over: a successor is ready, the tasks end, and one successor after another
- * gets the release until one campaigns (design, section 4 rule 8, Hand-over). Immutable.
+ * The progress of a hand-over (design, section 4 rule 8, Hand-over). The leader first waits for a
+ * successor to be ready, and then for its own tasks to end. It then sends the release to one
+ * successor after another, until a successor campaigns. Immutable.
  */
 record HandOverProgress(
     Phase phase, Optional<String> wanted, Set<String> tried, long deadlineNanos) {
@@ -18,11 +19,15 @@ record HandOverProgress(
   enum Phase {
     /** There is no hand-over. */
     NOT_REQUESTED,
-    /** The leader leads on until a successor has its configuration. */
+    /** The leader continues to lead until a successor holds the current configuration. */
     SUCCESSOR_CATCHING_UP,
-    /** The tasks must end before anything is released. */
+    /**
+     * The leader has given up its lease, and waits for its tasks to end before sending the release.
+     */
     TASKS_ENDING,
-    /** The successor must confirm that it campaigns. */
+    /**
+     * The leader has sent the release, and waits for the successor to confirm that it campaigns.
+     */
     RELEASED
   }
 
@@ -43,19 +48,21 @@ record HandOverProgress(
     return new HandOverProgress(Phase.RELEASED, wanted, Set.copyOf(all), deadlineNanos);
   }
 
-  /** A successor has not used its release, so it counts as not asked. */
+  /**
+   * Removes {@code successor} from {@code tried}, because it refused the hand-over and so has not
+   * used the release.
+   */
   HandOverProgress refusedBy(String successor) {
     Set<String> rest = new TreeSet<>(tried);
     rest.remove(successor);
     return new HandOverProgress(phase, wanted, Set.copyOf(rest), deadlineNanos);
   }
 
-  /** The successor that campaigns; empty if several were asked. */
+  /** Returns the successor that was sent the release, or empty unless exactly one was tried. */
   Optional<String> onlyTried() {
     return tried.size() == 1 ? tried.stream().findFirst() : Optional.empty();
   }
 
-  /** Whether the present phase has a deadline. */
   boolean hasDeadline() {
     return phase == Phase.SUCCESSOR_CATCHING_UP || phase == Phase.TASKS_ENDING;
   }

@@ -18,22 +18,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The latest known incarnation of each peer. Immutable. Each state directory counts its own starts,
- * so numbers are comparable only within one identity (design, section 5 rule 13, Lost state
- * directory).
+ * The latest known incarnation of each peer. An incarnation counts the starts of one state
+ * directory, so two incarnations are comparable only if they have the same identity (design,
+ * section 5 rule 13, Lost state directory). Immutable.
  *
- * @param ambiguous the ids that have, or may have, left the configuration since this node started,
- *     oldest first. Such an id can return with another directory, which uses the same numbers
- *     again.
+ * @param ambiguous the ids that have left, or may have left, the configuration since this node
+ *     started, oldest first. A member can return under such an id with another state directory, and
+ *     then reuses the same incarnation numbers.
  */
 record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
 
-  /** Stands for an unknown incarnation; real ones count from 1. */
+  /** The value for an unknown incarnation. Real incarnations start at 1. */
   static final long UNKNOWN = 0;
 
   /**
-   * How many former members are remembered. Only a proof of death or a message that is still under
-   * way needs the entry, and none is under way for so many changes of members.
+   * How many former members are remembered. An entry is needed only to check a proof of death or a
+   * message that is still in flight, and neither is delayed across this many membership changes.
    */
   static final int MAX_FORMER_MEMBERS = WireLimits.MAX_MEMBERS;
 
@@ -43,7 +43,10 @@ record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
     return Optional.ofNullable(latest.get(peer));
   }
 
-  /** The latest known incarnation of a peer, or {@link #UNKNOWN} if it has proved none. */
+  /**
+   * Returns the latest known incarnation of {@code peer}, or {@link #UNKNOWN} if no verified
+   * message from that peer has been recorded.
+   */
   long incarnationOf(String peer) {
     Sender known = latest.get(peer);
     return known == null ? UNKNOWN : known.incarnation();
@@ -53,7 +56,10 @@ record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
     return peer.incarnation() < incarnationOf(peer.id()) && !hasOtherDirectory(peer);
   }
 
-  /** Whether the peer has proved another identity before. */
+  /**
+   * Whether {@code peer} has a different identity, and thus a different state directory, than the
+   * last verified sender with the same id.
+   */
   boolean hasOtherDirectory(Sender peer) {
     long known = identityOf(peer.id());
     return known != ConfigurationMember.UNKNOWN_IDENTITY
@@ -61,13 +67,17 @@ record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
         && peer.identity() != known;
   }
 
-  /** Whether the id and an incarnation together name one process only. */
+  /**
+   * Whether the id {@code peer} and an incarnation number identify a single process. Returns false
+   * if the member may have left the configuration and returned with another state directory.
+   */
   boolean namesOneProcess(String peer) {
     return !ambiguous.contains(peer);
   }
 
   /**
-   * Notes the members that have left, or may have left and returned, between two configurations.
+   * Returns a copy in which the members that have left between the two configurations, or may have
+   * left and returned, are {@code ambiguous}.
    */
   Incarnations afterChange(Configuration before, Configuration after) {
     Set<String> all = new LinkedHashSet<>(ambiguous);
@@ -93,9 +103,9 @@ record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
   }
 
   /**
-   * Whether a configuration that this node has not seen may lie between two others. The last one of
-   * an earlier term may never have been confirmed, so its successors can descend from the version
-   * before it.
+   * Whether this node may have missed a configuration between {@code before} and {@code after}. If
+   * the terms differ, {@code before} may never have been confirmed, so {@code after} may descend
+   * from the version that preceded {@code before}.
    */
   private static boolean maySkipVersions(ConfigurationId before, ConfigurationId after) {
     long common =
@@ -110,15 +120,18 @@ record Incarnations(Map<String, Sender> latest, Set<String> ambiguous) {
     return isStale(peer) ? of(peer.id()).map(Sender::incarnation) : Optional.empty();
   }
 
-  /** The identity that a peer has proved; unknown if it has proved none. */
+  /**
+   * Returns the identity of the last verified sender with the id {@code peer}, or {@link
+   * ConfigurationMember#UNKNOWN_IDENTITY} if there was none.
+   */
   long identityOf(String peer) {
     Sender known = latest.get(peer);
     return known == null ? ConfigurationMember.UNKNOWN_IDENTITY : known.identity();
   }
 
   /**
-   * Records only the priority of an unverified sender. A forged incarnation or identity would
-   * silence the real member.
+   * Records only the priority of an unverified sender. The incarnation and the identity are
+   * ignored, because forged values would make this node refuse the real member's messages.
    */
   Incarnations withPriorityOf(Sender peer) {
     String id = peer.id();

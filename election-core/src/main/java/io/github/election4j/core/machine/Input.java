@@ -12,35 +12,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** An event for a node. One input makes one step of {@link ElectionMachine}. */
+/** An event for a node. {@link ElectionMachine#step} processes one input at a time. */
 public sealed interface Input {
 
   /** The process has started. This is the first input and comes once. */
   record Started(boolean eligible) implements Input {
-    /** For a node that may lead. */
+    /** Starts a node that is eligible to lead. */
     public Started() {
       this(true);
     }
   }
 
   /**
-   * Whether the node can do the leader's work. One that cannot still votes, but does not campaign,
-   * and hands over if it leads (design, section 6 rule 10, Eligibility).
+   * Reports whether the node can do the leader's work. An ineligible node still votes, but does not
+   * campaign, and hands over if it is the leader (design, section 6 rule 10, Eligibility).
    */
   record EligibilityChanged(boolean eligible) implements Input {}
 
-  /** The time of the last {@link Effect.ArmTimer} has come. The timer may fire early or late. */
+  /**
+   * The timer requested by the last {@link Effect.ArmTimer} has fired. It may fire early or late.
+   */
   record TimerFired() implements Input {}
 
   /**
-   * A request of another node. It gets exactly one {@link Effect.Respond}, in this step or, after a
-   * write, in a later one.
+   * A request from another node has arrived. The machine emits exactly one {@link Effect.Respond}
+   * for it, in this step or, if the reply depends on a write, in a later step.
    */
   record RequestReceived(long number, PeerRequest request, Caller caller) implements Input {}
 
   /**
-   * The peer that delivered a request. The runtime has checked that it is the request's sender
-   * (design, section 12 rule 4, A transport reports its caller).
+   * The peer that delivered a request. The runtime has checked that this peer is the sender given
+   * in the request's header (design, section 12 rule 4, A transport reports its caller).
    */
   record Caller(String address, boolean proved) {
 
@@ -50,34 +52,39 @@ public sealed interface Input {
   record ReplyReceived(String peer, PeerRequest request, PeerReply reply) implements Input {}
 
   /**
-   * The latest heartbeat that this node has granted was repeated at {@code heardNanos}, and its
-   * reply promises again from then. No input that could change the reply has come since the grant.
+   * The transport received a repetition of the last granted heartbeat at {@code heardNanos} and
+   * confirmed it, which renews this node's promise from that time. No input that could change the
+   * reply has been processed since the heartbeat was granted.
    */
   record LeaderHeard(long heardNanos) implements Input {}
 
-  /** The latest beat that each peer has confirmed, by the id of the peer. */
+  /**
+   * Peers have confirmed repetitions of this leader's heartbeats. {@code beats} maps each peer's id
+   * to the latest repetition that the peer has confirmed.
+   */
   record HeartbeatsAcked(Map<String, Beat> beats) implements Input {
 
     /**
-     * The heartbeat of a round, which asks for {@code promiseNanos}, was repeated by a beat that
-     * was sent at {@code sentNanos}. No lease depends on {@code roundTripNanos}.
+     * A confirmed repetition, sent at {@code sentNanos}, of the heartbeat of {@code round}, which
+     * asked for a promise of {@code promiseNanos}. {@code roundTripNanos} does not affect the
+     * lease.
      */
     public record Beat(long round, long promiseNanos, long sentNanos, long roundTripNanos) {
-      /** For a beat that was confirmed at once. */
+      /** Creates a beat with a round-trip time of 0. */
       public Beat(long round, long promiseNanos, long sentNanos) {
         this(round, promiseNanos, sentNanos, 0);
       }
     }
 
-    /** Copies the map. */
     public HeartbeatsAcked {
       beats = Map.copyOf(beats);
     }
   }
 
   /**
-   * A reader has seen the lease of a term expired before its renewal was published. Tasks may have
-   * returned because of that, so the leadership must end (design, section 4 rule 10, Validity).
+   * A reader saw the lease of {@code term} as expired before a renewal was published. Tasks may
+   * already have returned because of the expiry, so the leader must step down (design, section 4
+   * rule 10, Validity).
    */
   record LeaseExpired(long term) implements Input {}
 
@@ -85,61 +92,68 @@ public sealed interface Input {
   record RepetitionEnded() implements Input {}
 
   /**
-   * The delays of this process call for promises of this length, in this and later leaderships. Any
-   * length is safe.
+   * The delays observed by this process require promises of {@code promiseNanos}, in the current
+   * and in later leaderships. The length does not affect safety.
    */
   record PromiseWanted(long promiseNanos) implements Input {}
 
   /** A request has failed, and will get no reply. */
   record CallFailed(String peer, PeerRequest request) implements Input {}
 
-  /** The transport has a connection to a peer again, whose process or disk may be a new one. */
+  /**
+   * The transport has reconnected to {@code peer}, which may have restarted or lost its disk in the
+   * meantime.
+   */
   record PeerReconnected(String peer) implements Input {}
 
   /** The transport has evidence that a peer's process is gone (design, section 6). */
   record PeerSuspected(String peer) implements Input {}
 
   /**
-   * A process has certainly ended: its own host refused a connect, and the user has stated that
-   * this proves it (design, section 6 rule 7, Proof of death). No message is such a proof.
+   * A peer's process has certainly ended: the peer's host refused a connection, and the user has
+   * declared with {@code refusedMeansDead} that a refusal is proof (design, section 6 rule 7, Proof
+   * of death). A message from another member never counts as proof.
    */
   record ProcessDead(String peer, long incarnation) implements Input {}
 
   /** The leader must hand over. */
   record ResignRequested(Optional<String> successor) implements Input {}
 
-  /** All tasks of a term's leadership have ended, in response to {@link Effect.EndTasks}. */
+  /**
+   * All tasks of the leadership in {@code term} have ended, in response to {@link Effect.EndTasks}.
+   */
   record TasksEnded(long term) implements Input {}
 
   /**
-   * A task did not end within its grace after {@link Effect.EndTasks}. Nothing is released in that
-   * term.
+   * A task did not end within its grace period after {@link Effect.EndTasks}. The leader therefore
+   * does not release its lease in {@code term}.
    */
   record TasksOverran(long term) implements Input {}
 
-  /** The wanted members, for a leader. It changes one voter at a time. */
+  /**
+   * Asks the leader to change the membership to {@code members}. The leader adds or removes one
+   * voter at a time.
+   */
   record MembersProposed(List<Member> members) implements Input {
 
-    /** Copies the list. */
     public MembersProposed {
       members = List.copyOf(members);
     }
   }
 
   /**
-   * A node without a list has discovered members: the {@code founders}, and {@code others} beyond
-   * the expected number. This comes again after each lookup, until the node has a cluster. A node
-   * with a given list ignores it.
+   * The result of a lookup by a node that discovers its founders. {@code founders} has the expected
+   * number of members, and {@code others} has any further members. This input follows each lookup
+   * until the node has a cluster. A node with a configured list of founders ignores it.
    */
   record FoundersDiscovered(List<Member> founders, List<Member> others) implements Input {
 
-    /** Copies the lists. */
     public FoundersDiscovered {
       founders = List.copyOf(founders);
       others = List.copyOf(others);
     }
 
-    /** Without other members. */
+    /** Creates the input for a lookup that found only the founders. */
     public FoundersDiscovered(List<Member> founders) {
       this(founders, List.of());
     }
@@ -149,39 +163,46 @@ public sealed interface Input {
   record WallClockRead(long millis) implements Input {}
 
   /**
-   * A replica proposes these founders, or drops a proposal if the list is empty. A replica with a
-   * cluster ignores it.
+   * This replica proposes a new cluster of {@code founders}, or drops the current proposal if the
+   * list is empty. A replica that already has a cluster ignores this input.
    */
   record FoundersChosen(List<ConfigurationMember> founders) implements Input {
 
-    /** Copies the list. */
     public FoundersChosen {
       founders = List.copyOf(founders);
     }
   }
 
-  /** As {@link MembersProposed}, for the leader of replicas, whose identities are known. */
+  /**
+   * Like {@link MembersProposed}, but for the leader of a cluster of replicas, which already knows
+   * the identities of the {@code members}.
+   */
   record MembersChosen(List<ConfigurationMember> members) implements Input {
 
-    /** Copies the list. */
     public MembersChosen {
       members = List.copyOf(members);
     }
   }
 
-  /** Whether an ineligible replica may campaign, so that it can change the members. */
+  /**
+   * Sets whether this replica may campaign while it is ineligible. If elected, it becomes a
+   * <em>caretaker</em>: a leader that runs no tasks, and only changes the members and hands over.
+   */
   record CaretakerWanted(boolean wanted) implements Input {}
 
-  /** A replica must leave its cluster, and go on as a new member. A leader ignores it. */
+  /**
+   * This replica must leave its cluster and continue as a new member with the given {@code
+   * identity}. A leader ignores this input.
+   */
   record Restarted(long identity) implements Input {}
 
   /**
-   * A replica goes on as a new process at another address. It ignores this if it has a cluster, or
-   * has taken a proposal.
+   * This replica continues as a new process at another address. The input is ignored if the replica
+   * has a cluster, or has accepted a proposed list of founders.
    */
   record Moved(NodeIdentity identity) implements Input {}
 
-  /** The node must forget its leader and wait as after a start. */
+  /** The node must step down, forget its leader and wait for a new election timeout. */
   record ResetRequested() implements Input {}
 
   /**
@@ -195,6 +216,6 @@ public sealed interface Input {
   /** The record of the last {@link Effect.Persist} is durable. */
   record RecordDurable() implements Input {}
 
-  /** The member cannot go on: its vote store, its transport or its driver has failed. */
+  /** The node cannot continue, because its vote store, transport or driver has failed. */
   record Failed(String reason) implements Input {}
 }

@@ -5,14 +5,17 @@
 package io.github.election4j.core.machine;
 
 /**
- * Checks that are always on. A violation fails the node, never the process (design, section 3 rule
- * 9, Invariants).
+ * Invariant checks that, unlike {@code assert}, are always enabled. A violation fails the node,
+ * never the process (design, section 3 rule 9, Invariants).
  */
 final class Invariants {
 
   private Invariants() {}
 
-  /** As {@link #check(boolean, String, Object...)}, without an array if the check holds. */
+  /**
+   * Like {@link #check(boolean, String, Object...)}, but allocates no varargs array if the check
+   * passes.
+   */
   @SuppressWarnings("AnnotateFormatMethod")
   static void check(boolean holds, String message, Object detail) {
     if (!holds) {
@@ -20,7 +23,7 @@ final class Invariants {
     }
   }
 
-  /** The overload for two details, also without an array. */
+  /** Like {@link #check(boolean, String, Object)}, but with two format arguments. */
   @SuppressWarnings("AnnotateFormatMethod")
   static void check(boolean holds, String message, Object detail, Object another) {
     if (!holds) {
@@ -28,7 +31,7 @@ final class Invariants {
     }
   }
 
-  // Error Prone's annotation for this would be a dependency.
+  // The warning is suppressed because @FormatMethod would add a dependency on Error Prone.
   @SuppressWarnings("AnnotateFormatMethod")
   static void check(boolean holds, String message, Object... details) {
     if (!holds) {
@@ -36,7 +39,9 @@ final class Invariants {
     }
   }
 
-  /** The node's own state, or a message that it believed, contradicts the algorithm. */
+  /**
+   * Thrown if the node's own state, or a message that the node has accepted, violates an invariant.
+   */
   static final class BrokenException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

@@ -12,13 +12,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The leader that this node knows. {@code incarnation} is the one in its heartbeats, and is empty
- * if the leader is known only from a hint of the member {@code hintedBy}.
+ * What this node knows about the current leader. Normally the node has received the leader's
+ * heartbeats, and {@code incarnation} is the incarnation in those heartbeats. If the node knows the
+ * leader only from a hint in a reply of the member {@code hintedBy}, {@code incarnation} is empty.
  *
- * <p>A refusal names a leader only if the refusing voter considers that leader alive. A leader that
- * is known only from such a hint is no reason to refuse a candidate or to wait, and is forgotten
- * when {@code hintedBy} stops naming it. Otherwise two members could keep each other from replacing
- * a dead leader (design, section 3 rule 4, Pre-vote).
+ * <p>A voter adds such a hint to a refusal only if the voter considers the leader alive. This node
+ * neither refuses candidates nor waits because of a hint, and forgets the leader when a reply of
+ * {@code hintedBy} no longer has the hint. Otherwise two members could keep each other from
+ * replacing a dead leader (design, section 3 rule 4, Pre-vote).
  */
 record LeaderContact(
     long term,
@@ -54,7 +55,10 @@ record LeaderContact(
     return hintedBy.isPresent() && hintedBy.get().equals(peer);
   }
 
-  /** The leader as the API reports it. Returns {@code last} itself if nothing has changed. */
+  /**
+   * Converts this contact to the API's {@link Leader}. Returns {@code last} itself if nothing has
+   * changed.
+   */
   Optional<Leader> toLeader(Configuration configuration, Optional<Leader> last) {
     String address = configuration.member(id).map(ConfigurationMember::address).orElse("");
     boolean same =
@@ -65,19 +69,22 @@ record LeaderContact(
     return same ? last : Optional.of(new Leader(id, address, term));
   }
 
-  /** Whether the leader was heard with exactly this id and incarnation. */
+  /** Whether the leader's heartbeats came from exactly this member id and incarnation. */
   boolean isProcess(String member, long memberIncarnation) {
     return id.equals(member) && incarnation.equals(OptionalLong.of(memberIncarnation));
   }
 
-  /** Whether others have lately said that they hear this leader, though this node does not. */
+  /**
+   * Whether this node knows the leader only from another member's hint, and that hint is recent.
+   */
   boolean isHintedRecently(long nowNanos, long maxElectionNanos) {
     return !heard() && nowNanos - heardAtNanos < 2 * maxElectionNanos;
   }
 
   /**
-   * Whether a voter refuses others because of this leader: it has heard it within the shortest
-   * election timeout (thesis 4.2.3).
+   * Whether this node has received a heartbeat from the leader within the shortest election
+   * timeout, and has no evidence that the leader has failed. A voter refuses candidates while this
+   * is true (thesis 4.2.3).
    */
   boolean isAlive(long nowNanos, long minElectionNanos) {
     return heard() && !suspected && nowNanos - heardAtNanos < minElectionNanos;

@@ -30,11 +30,15 @@ import java.util.TreeSet;
  * design, section 4).
  *
  * <p>A new leader sends its first heartbeats while it is still writing the configuration of its
- * term. That is safe because only its own confirmation depends on the write.
+ * term. This is safe because only the leader's own confirmation of that configuration depends on
+ * the write.
  */
 final class LeaderDuties {
 
-  /** After a repetition ends, rounds are at least the heartbeat interval divided by this apart. */
+  /**
+   * {@link #sendHeartbeatsSoon} keeps two rounds apart by at least the heartbeat interval divided
+   * by this number.
+   */
   private static final int MIN_SPACING_DIVISOR = 4;
 
   private final RaftState state;
@@ -48,8 +52,9 @@ final class LeaderDuties {
   }
 
   /**
-   * Begins to lead after a won election. It writes the configuration again under the new term, so
-   * that holders of an older one can no longer win (design, section 5 rule 3, New leader).
+   * Makes this node the leader after it has won an election. The leader rewrites the configuration
+   * under the new term, so that members with an older configuration can no longer win (design,
+   * section 5 rule 3, New leader).
    */
   void begin(Candidate candidate, long nowNanos) {
     Invariants.check(
@@ -92,8 +97,8 @@ final class LeaderDuties {
   }
 
   /**
-   * Seeds the progress with the votes. A granted vote is also a promise, so the election itself
-   * gives the first lease.
+   * Creates the new leader's {@link ProgressTracker} from the granted votes. Each vote is also a
+   * promise, so the first lease needs no heartbeat round.
    */
   private ProgressTracker progressFromVotes(Candidate candidate, long nowNanos) {
     Round votes = candidate.round();
@@ -138,8 +143,9 @@ final class LeaderDuties {
   }
 
   /**
-   * Records that a round is sent now, and when the next regular one is due. The round is kept for
-   * the longest promise, so that the reply of a slow peer counts as contact.
+   * Records that a heartbeat round is sent now, and when the next regular round is due. The round
+   * is remembered for the length of the longest promise, so that even a slow peer's reply counts as
+   * a sign of life.
    */
   private RequestHeader beginRound(long nowNanos, long nextDueNanos) {
     state.promiseToSelf(nowNanos);
@@ -154,7 +160,11 @@ final class LeaderDuties {
     return header;
   }
 
-  /** Removed members, and members of an unconfirmed change, which still get heartbeats. */
+  /**
+   * Returns the peers that get heartbeats even if they are not in the current configuration:
+   * recently removed members, and the previous configuration's members while a change is
+   * unconfirmed.
+   */
   private static Set<String> leavingPeers(Leader leading, long nowNanos) {
     ReconfigurationState change = leading.change();
     boolean notifiesRemoved = !NanoTime.isDue(change.removedPeers().untilNanos(), nowNanos);
@@ -176,15 +186,20 @@ final class LeaderDuties {
   }
 
   /**
-   * No more than the peer has granted before, so that its reply waits for no write and is not
-   * refused. A peer that has not replied yet must write the configuration anyway.
+   * Returns the promise length to request from {@code peer} in a regular heartbeat. The length is
+   * at most what the peer has granted before, so the peer neither waits for a write nor refuses. A
+   * peer that has not replied yet is asked for the full length, because it must write the
+   * configuration anyway.
    */
   private long regularPromiseNanos(String peer, Leader leading) {
     long target = targetNanos(peer);
     return Math.min(target, leading.progress().grantedNanos(peer, target));
   }
 
-  /** The time between two regular rounds, which suits the member with the shortest promise. */
+  /**
+   * Returns the time between two regular heartbeat rounds. All members get the same rounds, so the
+   * member with the shortest promise determines the interval.
+   */
   private long intervalNanos(Leader leading) {
     long configured = state.settings.timing().heartbeatNanos();
     long interval = state.timing().heartbeatNanos();
@@ -199,7 +214,10 @@ final class LeaderDuties {
     return interval;
   }
 
-  /** Sends the configuration, too, if the peer does not have it. */
+  /**
+   * Sends a heartbeat to {@code peer}, and includes the configuration unless the peer has confirmed
+   * it.
+   */
   private void send(RequestHeader header, long promiseNanos, String peer) {
     Configuration configuration = state.configuration();
     Optional<Configuration> missing =
@@ -210,14 +228,18 @@ final class LeaderDuties {
         new Effect.Call(peer, new Heartbeat(header, promiseNanos, configuration.id(), missing), 0));
   }
 
-  /** Sends the next round at once, with the configuration for a peer that may have lost it. */
+  /**
+   * Sends the next heartbeat round at once, and includes the configuration for {@code peer}, which
+   * may have lost it.
+   */
   void sendConfiguration(String peer, long nowNanos) {
     state.updateRoleState(leading().with(leading().progress().withoutConfigurationOf(peer)));
     sendHeartbeatsUnlessReleased(nowNanos);
   }
 
   /**
-   * Handles a heartbeat reply. A refusal, or a reply to a round no longer tracked, gives no lease.
+   * Handles a heartbeat reply. A refusal, or a reply to a round that is no longer tracked, does not
+   * renew the lease.
    */
   void onHeartbeatReply(Heartbeat request, HeartbeatReply reply, long nowNanos) {
     Leader leading = leading();
@@ -226,7 +248,8 @@ final class LeaderDuties {
       return;
     }
     String peer = reply.header().sender().id();
-    // The time for which a preferred member has been steady begins again when it is eligible.
+    // For an ineligible peer, a gap of 0 resets steadySinceNanos with every reply. So yieldAfter
+    // counts only the time since the peer became eligible.
     long gap = state.isEligible(peer) ? state.timing().minElectionNanos() : 0;
     if (!leading.progress().hasAckedAfter(round.get().number(), peer)) {
       state.setEligible(peer, reply.header().hints().leader().isEmpty());
@@ -247,8 +270,9 @@ final class LeaderDuties {
   }
 
   /**
-   * Handles confirmations of repeated heartbeats. Each counts from the time at which its beat was
-   * sent (design, section 4 rule 16, Repetition).
+   * Handles confirmations of heartbeats that the transport has repeated. Each confirmation renews
+   * the lease from the time at which that repetition was sent (design, section 4 rule 16,
+   * Repetition).
    */
   void onHeartbeatsAcked(Map<String, Beat> beats, long nowNanos) {
     if (!(state.role() instanceof Leader leading)) {
@@ -270,8 +294,9 @@ final class LeaderDuties {
   // ---- stretching (design, section 7)
 
   /**
-   * Puts another length of promise in force, when the delays call for it and this leader's own disk
-   * covers it. The repeated heartbeats ask for the previous length, so plain ones replace them.
+   * Switches to another promise length when the observed delays require it and this leader's own
+   * vote record covers the new length. The heartbeats that the transport repeats still ask for the
+   * previous length, so the leader stops the repetitions and sends a new round.
    */
   void adjustPromise(long nowNanos) {
     if (!isReleased() && state.promiseForHeartbeats() != state.promiseInForceNanos()) {
@@ -289,9 +314,9 @@ final class LeaderDuties {
   }
 
   /**
-   * Asks a peer for a longer promise in a round of its own. The peer must write that length first,
-   * or may refuse it. Meanwhile the regular rounds renew the lease (design, section 7 rule 4,
-   * Asking).
+   * Asks {@code peer} for a longer promise in a separate heartbeat round, because the peer must
+   * first write the new length, or may refuse it. Meanwhile the regular rounds keep renewing the
+   * lease (design, section 7 rule 4, Asking).
    */
   private void requestLongerPromise(String peer, long nowNanos) {
     ProgressTracker progress = leading().progress();
@@ -304,8 +329,10 @@ final class LeaderDuties {
   // ---- lease
 
   /**
-   * Steps down if the lease has expired (check-quorum). Safety: this runs before any input other
-   * than a report of beats, so that a late reply cannot revive an expired lease.
+   * Steps down if the lease has expired (check-quorum). Safety: this runs before each input, so
+   * that a late reply cannot revive an expired lease. The exceptions are {@link
+   * Input.HeartbeatsAcked} and {@link Input.LeaderHeard}, which report repetitions that have
+   * already been confirmed.
    */
   void stepDownIfLeaseExpired(long nowNanos) {
     if (state.role() instanceof Leader leading && NanoTime.isDue(stepDownAt(leading), nowNanos)) {
@@ -332,8 +359,9 @@ final class LeaderDuties {
     }
     long until = supportedUntilNanos(state.configuration(), leading, nowNanos);
     Optional<Configuration> previous = leading.change().previous();
-    // The end never moves back, because tasks rely on it. The voters before a change may have
-    // promised more than the present ones: see restsOnPresentVoters.
+    // The end of the lease never moves to an earlier time, because tasks rely on it. The voters
+    // before a change may have made longer promises than the current voters: see
+    // restsOnPresentVoters.
     return previous.isEmpty()
         ? NanoTime.later(until, leading.tenure().leaseUntilNanos())
         : Lease.untilNanosDuringChange(
@@ -343,9 +371,10 @@ final class LeaderDuties {
   }
 
   /**
-   * Whether a quorum of the present voters supports the whole lease. Safety: until then the voters
-   * must not change again, because a quorum after two changes may share no voter with the one whose
-   * longer promises the lease rests on (design, section 7 rule 5, Counting).
+   * Whether the promises of a quorum of the current voters last until the end of the lease. Safety:
+   * the voters must not change again until this is true. After two changes, a quorum might share no
+   * voter with the quorum whose longer promises set the end of the lease (design, section 7 rule 5,
+   * Counting).
    */
   boolean restsOnPresentVoters(Leader leading, long nowNanos) {
     return state.isSoleVoter()
@@ -354,7 +383,10 @@ final class LeaderDuties {
             supportedUntilNanos(state.configuration(), leading, nowNanos));
   }
 
-  /** The end of the lease that the promises of one configuration's quorum support. */
+  /**
+   * Returns the latest end of the lease that is covered by promises from a quorum of {@code
+   * configuration}.
+   */
   private long supportedUntilNanos(Configuration configuration, Leader leading, long nowNanos) {
     MachineSettings settings = state.settings;
     // The leader's own confirmation never limits the lease.
@@ -370,9 +402,10 @@ final class LeaderDuties {
   }
 
   /**
-   * Makes an elected leader active, once the promises to other leaders have run out (unless
-   * activation is {@code WHEN_ELECTED}), the bootstrap allows it, and the lease will last until the
-   * replies to the next heartbeats. A shorter lease would expire while they are in flight.
+   * Makes an elected leader active once three conditions hold. The promises to other leaders have
+   * expired, unless activation is {@code WHEN_ELECTED}. The bootstrap allows the activation. The
+   * lease will last until the replies to the next heartbeats arrive, because a shorter lease would
+   * expire before it could be renewed.
    */
   void activateIfReady(long nowNanos) {
     Leader leading = leading();
@@ -385,8 +418,9 @@ final class LeaderDuties {
   }
 
   /**
-   * Whether a leader is active, or a <em>caretaker</em>: an ineligible replica that holds the
-   * promises for a lease and does not use it, so it may change the members and hand over.
+   * Whether this leader is active or is a <em>caretaker</em>. A caretaker is an ineligible replica
+   * that holds the promises for a lease but runs no tasks. Like an active leader, a caretaker may
+   * change the members and hand over.
    */
   boolean isActiveOrCaretaker(Leader leading, long nowNanos) {
     Tenure tenure = leading.tenure();
@@ -394,7 +428,9 @@ final class LeaderDuties {
     return tenure.isActive(nowNanos) || (state.isIneligibleReplica() && promised);
   }
 
-  /** Whether an elected leader has all that a lease needs. */
+  /**
+   * Whether a leader that has not been active yet meets the conditions of {@link #activateIfReady}.
+   */
   private boolean isReadyToActivate(Leader leading, long nowNanos) {
     Tenure tenure = leading.tenure();
     return tenure.stage() == Tenure.Stage.ELECTED
@@ -403,13 +439,14 @@ final class LeaderDuties {
   }
 
   /**
-   * Estimates the time until the next heartbeat replies: one interval, or as long as the votes took
-   * if that is longer. Voters fsync the first heartbeat's configuration as they did the vote.
+   * Estimates the time until the next heartbeat replies arrive: one heartbeat interval, or the time
+   * that the votes took if that is longer. The first replies can be as slow as the votes, because
+   * voters must fsync the configuration in the first heartbeat, just as they did the vote.
    */
   private long untilNextRepliesNanos(Leader leading, long nowNanos) {
     long sentNanos =
         quorumMoment(state.configuration(), leading.progress()::sentNanos, nowNanos, nowNanos);
-    // Not above 0 once a quorum has confirmed a heartbeat.
+    // votesTook is 0 or negative once a quorum has confirmed a heartbeat.
     long votesTook = leading.tenure().start().electedAtNanos() - sentNanos;
     return Math.max(state.settings.timing().heartbeatNanos(), votesTook);
   }
@@ -418,7 +455,8 @@ final class LeaderDuties {
 
   void onTimer(Leader leading, long nowNanos) {
     if (state.isSoleVoter()) {
-      // It may send no rounds, which do this for other leaders.
+      // Other leaders forget expired promises with each heartbeat round, but a sole voter may send
+      // no rounds.
       state.forgetLongPromises(nowNanos);
     }
     activateIfReady(nowNanos);
@@ -428,10 +466,11 @@ final class LeaderDuties {
   }
 
   /**
-   * When this leader must next send plain heartbeats. It sends none while the transport repeats
-   * them to all peers, and one per shortest election timeout if all peers without a repetition have
-   * been silent for that long. Safety: {@link MachineSettings#contactWaitNanos} relies on that
-   * pace.
+   * Returns when this leader must send the next heartbeat round itself. Normally that is once per
+   * heartbeat interval. No round is needed while the transport repeats the heartbeats to all peers.
+   * If every peer without a repetition has been silent for the shortest election timeout, one round
+   * is sent per such timeout. Safety: {@link MachineSettings#contactWaitNanos} assumes that a
+   * silent member is called at least this often.
    */
   private long heartbeatDueNanos(Leader leading, long nowNanos) {
     ProgressTracker progress = leading.progress();
@@ -462,15 +501,19 @@ final class LeaderDuties {
   }
 
   /**
-   * Whether the transport still repeats the heartbeat to a peer. A leader that mistook an ended
-   * repetition for a running one would fall silent, and lose its followers while its tasks are
-   * still within their grace.
+   * Whether the transport still repeats the heartbeat to {@code peer}. The result must be false
+   * once the repetition has ended. Otherwise the leader would send no heartbeats, and could lose
+   * its followers while its tasks are still within their grace period.
    */
   private boolean isRepeatedTo(Leader leading, String peer) {
     return leading.progress().repeating().contains(peer) && isRepeatable(leading, peer);
   }
 
-  /** Whether the lease is held, and a member has confirmed the configuration that is published. */
+  /**
+   * Whether the transport may repeat heartbeats to {@code peer}: this leader holds the lease, the
+   * current configuration is published, and the peer is a member that has confirmed that
+   * configuration.
+   */
   boolean isRepeatable(Leader leading, String peer) {
     Configuration inForce = state.configuration();
     return leading.tenure().wasAnnounced()
@@ -480,8 +523,8 @@ final class LeaderDuties {
   }
 
   /**
-   * Whether the leader is active, has a lease that needs renewal, and owes no heartbeats to removed
-   * members.
+   * Whether the leader's only periodic work is to renew its lease: it is active, it is not the sole
+   * voter, and it need not send heartbeats to removed members.
    */
   boolean needsOnlyHeartbeats(Leader leading, long nowNanos) {
     return leading.tenure().wasAnnounced()
@@ -497,8 +540,9 @@ final class LeaderDuties {
   }
 
   /**
-   * The transport has stopped repeating a heartbeat, or a peer has refused its promise. The next
-   * one leaves at once, but not before a part of the interval has passed since the last round.
+   * Sends the next heartbeat round early, after the transport has stopped repeating a heartbeat or
+   * a peer has refused a promise. The round is sent at once, unless {@link #MIN_SPACING_DIVISOR}
+   * requires a longer pause after the previous round.
    */
   void sendHeartbeatsSoon(long nowNanos) {
     if (state.role() instanceof Leader leading) {

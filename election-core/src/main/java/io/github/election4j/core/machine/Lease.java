@@ -6,23 +6,28 @@ package io.github.election4j.core.machine;
 
 /**
  * The interval in which a node may act as the leader, on its own monotonic clock (design, section
- * 4). It begins when all promises to other leaders have run out, and ends before those of its
- * quorum do. Safety: validity is never a stored flag, which a paused process could not clear;
- * readers compare both ends with the clock. {@code held} is false if there is no lease, or if the
- * leader has given it up. In the second case nobody else is active before its end.
+ * 4). The lease begins when all promises to other leaders have expired, and ends before the
+ * promises of this leader's quorum expire. Safety: validity is never stored as a flag, because a
+ * paused process could not clear the flag. Instead, readers compare both ends of the interval with
+ * the clock.
+ *
+ * @param held false if there is no lease, or if the leader has given up the lease. In the second
+ *     case, no other member becomes active before {@code untilNanos}.
  */
 public record Lease(boolean held, long fromNanos, long untilNanos) {
 
   /**
-   * A sole voter's lease has no end, because every election needs its vote. 73 years are long
-   * enough, and the sum with any moment does not overflow.
+   * The length of a sole voter's lease, which needs no end because every election needs that
+   * voter's vote. The value, about 73 years, is small enough that comparisons of times do not
+   * overflow.
    */
   static final long WITHOUT_END_NANOS = Long.MAX_VALUE / 4;
 
   public static final Lease NONE = new Lease(false, 0, 0);
 
   /**
-   * Hand-written, because every beat calls it and a record's generated method is slow when cold.
+   * Written out because every repeated heartbeat calls it, and a record's generated {@code equals}
+   * is slow until the JVM has warmed up.
    */
   @Override
   public boolean equals(Object other) {
@@ -37,39 +42,52 @@ public record Lease(boolean held, long fromNanos, long untilNanos) {
     return Long.hashCode(fromNanos) * 31 + Long.hashCode(untilNanos);
   }
 
-  /** Compares differences, because the monotonic clock may overflow. */
+  /**
+   * Whether the lease is held and includes {@code nowNanos}. Times are compared by their
+   * difference, because the monotonic clock may overflow.
+   */
   public boolean isValid(long nowNanos) {
     return held && nowNanos - fromNanos >= 0 && nowNanos - untilNanos < 0;
   }
 
-  /** Whether the leader holds it beyond its end, because it has not stepped down yet. */
+  /**
+   * Whether the lease has passed its end but is still {@code held}, because the leader has not
+   * stepped down yet.
+   */
   public boolean isExpired(long nowNanos) {
     return held && nowNanos - untilNanos >= 0;
   }
 
-  /** Whether the leader has given it up, and nobody else can be active yet. */
+  /**
+   * Whether the leader has given up the lease and the lease has not ended yet, so that no other
+   * member can be active.
+   */
   public boolean isGivenUp(long nowNanos) {
     return !held && !equals(NONE) && nowNanos - untilNanos < 0;
   }
 
   /**
-   * The length of the lease that a promise gives: {@code P (1 - d) / (1 + d)}. So the lease ends
-   * before the promise, whichever clock is fast.
+   * Returns the lease length for a promise of length P and a maximum clock drift d: {@code P (1 -
+   * d) / (1 + d)}. The lease thus ends before the promise, even if the leader's clock is slow and
+   * the voter's clock is fast.
    */
   public static long lengthNanos(long promiseNanos, double maxClockDrift) {
     return (long) (promiseNanos * (1 - maxClockDrift) / (1 + maxClockDrift));
   }
 
-  /** The end of the lease that one promise supports. It counts from the sending of the request. */
+  /**
+   * Returns the end of the lease that one promise supports. The lease counts from {@code
+   * sentNanos}, when the leader sent the request for the promise.
+   */
   public static long untilNanos(long sentNanos, long lengthNanos) {
     return sentNanos + lengthNanos;
   }
 
   /**
-   * The end of the lease during an unconfirmed change of voters, from the ends that the quorums of
-   * the two configurations support. Safety: it grows only with both. It never falls below {@code
-   * frozenNanos}, the end of the lease from before the change (design, section 5 rule 6, The lease
-   * during a change).
+   * Returns the end of the lease during an unconfirmed change of voters. Safety: the lease is
+   * extended only as far as quorums of both the new and the previous configuration support it. The
+   * result is never earlier than {@code frozenNanos}, the end of the lease before the change
+   * (design, section 5 rule 6, The lease during a change).
    */
   public static long untilNanosDuringChange(
       long untilNanos, long previousUntilNanos, long frozenNanos) {

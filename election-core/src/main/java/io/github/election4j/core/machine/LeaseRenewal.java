@@ -8,12 +8,12 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * The rule by which confirmations of repeated heartbeats extend a published lease between two steps
- * of the machine (design, section 4 rule 16, Repetition). Immutable and pure, so any thread may
- * apply it.
+ * Extends a published lease between two steps of the machine, when peers confirm repeated
+ * heartbeats (design, section 4 rule 16, Repetition). Immutable and free of side effects, so any
+ * thread may use it.
  *
- * <p>The voters and the size of their quorum come from the view whose lease is extended. A caller
- * that replaces exactly that view, by compare-and-set, therefore cannot mix two configurations.
+ * <p>The voters and the quorum size are read from the same {@link NodeView} as the lease. A caller
+ * that replaces exactly that view by compare-and-set therefore cannot mix two configurations.
  */
 public final class LeaseRenewal {
 
@@ -21,7 +21,10 @@ public final class LeaseRenewal {
   private final int minimumQuorum;
   private final long maxLeaseNanos;
 
-  /** {@code leader} gives this member's id, which does not change while it has a configuration. */
+  /**
+   * Creates the renewal for the member whose id {@code leader} supplies. The id does not change
+   * while the member has a configuration.
+   */
   public LeaseRenewal(Supplier<String> leader, MachineSettings settings) {
     this.leader = leader;
     this.minimumQuorum = settings.minimumQuorum();
@@ -29,9 +32,9 @@ public final class LeaseRenewal {
   }
 
   /**
-   * The view with the lease that the peers' {@code leaseEnds} give, or the same instance if they
-   * give no longer one. A lease that has expired at {@code nowNanos} stays expired, because readers
-   * may have acted on its end.
+   * Returns a copy of {@code view} with the lease extended as far as a quorum of {@code leaseEnds}
+   * allows, or {@code view} itself if that would not extend the lease. A lease that has expired at
+   * {@code nowNanos} is not renewed, because readers may already have acted on the expiry.
    */
   public NodeView renew(NodeView view, Confirmations leaseEnds, long nowNanos) {
     Lease lease = view.lease();
@@ -47,8 +50,9 @@ public final class LeaseRenewal {
   }
 
   /**
-   * By how much the next confirmation of a quorum is overdue, by the peers' {@code dueTimes}. Empty
-   * if no quorum has confirmed anything within the longest lease.
+   * Returns how long the next confirmation by a quorum is overdue, given the time at which each
+   * peer's confirmation is due. Returns empty if no quorum has confirmed anything within the
+   * longest lease.
    */
   public OptionalLong quorumDelayNanos(NodeView view, Confirmations dueTimes, long nowNanos) {
     long delayNanos = nowNanos - quorumMoment(view, dueTimes, nowNanos, nowNanos - maxLeaseNanos);
