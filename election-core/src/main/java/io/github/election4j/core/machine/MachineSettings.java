@@ -9,14 +9,15 @@ import io.github.election4j.ElectionSettings;
 import java.time.Duration;
 
 /**
- * The settings for the rules, in nanoseconds. {@code timing} and {@code promiseNanos} are the
- * configured times, which may stretch until the promise is {@code maxPromiseNanos} long (design,
- * section 7, Stretching).
+ * The settings of the state machine, with durations in nanoseconds. {@code timing} and {@code
+ * promiseNanos} are the configured values. After delays, the promise and the timeouts are
+ * <em>stretched</em> (lengthened in proportion), until the promise reaches the <em>ceiling</em>,
+ * {@code maxPromiseNanos} (design, section 7, Stretching).
  *
- * <p>A leader or candidate stretches its times by the promise that its process wants. A follower
- * stretches them by the promise that it gave last, up to its own ceiling. The heartbeat interval is
- * a fifth of the part of the promise that exceeds twice the configured longest election timeout,
- * and at least the configured interval: see {@link #heartbeatNanosFor}.
+ * <p>A leader or candidate stretches its timeouts to match the promise length that the delays of
+ * its own process require. A follower stretches its timeouts to match the last promise that it
+ * granted, up to its own ceiling. The heartbeat interval grows more slowly than the timeouts: see
+ * {@link #heartbeatNanosFor}.
  */
 public record MachineSettings(
     Timing timing,
@@ -27,18 +28,20 @@ public record MachineSettings(
     long maxPromiseNanos) {
 
   /**
-   * With the usual ratios, a member grants up to four of its shortest election timeouts. A fifth of
-   * its promise therefore keeps it from timing out.
+   * The number of heartbeats that a leader sends within one long promise. With the usual ratios
+   * between the settings, a member grants a promise of at most four times its shortest election
+   * timeout. A heartbeat after each fifth of the promise therefore arrives before the member times
+   * out.
    */
   private static final int HEARTBEATS_PER_LONG_PROMISE = 5;
 
   /**
-   * A transport that could not reach a member tries again within this time ({@link
-   * io.github.election4j.spi.Transport}).
+   * The longest time that a {@link io.github.election4j.spi.Transport} waits before it tries again
+   * to connect to an unreachable member.
    */
   private static final long RECONNECT_NANOS = 500_000_000;
 
-  /** With fixed times. */
+  /** Creates settings whose promise and timeouts are never stretched. */
   public MachineSettings(
       Timing timing,
       long promiseNanos,
@@ -49,8 +52,9 @@ public record MachineSettings(
   }
 
   /**
-   * The timeouts. A leader hands over to a voter of higher priority that has replied without a gap
-   * for {@code yieldNanos}; 0 means never.
+   * The heartbeat interval and the timeouts. A leader hands over to a voter of higher priority once
+   * that voter has replied continuously for {@code yieldNanos}. A {@code yieldNanos} of 0 disables
+   * such hand-overs.
    */
   public record Timing(
       long heartbeatNanos,
@@ -59,14 +63,15 @@ public record MachineSettings(
       long handOverNanos,
       long yieldNanos) {}
 
-  /** For a leader that never yields. */
+  /** Converts {@code settings}, with {@code yieldAfter} disabled and no grace period for jobs. */
   public static MachineSettings of(ElectionSettings settings) {
     return of(settings, Duration.ZERO, Duration.ZERO);
   }
 
   /**
-   * For a leader that yields to a voter of higher priority after it has answered for {@code
-   * yieldAfter}, and whose hand-over may wait for {@code jobGrace} instead of the task grace.
+   * Converts {@code settings}. A leader hands over to a voter of higher priority once that voter
+   * has replied continuously for {@code yieldAfter}. A hand-over waits for the task grace period or
+   * for {@code jobGrace}, whichever is longer.
    */
   public static MachineSettings of(
       ElectionSettings settings, Duration yieldAfter, Duration jobGrace) {
@@ -84,7 +89,10 @@ public record MachineSettings(
         settings.lease().activation());
   }
 
-  /** These settings with times that stretch until the shortest election timeout is this long. */
+  /**
+   * Returns a copy of these settings whose timeouts may be stretched until the shortest election
+   * timeout reaches {@code ceilingNanos}.
+   */
   public MachineSettings stretchingUpTo(long ceilingNanos) {
     long longest = Math.round((double) promiseNanos * ceilingNanos / timing.minElectionNanos);
     return new MachineSettings(
@@ -96,44 +104,55 @@ public record MachineSettings(
         Math.max(promiseNanos, longest));
   }
 
-  /** The longest grace of any run. A hand-over waits one election timeout longer for a report. */
+  /**
+   * Returns the longest grace period of any task or job. A hand-over waits one election timeout
+   * longer than this period for the report that the tasks have ended.
+   */
   public long longestGraceNanos() {
     return timing.handOverNanos - timing.maxElectionNanos;
   }
 
-  /** The length of the lease that the configured promise gives. */
+  /** Returns the length of the lease that results from the configured promise. */
   public long leaseNanos() {
     return leaseNanos(promiseNanos);
   }
 
-  /** The length of the lease that a promise gives. */
+  /** Returns the length of the lease that results from a promise of {@code ofPromiseNanos}. */
   public long leaseNanos(long ofPromiseNanos) {
     return Lease.lengthNanos(ofPromiseNanos, maxClockDrift);
   }
 
-  /** How late a round may be confirmed before the lease from the round before ends. */
+  /**
+   * Returns the longest delay of a heartbeat's confirmation that the lease survives, given a
+   * promise of {@code ofPromiseNanos}. After a longer delay, the lease from the previous heartbeat
+   * expires.
+   */
   public long toleratedNanos(long ofPromiseNanos) {
     return leaseNanos(ofPromiseNanos) - heartbeatNanosFor(ofPromiseNanos);
   }
 
-  /** What the lease of the configured promise tolerates. Stretched times tolerate more. */
+  /**
+   * Returns {@link #toleratedNanos} for the configured promise. A stretched promise tolerates
+   * longer delays.
+   */
   public long leastToleratedNanos() {
     return toleratedNanos(promiseNanos);
   }
 
   /**
-   * Whether a peer is too distant for repeated heartbeats. If it refuses the first beat, three
-   * round trips lie between two confirmations: those of a plain heartbeat, of the beat, and of the
-   * next plain one.
+   * Whether the round trip to a peer is too long for repeated heartbeats (<em>beats</em>). If the
+   * peer refuses the first beat, the lease must survive three round trips between two
+   * confirmations: a plain heartbeat, the refused beat, and the next plain heartbeat.
    */
   public boolean isDistant(long roundTripNanos, long ofPromiseNanos) {
     return 3 * roundTripNanos > toleratedNanos(ofPromiseNanos);
   }
 
   /**
-   * The shortest promise that a peer may be asked for: half of the configured one, if that lease
-   * still covers two heartbeats. A member with the fixed times of {@code LOCAL}, the default of the
-   * first releases, refuses the default promise but grants half of it.
+   * Returns the shortest promise that this node may request from a peer: half of the configured
+   * promise, or the whole configured promise if the halved lease would not cover two heartbeat
+   * intervals. Half is allowed because a member with the fixed timeouts of {@code LOCAL}, the
+   * default of previews 1 and 2, refuses the default promise but grants half of it.
    */
   long minPromiseNanos() {
     long half = promiseNanos / 2;
@@ -141,9 +160,11 @@ public record MachineSettings(
   }
 
   /**
-   * What to ask of a peer that has refused a promise: {@link #minPromiseNanos}, or the configured
-   * one, doubled as often as it stays shorter. The limit of a member with these times, fixed, is
-   * one of those lengths.
+   * Returns the promise length to request from a peer that has refused {@code refusedNanos}. The
+   * result is the configured promise, doubled as often as possible while staying below {@code
+   * refusedNanos}. These lengths include the limit of a peer that has the same settings but does
+   * not stretch its timeouts. If the peer has refused even the configured promise, the result is
+   * {@link #minPromiseNanos}.
    */
   long shorterThan(long refusedNanos) {
     if (refusedNanos <= promiseNanos) {
@@ -157,9 +178,10 @@ public record MachineSettings(
   }
 
   /**
-   * The length that a member writes to its disk for a promise: the configured one, doubled until it
-   * covers the promise, within the ceiling. A promise that grows in small steps would otherwise
-   * wait for an fsync at each. Safety: never shorter than the promise.
+   * Returns the length to store in the vote record for a promise of {@code ofPromiseNanos}. A
+   * stretched promise is rounded up by doubling the configured promise, at most to {@code
+   * maxPromiseNanos}. Without rounding, a promise that grows in small steps would wait for an fsync
+   * at every step. Safety: the result is never shorter than {@code ofPromiseNanos}.
    */
   long storedNanos(long ofPromiseNanos) {
     return ofPromiseNanos <= promiseNanos
@@ -167,49 +189,65 @@ public record MachineSettings(
         : Math.max(ofPromiseNanos, clamp(2 * shorterThan(ofPromiseNanos)));
   }
 
-  /** The nearest length between the configured promise and the ceiling. */
   public long clamp(long wantedNanos) {
     return Math.clamp(wantedNanos, promiseNanos, maxPromiseNanos);
   }
 
-  /** A configured time, stretched in proportion to a promise. */
+  /**
+   * Multiplies the configured duration {@code nanos} by the ratio of {@code toPromiseNanos} to the
+   * configured promise.
+   */
   public long stretched(long nanos, long toPromiseNanos) {
     return Math.round((double) toPromiseNanos / promiseNanos * nanos);
   }
 
   /**
-   * The heartbeat interval for a peer that has granted a promise. Only the part of the promise that
-   * a member with these times, fixed, would refuse lengthens it: such a member would otherwise time
-   * out between two heartbeats.
+   * Returns the heartbeat interval for a peer that has granted a promise of {@code grantedNanos}. A
+   * peer with the same settings but fixed timeouts grants up to twice the longest election timeout,
+   * and would time out if the interval grew for such a promise. So the interval is a fifth of the
+   * excess over that limit, and at least the configured interval.
    */
   public long heartbeatNanosFor(long grantedNanos) {
     long aboveFixedNanos = grantedNanos - 2 * timing.maxElectionNanos;
     return Math.max(timing.heartbeatNanos, aboveFixedNanos / HEARTBEATS_PER_LONG_PROMISE);
   }
 
-  /** The same for a leader of an earlier version, which divides the whole of a long promise. */
+  /**
+   * Returns the heartbeat interval that a leader running preview 3 or 4 uses for a promise of
+   * {@code grantedNanos}. Such a leader divides the whole of a long promise by five, whereas {@link
+   * #heartbeatNanosFor} divides only the excess over twice the longest election timeout.
+   */
   public long longestHeartbeatNanosFor(long grantedNanos) {
     return grantedNanos > 2 * timing.maxElectionNanos
         ? grantedNanos / HEARTBEATS_PER_LONG_PROMISE
         : timing.heartbeatNanos;
   }
 
-  /** The times at the ceiling, which any member with these settings may be using. */
+  /**
+   * Returns the fully stretched timeouts, which are the longest that any member with these settings
+   * may be using.
+   */
   public Timing ceiling() {
     return timingFor(maxPromiseNanos);
   }
 
   /**
-   * How long a founder waits for members that do not answer (design, section 5 rule 12, Bootstrap).
-   * Safety: the leader of an existing cluster must reach the founder within this time. Its
-   * transport needs {@link #RECONNECT_NANOS}, it calls a silent member once per shortest election
-   * timeout, which may be stretched to the ceiling, and the configuration may need a second call.
+   * Returns how long an initial member waits for peers that do not answer (design, section 5 rule
+   * 12, Bootstrap). Safety: if a cluster already exists, its leader must reach the initial member
+   * within this time. The wait therefore adds up three delays:
+   *
+   * <ul>
+   *   <li>The leader's transport needs up to {@link #RECONNECT_NANOS} to reconnect.
+   *   <li>The leader calls a silent member once per shortest election timeout, which may be fully
+   *       stretched.
+   *   <li>The leader may need a second call to deliver the configuration.
+   * </ul>
    */
   public long contactWaitNanos() {
     return RECONNECT_NANOS + ceiling().minElectionNanos + timing.minElectionNanos;
   }
 
-  /** The times that belong to a promise. */
+  /** Returns the heartbeat interval and timeouts, stretched to match {@code ofPromiseNanos}. */
   Timing timingFor(long ofPromiseNanos) {
     long maxElectionNanos = stretched(timing.maxElectionNanos, ofPromiseNanos);
     return new Timing(
@@ -221,8 +259,9 @@ public record MachineSettings(
   }
 
   /**
-   * How long the others may need to replace a leader that has released nothing, at the ceiling: two
-   * election timeouts, in case the first election fails, and the lease.
+   * Returns how long the other members may need to replace a leader that has not released its
+   * lease, if the timeouts are fully stretched. The result allows for two election timeouts, in
+   * case the first election fails, and for the expiry of the old lease.
    */
   public long longestFailoverNanos() {
     return 2 * ceiling().maxElectionNanos() + maxPromiseNanos();

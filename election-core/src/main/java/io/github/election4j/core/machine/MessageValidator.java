@@ -15,38 +15,49 @@ import io.github.election4j.wire.Sender;
 import java.util.Optional;
 
 /**
- * Refuses values that no correct member sends. A term never goes back and a promise must be kept,
- * so an implausible message changes nothing (design, section 3 rule 8, Bounds).
+ * Detects messages with values that no correct member sends. A node can neither lower its term nor
+ * revoke a promise, so it must refuse such a message before changing any state (design, section 3
+ * rule 8, Bounds).
  *
- * <p>Such a message is refused as {@code IMPLAUSIBLE}, and causes one warning per sender. The
- * limits are:
+ * <p>The message is refused as {@code IMPLAUSIBLE}, and causes one warning per sender. The limits
+ * are:
  *
  * <ul>
- *   <li><b>Term:</b> the receiver's term, plus a millionth of the terms left in its {@link Era}. So
- *       a few messages cannot exhaust the era, and even constant elections need two days to reach
- *       the limit. A member that may still meet a first term from the clock allows half of the era.
- *   <li><b>Last term of an era:</b> neither adopted nor begun, because the next era must be above
- *       it.
- *   <li><b>Era:</b> the receiver's era, because only a recovery begins another. {@link #isJoining}
- *       has the exceptions.
- *   <li><b>Promise,</b> requested or reported: twice the receiver's longest election timeout at the
- *       ceiling, or a faulty voter could delay the winner. A reported promise of 2 s is always
- *       allowed.
- *   <li><b>Incarnation:</b> 2^20 above the last known incarnation, or 2^40 with volatile votes. Any
- *       number up to 2^42 is allowed, because a peer may use a clock in milliseconds.
- *   <li><b>Term of a configuration:</b> the term of its sender.
+ *   <li><b>Term:</b> at most the receiver's term plus a millionth of the terms left in the
+ *       receiver's {@link Era}. A few messages therefore cannot exhaust the era, and even
+ *       continuous elections need two days to reach the limit. While the cluster's first term may
+ *       still be derived from a wall clock, the receiver accepts terms up to the middle of the era.
+ *   <li><b>Last term of an era:</b> a node never adopts or begins this term, because the terms of
+ *       the next era must be higher.
+ *   <li><b>Era:</b> must equal the receiver's era, because only a recovery begins a new era. See
+ *       {@link #isJoining} for the exceptions.
+ *   <li><b>Promise,</b> requested or reported: at most twice the receiver's longest election
+ *       timeout when fully stretched. Without this limit, a faulty voter could delay the winner of
+ *       an election. A reported promise of up to 2 s is always accepted.
+ *   <li><b>Incarnation:</b> at most 2^20 above the last known incarnation, or 2^40 above it if the
+ *       sender keeps its votes in memory. Any number up to 2^42 is accepted, because a peer may use
+ *       its wall clock in milliseconds as its incarnation.
+ *   <li><b>Term of a configuration:</b> at most the term of the message's sender.
  * </ul>
  */
 final class MessageValidator {
 
-  /** A process that starts once a second reaches this in twelve days. */
+  /**
+   * The largest plausible increase in a peer's incarnation. A process that restarts once a second
+   * needs twelve days for this many restarts.
+   */
   private static final long MAX_MISSED_INCARNATIONS = 1L << 20;
 
-  /** A million changes of members while one member is away are implausible. */
+  /**
+   * The largest plausible number of membership changes that a member misses while it is
+   * unreachable.
+   */
   private static final long MAX_MISSED_CHANGES = 1L << 20;
 
   /**
-   * A member with volatile votes has no record of its last incarnation, and draws one below 2^40.
+   * The largest plausible increase in the incarnation of a member that keeps its votes in memory.
+   * Such a member cannot remember its last incarnation, so each start draws a random incarnation
+   * below this bound.
    */
   private static final long MAX_RANDOM_INCARNATION = 1L << 40;
 
@@ -69,7 +80,7 @@ final class MessageValidator {
                   validateTerm(preVote.proposedTerm()),
                   validate(preVote.configuration().id(), term));
           case PeerRequest.VoteRequest vote ->
-              // A candidate begins its term, so no configuration of that term exists.
+              // The candidate's term has no leader yet, so no configuration of that term can exist.
               first(
                   validatePromise(vote.promiseNanos()),
                   validate(vote.configuration().id(), term - 1));
@@ -125,10 +136,11 @@ final class MessageValidator {
   }
 
   /**
-   * A joining node adopts the era of its cluster. So does a node that is alone, because it may have
-   * lost its disk, and its cluster may have been recovered. A node with cofounders is not alone
-   * after such a loss. It must keep its era, or a forged configuration could lead it into the last
-   * one.
+   * Whether this node accepts terms of any era. A node without a configuration does, because it
+   * must adopt the era of the cluster that it joins. A sole voter that knows no peer's identity
+   * also does, because it may have lost its disk, and its cluster may have been recovered into a
+   * later era. A node with {@code hasCofounders} would not be a sole voter after losing its disk,
+   * so it keeps its era. Otherwise a forged configuration could move that node into the last era.
    */
   private boolean isJoining() {
     return state.configuration().id().equals(ConfigurationId.NONE)
@@ -136,7 +148,9 @@ final class MessageValidator {
   }
 
   /**
-   * No member holds a configuration of a later term than its own (design, section 5 rule 7, Term).
+   * Returns why a configuration id from a sender in {@code term} is implausible, or empty if the id
+   * is plausible. For example, a configuration's term never exceeds the term of the member that
+   * holds the configuration (design, section 5 rule 7, Term).
    */
   private Optional<String> validate(ConfigurationId configuration, long term) {
     if (configuration.term() > term) {
@@ -170,12 +184,15 @@ final class MessageValidator {
     };
   }
 
-  /** Whether a heartbeat asks for a longer promise than this node gives. */
+  /** Whether a heartbeat requests a longer promise than this node is willing to grant. */
   boolean isTooLong(PeerRequest.Heartbeat heartbeat) {
     return validatePromise(heartbeat.promiseNanos()).isPresent();
   }
 
-  /** The limit is twice the longest election timeout at the ceiling. */
+  /**
+   * Returns an error if {@code promiseNanos} exceeds both {@code maxPromiseNanos} and twice this
+   * node's longest election timeout when fully stretched.
+   */
   Optional<String> validatePromise(long promiseNanos) {
     MachineSettings settings = state.settings;
     long ceiling = settings.maxPromiseNanos();
@@ -189,8 +206,10 @@ final class MessageValidator {
   }
 
   /**
-   * Bounds the promise that a voter reports, with which it could otherwise stall the winner. Voters
-   * with default settings, and all after a recovery, may owe up to the default ceiling.
+   * Returns an error if a voter reports an implausibly long remaining promise, which would keep the
+   * winner from becoming active. A report of up to 2 s, the default maximum timeout, is always
+   * accepted. A voter with default settings, or any voter after a recovery, can legitimately owe a
+   * promise of that length.
    */
   private Optional<String> validateRemainingPromise(PeerReply.VoteReply vote) {
     return state.settings.activation() == Activation.WHEN_EXCLUSIVE

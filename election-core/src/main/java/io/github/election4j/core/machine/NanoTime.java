@@ -4,7 +4,7 @@
  */
 package io.github.election4j.core.machine;
 
-/** Compares moments of a monotonic clock by their difference, because the clock may overflow. */
+/** Compares readings of a monotonic clock by their difference, because the clock may overflow. */
 final class NanoTime {
 
   private NanoTime() {}

@@ -7,12 +7,14 @@ package io.github.election4j.core.machine;
 import io.github.election4j.Member;
 
 /**
- * This member, with its initial incarnation and identity. A stored identity wins over the hint, and
- * the incarnation is always above the stored one.
+ * Describes the local member at its start. The node uses {@code identityHint} only if it has no
+ * stored identity. Its incarnation is {@code incarnationHint} or the stored incarnation plus one,
+ * whichever is higher.
  *
- * @param storage what warnings call the place of the record
- * @param replica whether this is a replica (design, section 8)
- * @param firstTermFromClock whether a new cluster begins at a term from the wall clock
+ * @param storage the name that warnings use for the location of the vote record, such as "state
+ *     directory"
+ * @param replica whether this member is a replica (design, section 8)
+ * @param firstTermFromClock whether a new cluster derives its first term from the wall clock
  */
 public record NodeIdentity(
     Member self,
@@ -23,8 +25,9 @@ public record NodeIdentity(
     boolean firstTermFromClock) {
 
   /**
-   * Any incarnation up to this one is accepted, because the first release used a clock in
-   * milliseconds. A forged one uses up only one part in two million of the range.
+   * Every incarnation up to this bound is accepted as plausible, because a peer may use its wall
+   * clock in milliseconds as its incarnation, as replicas do. A forged incarnation of this size
+   * uses up only one part in two million of the range.
    */
   static final long MAX_CLOCK_INCARNATION = 1L << 42;
 
@@ -42,9 +45,10 @@ public record NodeIdentity(
   }
 
   /**
-   * A replica that starts at this time. Its incarnation only tells the transports of its peers that
-   * the process before it has ended, so a clock that was set back delays that evidence and harms
-   * nothing.
+   * Creates the identity of a replica that starts at {@code wallMillis}, which becomes its
+   * incarnation. A replica's incarnation only tells the transports of its peers that the previous
+   * process at its address has ended. If the clock was set back, the peers merely notice that
+   * later.
    */
   public static NodeIdentity ofReplica(Member self, long wallMillis, long secret) {
     long incarnation = Math.clamp(wallMillis, 1, MAX_CLOCK_INCARNATION);
@@ -52,7 +56,8 @@ public record NodeIdentity(
   }
 
   /**
-   * The sign bit keeps a random identity apart from the constants of {@code ConfigurationMember}.
+   * Turns a random {@code secret} into an identity. Setting the sign bit ensures that the identity
+   * never equals a reserved constant of {@code ConfigurationMember}.
    */
   public static long identityOf(long secret) {
     return secret | Long.MIN_VALUE;

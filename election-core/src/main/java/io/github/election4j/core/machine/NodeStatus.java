@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What {@code core.replicas} knows of its node between two steps.
+ * A snapshot of a node's state between two steps of the state machine, for {@code core.replicas}.
  *
- * @param configuration the one in force, which may be newer than the published one
- * @param leader a leader that this node hears itself, or is
+ * @param configuration the configuration in effect, which may be newer than the published
+ *     configuration
+ * @param leader this node if it leads, or else the leader whose heartbeats this node receives
+ *     directly
  * @param caretakerWanted the value of the latest {@link Input.CaretakerWanted}
- * @param timing the times in force
+ * @param timing the timeouts in effect
  * @param leading present while this node has the role of leader
  */
 public record NodeStatus(
@@ -30,13 +32,13 @@ public record NodeStatus(
     Optional<Leading> leading) {
 
   /**
-   * What a leader knows.
+   * The part of the status that only a leader has.
    *
    * @param followers the members that have replied in this term, by their ids
-   * @param changing whether a change of members is unfinished
+   * @param changing whether a membership change is unfinished
    * @param staging whether the next configuration is being written
-   * @param active whether it uses its lease, which a caretaker does not
-   * @param canHandOver whether a successor is ready, and this leader has a lease to release to it
+   * @param active whether the leader has become active; false for a caretaker, which runs no tasks
+   * @param canHandOver whether a successor is ready, and this leader has a lease to release
    */
   public record Leading(
       Map<String, Follower> followers,
@@ -45,22 +47,29 @@ public record NodeStatus(
       boolean active,
       boolean canHandOver) {}
 
-  /** When a member has last confirmed a heartbeat, and whether it was eligible. */
+  /** When a member last confirmed a heartbeat, and whether it was eligible to lead at that time. */
   public record Follower(long heardNanos, boolean eligible) {}
 
   /**
-   * Whether a leader was elected with the configuration. A list of founders alone is no cluster.
+   * Whether a leader has been elected with {@code configuration}. Before that election, the
+   * configuration is only a list of initial members, and does not count as a cluster.
    */
   public boolean hasCluster() {
     return BootstrapState.hasElectedLeader(configuration);
   }
 
-  /** Whether the cluster still needs every member for its first active leader. */
+  /**
+   * Whether the cluster is still bootstrapping. During the bootstrap, a leader becomes active only
+   * after every member has confirmed the configuration.
+   */
   public boolean isBootstrapping() {
     return BootstrapState.isInProgress(configuration);
   }
 
-  /** Whether the configuration has this node, and not an earlier process at its address. */
+  /**
+   * Whether {@code configuration} contains this node with its current identity. An entry for an
+   * earlier process at the same address does not count.
+   */
   public boolean isMember() {
     return Configurations.records(configuration, sender.id(), sender.identity());
   }

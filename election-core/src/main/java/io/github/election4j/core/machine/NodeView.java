@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The state of a node for readers that take no lock. Readers compare the lease with their own
- * clock, so there is no flag for being active.
+ * An immutable snapshot of a node's state, which other threads read without a lock. The snapshot
+ * has no "active" flag, because each reader compares the lease with the current time.
  */
 public record NodeView(
     Role role, long term, Optional<Leader> leader, Lease lease, Cluster cluster) {
@@ -27,7 +27,10 @@ public record NodeView(
     return role == Role.CLOSED || role == Role.FAILED;
   }
 
-  /** Whether the leadership of a term was gained and not given up. Its lease may have expired. */
+  /**
+   * Whether this node has become the active leader of {@code ofTerm} and has not given up its
+   * lease. The result can be true even if the lease has expired.
+   */
   public boolean holdsLease(long ofTerm) {
     return role == Role.LEADER && term == ofTerm && lease.held();
   }
@@ -37,27 +40,33 @@ public record NodeView(
     return isActive(nowNanos) ? lease.untilNanos() - nowNanos : 0;
   }
 
-  /** Compares the fields without allocating a view, because most steps change nothing visible. */
+  /**
+   * Whether this view has the given values. This method saves the caller from allocating a new view
+   * for the comparison, because most steps leave the view unchanged.
+   */
   public boolean matches(Role itsRole, long itsTerm, Optional<Leader> itsLeader, Lease itsLease) {
     return role == itsRole && term == itsTerm && leader.equals(itsLeader) && lease.equals(itsLease);
   }
 
-  /** The configuration, and the reason of a failure. */
+  /**
+   * The published configuration, the reason for this node's failure if it has failed, and the peers
+   * that have a different list of initial members.
+   */
   public record Cluster(
       Configuration configuration, Optional<String> failure, List<OtherFounders> otherFounders) {
 
-    /** Without other founders. */
+    /** Creates an instance with an empty {@code otherFounders}. */
     public Cluster(Configuration configuration, Optional<String> failure) {
       this(configuration, failure, List.of());
     }
 
-    /** Copies the list. */
     public Cluster {
       otherFounders = List.copyOf(otherFounders);
     }
 
     /**
-     * Compares the fields. The configuration is nearly always the same instance, which is cheap.
+     * Whether this record has the given values. The comparison is cheap, because {@code members} is
+     * nearly always the same instance as {@code configuration}.
      */
     public boolean matches(
         Configuration members, Optional<String> otherFailure, List<OtherFounders> others) {
@@ -67,6 +76,9 @@ public record NodeView(
     }
   }
 
-  /** Another member has a different list of founders. */
+  /**
+   * A peer whose list of initial members differs from this node's list, with a description of the
+   * differences.
+   */
   public record OtherFounders(String member, String differences) {}
 }

@@ -17,10 +17,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the effects of a step in order, and keeps those back that must wait for the disk. */
+/**
+ * Collects the effects of a step in order. An effect that depends on an unfinished write of the
+ * vote record is held back until that write completes.
+ */
 final class Outbox {
 
-  /** Bounds the held effects while the disk is stalled. Beyond it, requests are refused. */
+  /**
+   * Limits the number of held effects while the disk is stalled. Once the limit is reached, further
+   * requests are refused.
+   */
   private static final int MAX_HELD = 1_024;
 
   private final DurableState durable;
@@ -37,7 +43,8 @@ final class Outbox {
   }
 
   /**
-   * The only place that decides whether an effect waits for the disk (Raft, figure 2: "updated on
+   * Adds an effect to this step, or holds the effect until the state that it depends on is durable.
+   * No other method decides whether an effect waits for the disk (Raft, figure 2: "updated on
    * stable storage before responding to RPCs").
    */
   void add(Effect effect) {
@@ -54,8 +61,8 @@ final class Outbox {
   }
 
   /**
-   * Publishes the loss of leadership without waiting for the disk. Safety: held views are dropped,
-   * because one released later could show the lease again.
+   * Publishes the loss of leadership without waiting for the disk. Safety: all held views are
+   * dropped, because publishing an older view afterwards could make the lease appear valid again.
    */
   void publishNow(NodeView view) {
     held = held.stream().filter(each -> !(each.effect instanceof Effect.Publish)).toList();
@@ -65,19 +72,21 @@ final class Outbox {
   private Parts dependsOn(Effect effect) {
     return switch (effect) {
       case Effect.Respond respond -> dependsOn(respond.reply());
-      // Safety: a vote request need not wait for the ballot. A crash could lose only the
-      // candidate's own vote, and the candidate does not count that until it is durable.
+      // Safety: a vote request need not wait until the term and vote are durable. A crash could
+      // lose only the candidate's own vote, which the candidate does not count before it is
+      // durable.
       case Effect.Call call when call.request() instanceof PeerRequest.VoteRequest vote ->
           hasDurableIncarnation(vote) ? Parts.NONE : Parts.BALLOT;
-      // The loss is real, whatever happens to the disk.
+      // The leadership has ended whether or not the write succeeds, so the event does not wait.
       case Effect.Announce announce when announce.event() instanceof ElectionEvent.LeadershipLost ->
           Parts.NONE;
-      // Started is the first event, and reports only what was loaded.
+      // The Started event need not wait: it is the first event, and reports only loaded state.
       case Effect.Announce announce when announce.event() instanceof ElectionEvent.Started ->
           Parts.NONE;
       case Effect.Announce announce when announce.event() instanceof ElectionEvent.MembersChanged ->
           Parts.BALLOT_AND_CONFIGURATION;
-      // A restart must not go back behind a term that others have seen.
+      // These effects reveal the term, so they wait until the term is durable. Otherwise this node
+      // could restart in a lower term than others have already seen.
       case Effect.Call ignored -> Parts.BALLOT;
       case Effect.CallNonMember ignored -> Parts.BALLOT;
       case Effect.Announce ignored -> Parts.BALLOT;
@@ -93,8 +102,8 @@ final class Outbox {
   }
 
   /**
-   * Whether the request's incarnation is durable. If it is not, a restart would reuse the number
-   * (design, section 3 rule 1, Terms).
+   * Whether the incarnation in the request is durable. If the request were sent earlier, a restart
+   * could reuse an incarnation that peers have already seen (design, section 3 rule 1, Terms).
    */
   private boolean hasDurableIncarnation(PeerRequest request) {
     return request.header().sender().incarnation() == durable.durable().incarnation();
@@ -102,10 +111,11 @@ final class Outbox {
 
   private Parts dependsOn(PeerReply reply) {
     return switch (reply) {
-      // Safety: a granted vote waits for term, vote, configuration and promise length. A restart
-      // that forgot one of them could vote twice or break the promise.
+      // Safety: a granted vote waits until the term, vote, configuration and promise length are
+      // durable. A node that lost any of them in a restart could vote twice or break its promise.
       case PeerReply.VoteReply vote when vote.granted() -> Parts.ALL;
-      // A reply that confirms the durable configuration need not wait for the write of a newer one.
+      // A reply that confirms the configuration that is already durable need not wait while a newer
+      // configuration is being written.
       case PeerReply.HeartbeatReply heartbeat when heartbeat.granted() ->
           heartbeat.configurationId().equals(durable.durable().configuration().id())
               ? Parts.BALLOT_AND_PROMISE
@@ -115,7 +125,9 @@ final class Outbox {
   }
 
   /**
-   * Replaces a reply by an immediate {@code UNAVAILABLE}, with the durable term and configuration.
+   * Answers a request immediately with {@code UNAVAILABLE}, in place of the reply in {@code
+   * respond}. The refusal reports only the durable term and configuration, so it need not wait for
+   * the disk.
    */
   void refuse(Effect.Respond respond) {
     PeerReply reply = respond.reply();
@@ -138,7 +150,10 @@ final class Outbox {
             }));
   }
 
-  /** Keeps only the latest view, and one request of each kind for each peer. */
+  /**
+   * Holds an effect until {@code writes} writes have completed. Among the effects that wait for the
+   * same write, only the latest view and the latest request of each kind to each peer are kept.
+   */
   private void hold(Effect effect, int writes) {
     List<Held> all = new ArrayList<>(held);
     all.removeIf(earlier -> earlier.writes == writes && isReplaced(earlier.effect, effect));
@@ -154,7 +169,10 @@ final class Outbox {
         : effect instanceof Effect.Publish && earlier instanceof Effect.Publish;
   }
 
-  /** Returns whether the write has made the latest ballot durable. */
+  /**
+   * Handles a completed write by releasing the effects that were waiting only for that write.
+   * Returns whether the write has made the latest term and vote durable.
+   */
   boolean onDurable() {
     List<Held> others = new ArrayList<>();
     for (Held each : held) {
@@ -169,8 +187,8 @@ final class Outbox {
   }
 
   /**
-   * Ends the step. The write begins first, so that the disk works in parallel. None of the other
-   * effects rests on it.
+   * Ends the step and returns its effects. A new write is placed first, so that the disk works
+   * while the other effects are carried out. None of those effects depends on the new write.
    */
   List<Effect> drain() {
     Optional<VoteRecord> begun = durable.beginWrite();
@@ -183,8 +201,8 @@ final class Outbox {
   }
 
   /**
-   * On a failure, drops the step's effects except events, views and the outcomes of commands. An
-   * announced loss of leadership is thus never dropped.
+   * Drops the effects of this step when the node fails, except for events, views and the outcomes
+   * of commands. A {@code LeadershipLost} event is therefore never dropped.
    */
   void keepReports() {
     effects.removeIf(
@@ -206,7 +224,10 @@ final class Outbox {
     }
   }
 
-  /** The role that was announced last, if later changes wait for the disk. */
+  /**
+   * Returns the last role that listeners were told of, if a later {@code RoleChanged} event is
+   * still waiting for the disk. Otherwise returns empty.
+   */
   Optional<Role> lastAnnouncedRole() {
     for (Held each : held) {
       if (each.effect instanceof Effect.Announce announce

@@ -16,10 +16,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The heartbeat rounds that a leader has sent, and the newest one that each peer has granted.
- * Immutable. Rounds before {@code firstCountedRound} predate the last change of voters, and renew
- * no lease. The {@code repeating} peers have confirmed a repeated heartbeat since their last plain
- * reply.
+ * Tracks the heartbeat rounds that a leader has sent, and the newest round that each peer has
+ * granted. Immutable.
+ *
+ * <p>Rounds before {@code firstCountedRound} were sent before the last change of voters, so their
+ * replies do not renew the lease. {@code repeating} contains the peers that have confirmed a
+ * repeated heartbeat since their last reply to a plain heartbeat.
  */
 record ProgressTracker(
     List<SentRound> sent,
@@ -29,24 +31,32 @@ record ProgressTracker(
     Set<String> repeating) {
 
   /**
-   * The leader reads the time before any byte of the round is sent, because the lease counts from
-   * there.
+   * A heartbeat round and its send time. The lease is measured from {@code sentAtNanos}, so the
+   * leader reads that time before it sends any byte of the round.
    */
   record SentRound(long number, long sentAtNanos) {}
 
-  /** A peer's process, and when it first replied to this leader. */
+  /** A peer's incarnation, and the time at which that incarnation first replied to this leader. */
   record Arrival(long incarnation, long firstReplyNanos) {
 
-    /** A late reply of an earlier process never gets here, because the machine refuses it. */
+    /**
+     * Returns {@code before} if the incarnation is unchanged, and otherwise this arrival. A
+     * different incarnation is always newer, because the state machine has already refused late
+     * replies from earlier incarnations.
+     */
     private Arrival orEarlier(Arrival before) {
       return incarnation == before.incarnation ? before : this;
     }
   }
 
   /**
-   * The newest round that a peer has granted, the configuration that it confirmed in that reply,
-   * since when its replies have come without a gap, what it has promised, and the round trip of the
-   * reply before.
+   * What the leader knows from the replies of one peer.
+   *
+   * @param round the newest round that the peer has granted
+   * @param held the configuration that the peer confirmed in its reply to {@code round}
+   * @param steadySinceNanos the time since which the peer has replied without a gap
+   * @param grant what the peer has promised
+   * @param previousRoundTripNanos the round-trip time of the peer's previous reply
    */
   record Ack(
       String peer,
@@ -58,7 +68,7 @@ record ProgressTracker(
       Grant grant,
       long previousRoundTripNanos) {
 
-    /** The first reply of a peer. */
+    /** Creates an {@code Ack} from a single reply, as if that reply were the peer's first. */
     Ack(
         String peer,
         long incarnation,
@@ -78,7 +88,10 @@ record ProgressTracker(
           0);
     }
 
-    /** The shorter of the last two round trips, since a single reply may have waited for a disk. */
+    /**
+     * Estimates the network round trip to the peer as the shorter of the last two round trips,
+     * because a single reply may have been delayed by a disk write.
+     */
     long distanceNanos() {
       return Math.min(roundTripNanos(), previousRoundTripNanos);
     }
@@ -101,18 +114,27 @@ record ProgressTracker(
   }
 
   /**
-   * The length of promise that a peer has granted, and can grant again without a write, and the
-   * latest end of a lease that one of its promises supports.
+   * A summary of the promises that a peer has granted.
+   *
+   * @param promiseNanos the promise length that the peer has granted, and can grant again without a
+   *     disk write
+   * @param leaseEndNanos the latest time until which any of the peer's promises supports the lease
    */
   record Grant(long promiseNanos, long leaseEndNanos) {
 
-    /** Safety: each promise counts with its own length, from the sending of its own request. */
+    /**
+     * Creates the grant for a single promise. Safety: each promise supports the lease only for that
+     * promise's own length, measured from the time at which its request was sent.
+     */
     static Grant of(long promiseNanos, long sentNanos, MachineSettings settings) {
       return new Grant(
           promiseNanos, Lease.untilNanos(sentNanos, settings.leaseNanos(promiseNanos)));
     }
 
-    /** A later, shorter promise takes back no earlier one. */
+    /**
+     * Merges two grants into the longer promise length and the later lease end, because a shorter
+     * promise does not revoke an earlier, longer promise.
+     */
     Grant and(Grant other) {
       boolean covered =
           other.promiseNanos >= promiseNanos && NanoTime.isDue(leaseEndNanos, other.leaseEndNanos);
@@ -156,9 +178,9 @@ record ProgressTracker(
   }
 
   /**
-   * Records the reply to a plain heartbeat. The peer no longer counts as {@code repeating}. The
-   * peer will remove a promise above {@code inForceNanos} from its disk, so that length is
-   * forgotten.
+   * Records the reply to a plain heartbeat, and removes the peer from {@code repeating}. The
+   * promise length known for the peer is capped at {@code inForceNanos}, because the peer will
+   * remove any longer length from its vote record.
    */
   ProgressTracker withAck(Ack ack, long inForceNanos) {
     int known = indexOf(ack.peer);
@@ -201,9 +223,10 @@ record ProgressTracker(
   }
 
   /**
-   * Advances each peer's send time to that of its confirmed beat. Safety: a beat counts only if
-   * this leader has accepted the peer's reply to that round or a later one. Otherwise the transport
-   * is repeating a reply that the machine refused.
+   * Records confirmed beats (repeated heartbeats) by advancing each peer's send time to the send
+   * time of its beat. Safety: a beat counts only if this leader has accepted the peer's reply to
+   * the beat's round or a later round. Otherwise the transport would be repeating a reply that the
+   * state machine has refused.
    */
   ProgressTracker withBeats(Map<String, Beat> beats, long gapNanos, MachineSettings settings) {
     Ack[] all = acks.toArray(new Ack[acks.size()]);
@@ -225,7 +248,9 @@ record ProgressTracker(
                 before.held,
                 steadySinceNanos(before.peer, gapNanos, received),
                 before.grant.and(Grant.of(beat.promiseNanos(), beat.sentNanos(), settings)),
-                // A beat waits for no disk, and the machine may not have learned of the one before.
+                // The beat's round trip also serves as the previous round trip: a beat is never
+                // delayed by a disk, and the previous beat may not have been reported to the state
+                // machine.
                 beat.roundTripNanos());
       }
     }
@@ -233,7 +258,10 @@ record ProgressTracker(
         sent, firstCountedRound, List.of(all), heartbeatDueNanos, Set.copyOf(counted));
   }
 
-  /** Forgets which configuration a peer holds. Its earlier replies still count as promises. */
+  /**
+   * Forgets which configuration a peer has confirmed. The peer's earlier replies still count as
+   * promises.
+   */
   ProgressTracker withoutConfigurationOf(String peer) {
     return withAcks(
         acks.stream()
@@ -241,7 +269,10 @@ record ProgressTracker(
             .toList());
   }
 
-  /** Forgets the replies of former members, which would add up under a long leadership. */
+  /**
+   * Keeps only the replies of {@code members}. Otherwise the replies of former members would
+   * accumulate during a long leadership.
+   */
   ProgressTracker retaining(Predicate<String> members) {
     return withAcks(acks.stream().filter(ack -> members.test(ack.peer)).toList());
   }
@@ -279,8 +310,8 @@ record ProgressTracker(
   }
 
   /**
-   * Since when a peer has replied without a gap of {@code gapNanos}; {@code nowNanos} after a gap,
-   * or if it has never replied.
+   * Returns the time since which a peer has replied without a gap of {@code gapNanos}. Returns
+   * {@code nowNanos} if the peer has been silent for that long, or has never replied.
    */
   long steadySinceNanos(String peer, long gapNanos, long nowNanos) {
     int index = indexOf(peer);
@@ -292,31 +323,43 @@ record ProgressTracker(
     return hasAcked(round + 1, peer);
   }
 
-  /** Whether a peer has granted this round or a newer one. */
+  /** Whether a peer has granted {@code round} or a newer round. */
   boolean hasAcked(long round, String peer) {
     int index = indexOf(peer);
     return index >= 0 && acks.get(index).round.number >= round;
   }
 
-  /** The length of promise that a peer has granted, or {@code otherwise} before its first reply. */
+  /**
+   * Returns the promise length that a peer has granted, or {@code otherwise} if the peer has not
+   * replied yet.
+   */
   long grantedNanos(String peer, long otherwise) {
     int index = indexOf(peer);
     return index < 0 ? otherwise : acks.get(index).grant.promiseNanos;
   }
 
-  /** The peers' {@link Confirmations} of the lease: until when their promises support it. */
+  /**
+   * Returns the time until which a peer's promises support the lease, or {@code never} if no reply
+   * of the peer counts. This method is used as a {@link Confirmations}.
+   */
   long leaseEndNanos(String peer, long never) {
     int index = indexOf(peer);
     return index >= 0 && counts(acks.get(index)) ? acks.get(index).grant.leaseEndNanos : never;
   }
 
-  /** The peers' {@link Confirmations} of send times: when their newest granted rounds left. */
+  /**
+   * Returns the send time of the newest round that a peer has granted, or {@code never} if no reply
+   * of the peer counts. This method is used as a {@link Confirmations}.
+   */
   long sentNanos(String peer, long never) {
     int index = indexOf(peer);
     return index >= 0 && counts(acks.get(index)) ? acks.get(index).round.sentAtNanos : never;
   }
 
-  /** A reply to a round from before the last change of voters does not count. */
+  /**
+   * Whether a reply counts towards the lease. It counts only if its round was sent after the last
+   * change of voters.
+   */
   private boolean counts(Ack ack) {
     return ack.round.number >= firstCountedRound;
   }

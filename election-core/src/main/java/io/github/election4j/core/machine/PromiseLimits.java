@@ -9,17 +9,19 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The longest promise that each peer may be asked for, after it has refused a longer one. Members
- * with fixed times and those of earlier releases do so (design, section 7 rule 6, Refusals). A
- * limit ends with the peer's incarnation, because a restart may bring other settings. Immutable.
+ * The longest promise that this node may request from each peer that has refused a longer promise.
+ * Members with fixed timeouts, which include all members running preview 1 or 2, refuse long
+ * promises (design, section 7 rule 6, Refusals). A limit applies to one incarnation of the peer,
+ * because the peer may restart with other settings. Immutable.
  *
- * <p>A member with the fixed times of {@code LOCAL} refuses a promise above 600 ms. After each
- * refusal, the sender asks that peer for the next length of {@link MachineSettings#shorterThan}.
- * Regular heartbeats continue meanwhile, so a refusal does not end the lease.
+ * <p>For example, a member with the fixed timeouts of {@code LOCAL} refuses a promise above 600 ms.
+ * After each refusal, this node requests the next shorter length from that peer ({@link
+ * MachineSettings#shorterThan}). Regular heartbeats continue meanwhile, so a refusal does not end
+ * the lease.
  *
- * <p>Such members keep their short election timeouts. If they form a majority, they replace a
- * leader that pauses for longer. With {@code LOCAL} and the default heartbeat interval, a pause of
- * 25 ms can be enough.
+ * <p>Members with fixed timeouts also keep their short election timeouts. If they form a majority,
+ * they replace a leader whose pause makes them time out. With {@code LOCAL} and the default
+ * heartbeat interval, a pause of 25 ms can be enough.
  */
 record PromiseLimits(Map<String, Limit> byPeer) {
 
@@ -27,7 +29,7 @@ record PromiseLimits(Map<String, Limit> byPeer) {
 
   record Limit(long incarnation, long promiseNanos) {}
 
-  /** The wanted length, or the peer's limit if that is shorter. */
+  /** Returns {@code wantedNanos}, or the peer's limit if the limit is shorter. */
   long limit(String peer, Incarnations incarnations, long wantedNanos) {
     Limit limit = byPeer.get(peer);
     return limit == null || limit.incarnation != incarnations.incarnationOf(peer)
@@ -35,7 +37,10 @@ record PromiseLimits(Map<String, Limit> byPeer) {
         : Math.min(wantedNanos, limit.promiseNanos);
   }
 
-  /** Lowers the limit of a peer, and forgets the peers that are not {@code called} any more. */
+  /**
+   * Lowers the limit of {@code peer} to {@code promiseNanos}, and drops the limits of all peers
+   * that do not match {@code called}.
+   */
   PromiseLimits with(
       String peer, Incarnations incarnations, long promiseNanos, Predicate<String> called) {
     Map<String, Limit> all = new HashMap<>(byPeer);

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A voter's outstanding promises. Until a promise ends on the voter's clock, it helps no other
- * member to become active (design, section 4 rule 1, Promise). It may still vote, and the winner
- * waits. Immutable. Until {@code beforeRestartUntilNanos} a promise from before a restart may be
- * outstanding.
+ * A voter's outstanding promises. Until a promise to one member expires on the voter's clock, the
+ * voter helps no other member to become active (design, section 4 rule 1, Promise). The voter may
+ * still vote for another member, but that member must then wait for the promise to expire.
+ * Immutable.
+ *
+ * <p>A promise made before the voter's last restart may be outstanding until {@code
+ * beforeRestartUntilNanos}.
  */
 record Promises(
     List<Promise> outstanding, long beforeRestartUntilNanos, long beforeRestartLengthNanos) {
@@ -20,14 +23,16 @@ record Promises(
   static final Promises NONE = new Promises(List.of(), 0, 0);
 
   /**
-   * A promise to the leader or candidate of a term. After a restart the voter assumes the whole
-   * length again.
+   * A promise to {@code holder}, the leader or candidate of {@code term}. {@code lengthNanos} is
+   * the full length of the promise, which the voter must assume to be outstanding again if it
+   * restarts.
    */
   record Promise(long term, String holder, long untilNanos, long lengthNanos) {}
 
   /**
-   * Safety: promises are not persisted, so a restarted voter assumes that it has just made the
-   * longest one that it may owe (design, section 4 rule 5, Restart).
+   * Returns the promises of a voter that has just restarted. Safety: individual promises are not
+   * persisted, so the voter assumes that it has just made a promise of {@code longestPromiseNanos},
+   * the longest that it may owe (design, section 4 rule 5, Restart).
    */
   static Promises afterRestart(long nowNanos, long longestPromiseNanos) {
     return longestPromiseNanos == 0
@@ -35,14 +40,18 @@ record Promises(
         : new Promises(List.of(), nowNanos + longestPromiseNanos, longestPromiseNanos);
   }
 
-  /** Makes or extends the promise of a term. It never becomes shorter. */
+  /**
+   * Adds a promise for {@code term}, or extends the existing promise for that term. An existing
+   * promise is never shortened.
+   */
   Promises with(long term, String holder, long nowNanos, long promiseNanos) {
     long until = nowNanos + promiseNanos;
     long length = promiseNanos;
     List<Promise> kept = List.of();
     for (Promise promise : outstanding) {
       if (promise.term == term) {
-        // Keep the length of the promise that ends later, so that it covers the remaining time.
+        // Keep the length of whichever promise ends later, so that the length is never shorter than
+        // the remaining time.
         length = NanoTime.isDue(promise.untilNanos, until) ? length : promise.lengthNanos;
         until = NanoTime.later(until, promise.untilNanos);
       } else if (!NanoTime.isDue(promise.untilNanos, nowNanos)) {
@@ -53,14 +62,15 @@ record Promises(
     return new Promises(kept, beforeRestartUntilNanos, beforeRestartLengthNanos);
   }
 
-  /** Appends to a list that is nearly always empty. */
+  /** Appends a promise, with a fast path because {@code list} is nearly always empty. */
   private static List<Promise> append(List<Promise> list, Promise last) {
     return list.isEmpty() ? List.of(last) : Stream.concat(list.stream(), Stream.of(last)).toList();
   }
 
   /**
-   * Voids the promise to the releasing leader. Safety: in the released term only, because a release
-   * may arrive late, when a leader of another term is active.
+   * Voids the promise to the leader that issued {@code release}. Safety: only the promise for the
+   * released term is voided, because the release may arrive late, when the leader of another term
+   * is active.
    */
   Promises released(Release release) {
     List<Promise> kept =
@@ -72,7 +82,10 @@ record Promises(
     return new Promises(kept, beforeRestartUntilNanos, beforeRestartLengthNanos);
   }
 
-  /** The rest of the longest promise to any other member; 0 if there is none. */
+  /**
+   * Returns the time until all promises to members other than {@code node} have expired, or 0 if no
+   * such promise is outstanding.
+   */
   long remainingToOthers(String node, long nowNanos) {
     long remaining =
         beforeRestartLengthNanos > 0 ? Math.max(0, beforeRestartUntilNanos - nowNanos) : 0;

@@ -30,9 +30,10 @@ final class Quorum {
   }
 
   /**
-   * The latest moment that the confirmations of a quorum reach. The leader confirms itself until
-   * {@code leaderNanos}. {@code never} stands for a voter without a confirmation, and is the result
-   * if there is no quorum.
+   * Returns the latest time {@code t} such that a quorum of voters has confirmed {@code t} or a
+   * later time. {@code peers} supplies the time of each peer, and {@code leaderNanos} is the
+   * leader's own time. {@code never} is used for a voter that has confirmed nothing, and is
+   * returned if fewer voters than a quorum have confirmed.
    */
   static long latestMoment(
       Configuration configuration,
@@ -41,7 +42,7 @@ final class Quorum {
       String leader,
       long leaderNanos,
       long never) {
-    // Sorted by the distance from one moment, because the clock may overflow.
+    // The times are sorted by their offset from "never", because the clock may overflow.
     List<ConfigurationMember> members = configuration.members();
     long[] moments = new long[members.size()];
     int voters = 0;

@@ -25,12 +25,15 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * The state of one node, shared by the rules, and the few ways to change it. The parts are
- * immutable.
+ * The mutable state of one node, which all rule classes share, and the methods that change it.
+ * Values such as the role and the promises are immutable, and are replaced on each change.
  */
 final class RaftState {
 
-  /** Changes only by {@link Input.Moved}. Volatile, because {@link LeaseRenewal} reads it. */
+  /**
+   * This node's member id, which only {@link Input.Moved} changes. The field is volatile because
+   * {@link LeaseRenewal} reads it.
+   */
   volatile String self;
 
   final String storage;
@@ -39,22 +42,23 @@ final class RaftState {
   final MachineSettings settings;
   private final RandomGenerator random;
 
-  /** The election timeout that was drawn last. */
+  /** The most recently chosen random election timeout. */
   private long timeoutNanos;
 
   private final boolean firstStart;
   final DurableState durable;
   private final Outbox outbox;
 
-  /** Whether the founders that this process was given have more than one voter. */
+  /** Whether the list of initial members that this process was started with has several voters. */
   final boolean hasCofounders;
 
-  /** The length of promise that the delays of this process call for. */
+  /** The promise length that is needed to tolerate the delays that this process has observed. */
   private long wantedPromiseNanos;
 
   /**
-   * The promise that {@link #timing} belongs to: the latest that this node has made to another, or
-   * the one that it asks for.
+   * The promise length from which {@link #timing} is derived. On a follower, it is the length that
+   * this node last promised to another member. On a candidate or leader, it is the length that this
+   * node requests.
    */
   private long promiseInForceNanos;
 
@@ -72,8 +76,9 @@ final class RaftState {
   private boolean eligible = true;
 
   /**
-   * Whether this replica campaigns although it is not eligible, to become a caretaker (design,
-   * section 8 rule 2).
+   * Whether this replica campaigns even though it is ineligible, in order to become a caretaker: a
+   * leader that runs no tasks, and only changes the members and hands over (design, section 8 rule
+   * 2).
    */
   private boolean caretakerWanted;
 
@@ -115,7 +120,7 @@ final class RaftState {
     this.role = isVoter() ? new RoleState.Follower(0) : new RoleState.Observer(0);
   }
 
-  // ---- knowledge
+  // ---- queries
 
   Sender sender() {
     return durable.sender();
@@ -133,7 +138,9 @@ final class RaftState {
     return durable.configuration();
   }
 
-  /** The configuration that this node may confirm. */
+  /**
+   * Returns the id of the configuration on disk. A reply may confirm only a durable configuration.
+   */
   ConfigurationId durableConfigurationId() {
     return durable.durable().configuration().id();
   }
@@ -155,14 +162,15 @@ final class RaftState {
     return leader;
   }
 
-  /** Whether a member is the leader that this node knows. */
+  /** Whether {@code id} is the current leader, as far as this node knows. */
   boolean isLeader(String id) {
     return leader.isPresent() && leader.get().id().equals(id);
   }
 
   /**
-   * Whether this node refuses all candidates because of its leader (thesis 4.2.3). Safety: a leader
-   * that waits for its tasks is alive until it has released, or its vote would end their grace.
+   * Whether this node considers a leader alive, and therefore refuses all candidates (thesis
+   * 4.2.3). Safety: a leader that is handing over considers itself alive until it has released its
+   * lease. If it voted earlier, it would cut short the grace period of its tasks.
    */
   boolean isLeaderAlive(long nowNanos) {
     return role instanceof RoleState.Leader leading
@@ -190,7 +198,10 @@ final class RaftState {
     return firstStart;
   }
 
-  /** Whether this node is a voter whose state directory matches the recorded identity, if any. */
+  /**
+   * Whether the configuration lists this node as a voter. If the configuration records an identity
+   * for this node, that identity must also match this node's state directory.
+   */
   boolean isVoter() {
     return isVoterIn(configuration());
   }
@@ -204,7 +215,10 @@ final class RaftState {
     return !member.isIdentified() || member.identity() == sender().identity();
   }
 
-  /** A member with its declared priority, which counts until the configuration records it. */
+  /**
+   * Returns a member of the configuration. Until the configuration records an initial member's
+   * identity, the result has the priority that the member declares in its own messages.
+   */
   Optional<ConfigurationMember> member(String id) {
     return configuration().member(id).map(this::withDeclaredPriority);
   }
@@ -217,7 +231,8 @@ final class RaftState {
         member.id().equals(self)
             ? sender().priority()
             : incarnations.of(member.id()).map(Sender::priority).orElse(member.priority());
-    // A discovered founder starts without a list, so its default must not replace the list's rank.
+    // A discovered initial member starts without a member list and so declares the default
+    // priority, which must not override the priority in the discovered list.
     return declared == Member.DEFAULT_PRIORITY && BootstrapState.isDiscovered(configuration())
         ? member
         : member.withPriority(declared);
@@ -228,8 +243,9 @@ final class RaftState {
   }
 
   /**
-   * Whether this node may campaign: it is a voter and no witness, it is eligible or wanted as a
-   * caretaker, and there are enough voters.
+   * Whether this node may campaign. The node must be a voter other than a witness, and must be
+   * eligible or wanted as a caretaker. In addition, a term must be left in the current era, and the
+   * configuration must have at least {@code minimumQuorum} voters.
    */
   boolean mayCampaign() {
     return (eligible || caretakerWanted)
@@ -256,20 +272,24 @@ final class RaftState {
   }
 
   /**
-   * Such a node does not become active, but one that is active stays so until it resigns. {@code
-   * core.replicas} decides when, because the leader may first have to make an observer its
-   * successor.
+   * Whether this node is a replica that is not eligible to lead. An ineligible replica does not
+   * become active, but if it is already active, it stays active until it resigns. {@code
+   * core.replicas} decides when to resign, because the leader may first have to promote an observer
+   * to be its successor.
    */
   boolean isIneligibleReplica() {
     return replica && !eligible;
   }
 
-  /** As far as this leader knows. */
+  /** Whether a peer is eligible to lead, according to the peer's latest heartbeat reply. */
   boolean isEligible(String peer) {
     return !ineligiblePeers.contains(peer);
   }
 
-  /** Also forgets peers that are no members. */
+  /**
+   * Records whether a peer is eligible. A change also removes former members from {@link
+   * #ineligiblePeers}.
+   */
   void setEligible(String peer, boolean isEligible) {
     if (isEligible != isEligible(peer)) {
       ineligiblePeers =
@@ -286,8 +306,8 @@ final class RaftState {
   }
 
   /**
-   * Whether the configuration records no other member's identity, so that this node cannot verify
-   * any sender by it.
+   * Whether the configuration records no identity for any other member. If so, this node cannot use
+   * identities to verify senders.
    */
   boolean knowsNoPeerIdentity() {
     for (ConfigurationMember member : configuration().members()) {
@@ -312,7 +332,10 @@ final class RaftState {
 
   // ---- stretching (design, section 7)
 
-  /** The timeouts in force. Those of {@link #settings} are the configured ones. */
+  /**
+   * Returns the timeouts in effect, which may be stretched. {@link #settings} has the configured
+   * timeouts.
+   */
   MachineSettings.Timing timing() {
     return timing;
   }
@@ -321,7 +344,10 @@ final class RaftState {
     return promiseInForceNanos;
   }
 
-  /** Puts the timeouts in force that belong to a promise, within this node's floor and ceiling. */
+  /**
+   * Switches to the timeouts that match a promise of {@code promiseNanos}. The promise is first
+   * clamped between this node's configured promise and its maximum promise.
+   */
   void useTimesOf(long promiseNanos) {
     long next = settings.clamp(promiseNanos);
     if (next != promiseInForceNanos) {
@@ -339,14 +365,19 @@ final class RaftState {
     wantedPromiseNanos = settings.clamp(promiseNanos);
   }
 
-  /** A sole voter needs no promises, and a long one on its disk would delay its restart. */
+  /**
+   * Returns the promise length that this node needs as a candidate or leader, which is normally
+   * {@link #wantedPromiseNanos}. A sole voter uses the configured length, because it relies on no
+   * promises, and a long promise in its vote record would delay its activation after a restart.
+   */
   private long neededPromiseNanos() {
     return isSoleVoter() ? settings.promiseNanos() : wantedPromiseNanos;
   }
 
   /**
-   * The promise for a new candidacy, which no voter is known to refuse. It is written with the own
-   * vote, for {@link #promiseToSelf}.
+   * Returns the promise length to request in a new candidacy, reduced so that no voter is known to
+   * refuse it. A stretched length is stored in the same write as the candidate's own vote, because
+   * the winner must make the same promise to itself ({@link #promiseToSelf}).
    */
   long promiseForVotes() {
     long promise = neededPromiseNanos();
@@ -359,16 +390,20 @@ final class RaftState {
     return promise;
   }
 
-  /** The longest promise that a leader may ask for: it must have written that length itself. */
+  /**
+   * Returns the promise length that a leader may request in heartbeats. The leader may request a
+   * stretched length only after storing that length in its own vote record.
+   */
   long promiseForHeartbeats() {
     return settings.clamp(Math.min(neededPromiseNanos(), durable.durablePromiseNanos()));
   }
 
   /**
-   * A leader is part of each of its quorums, so it keeps a stretched length on its disk as its
-   * voters do. Otherwise it could restart and elect a member with short times, while a supervised
-   * program still relies on the end of the lease. The configured length needs no record, because a
-   * restarted node is quiet for at least that long.
+   * Records the leader's promise to itself, if the promise is stretched. The leader is part of
+   * every quorum that supports its lease, so it must store the stretched length as the other voters
+   * do. Otherwise the leader could restart and help to elect a member with short timeouts, while a
+   * supervised program still relies on the old lease. The configured length need not be stored,
+   * because a restarted node refuses all candidates for at least that long.
    */
   void promiseToSelf(long nowNanos) {
     long promise = Math.max(neededPromiseNanos(), promiseInForceNanos);
@@ -380,9 +415,11 @@ final class RaftState {
   }
 
   /**
-   * A leader that steps down without a release reports its lease in its next votes, because tasks
-   * may rely on the end that they have seen. Beats may have renewed that end beyond what the
-   * machine knows, so the promise has the whole length, also when the lease looks expired here.
+   * Records a promise from a leader to itself when it steps down without having released its lease.
+   * The node then reports this promise with its next votes, because its tasks may still rely on the
+   * lease end that they last read. The promise has the full length even if the lease appears to
+   * have expired, because repeated heartbeats may have renewed the lease without the state
+   * machine's knowledge.
    */
   void promiseToSelfAtStepDown(long nowNanos) {
     if (role instanceof RoleState.Leader leading) {
@@ -393,7 +430,10 @@ final class RaftState {
     }
   }
 
-  /** The wanted length, or less if the peer has refused that much. */
+  /**
+   * Returns the promise length to request from a peer: {@code wantedNanos}, or a shorter length if
+   * the peer has refused a promise.
+   */
   long promiseLimit(String peer, long wantedNanos) {
     return promiseLimits.limit(peer, incarnations, wantedNanos);
   }
@@ -403,7 +443,10 @@ final class RaftState {
     promiseLimits = promiseLimits.with(peer, incarnations, shorter, this::mayCall);
   }
 
-  /** Whether this node may send requests to a peer. A leader also calls those that it removes. */
+  /**
+   * Whether this node may send requests to a peer. The peer must be a member or, if this node
+   * leads, a recently removed member.
+   */
   private boolean mayCall(String peer) {
     return configuration().names(peer)
         || (role instanceof RoleState.Leader leading && leading.change().wasMember(peer));
@@ -411,7 +454,10 @@ final class RaftState {
 
   // ---- role changes
 
-  /** Changes the role. The old lease ends first, before any other effect. */
+  /**
+   * Changes the role. If this node was the leader, the end of its lease is published before any
+   * other effect of the role change.
+   */
   void become(RoleState next, Cause cause, String reason) {
     Role from = role.role();
     boolean beforeOwnVote =
@@ -429,7 +475,7 @@ final class RaftState {
     before.ifPresent(leading -> endTenure(leading, cause, reason));
   }
 
-  /** Changes the state within the role. */
+  /** Replaces the role's state with {@code next}, which must have the same role. */
   void updateRoleState(RoleState next) {
     Invariants.check(
         role.role() == next.role(),
@@ -459,15 +505,18 @@ final class RaftState {
     }
   }
 
-  /** Gives up the lease for the rest of the term, while the node still leads and hands over. */
+  /**
+   * Gives up the lease for the rest of the term. The node keeps the role of leader while it hands
+   * over.
+   */
   void giveUp(RoleState.Leader leading, HandOverProgress handOver, Cause cause, String reason) {
     updateRoleState(leading.with(leading.tenure().with(Tenure.Stage.GIVEN_UP)).with(handOver));
     publishLoss(leading, cause, reason);
   }
 
   /**
-   * Publishes the view without a lease ahead of all later effects. Safety: no peer may learn that
-   * this node has stopped leading while local readers still see a valid lease.
+   * Publishes a view without a valid lease, ahead of all later effects. Safety: no peer may learn
+   * that this node has stopped leading while local readers still see a valid lease.
    */
   private void publishLoss(RoleState.Leader leading, Cause cause, String reason) {
     NodeView view = view();
@@ -496,8 +545,9 @@ final class RaftState {
   }
 
   /**
-   * Lowers the promise that a restart must assume, when longer ones have run out. It stays at least
-   * the usual promise, so that usual promises cause no write.
+   * Lowers the promise length in the vote record once the longer promises have expired. A restarted
+   * node assumes that it owes a promise of the stored length. The stored length never drops below
+   * the configured promise, so that granting the configured promise needs no write.
    */
   void forgetLongPromises(long nowNanos) {
     if (durable.longestPromiseNanos() > settings.promiseNanos()) {
@@ -508,8 +558,9 @@ final class RaftState {
   }
 
   /**
-   * On a first start, raises the incarnation above the one that a peer remembers. Safety: a node
-   * with a loaded record must not, because that record may be an old copy that lacks a vote.
+   * On a first start, raises this node's incarnation above {@code incarnation}, which a peer
+   * remembers for this member id. Safety: a node that has loaded a vote record keeps its
+   * incarnation, because the record may be an old copy that lacks a vote.
    */
   void raiseIncarnationAbove(long incarnation) {
     if (firstStart && incarnation >= sender().incarnation()) {
@@ -524,7 +575,10 @@ final class RaftState {
     release = Optional.of(accepted);
   }
 
-  /** An ended process is active in no term, so the promise to it is void. */
+  /**
+   * Voids the promise to a leader whose process is proven to have ended, because that process can
+   * no longer be active.
+   */
   void forgetPromiseTo(LeaderContact dead) {
     promises = promises.released(new Release(dead.id(), dead.term()));
   }
@@ -541,7 +595,10 @@ final class RaftState {
     leader = Optional.empty();
   }
 
-  /** Takes over the unfinished change of members of the leader that hands over. */
+  /**
+   * Remembers the target members of a membership change that the previous leader left unfinished at
+   * its hand-over. This node continues the change if it wins the election.
+   */
   void inherit(Optional<List<ConfigurationMember>> unfinished) {
     inherited = unfinished;
   }
@@ -567,7 +624,10 @@ final class RaftState {
     incarnations = verified ? incarnations.with(peer) : incarnations.withPriorityOf(peer);
   }
 
-  /** Must follow every change of the configuration in force. */
+  /**
+   * Updates the known incarnations. Must be called after every change of the configuration in
+   * effect.
+   */
   void onConfigurationChanged(Configuration before) {
     incarnations = incarnations.afterChange(before, configuration());
   }
@@ -586,13 +646,17 @@ final class RaftState {
   }
 
   /**
-   * Whether the next candidacy is for a cluster's first term, and that comes from the wall clock.
+   * Whether the next candidacy needs the wall clock, because no leader has been elected yet and the
+   * cluster derives its first term from that clock.
    */
   boolean needsWallClock() {
     return firstTermFromClock && BootstrapState.isBeforeFirstElection(configuration());
   }
 
-  /** Whether a peer that has missed the first election may still take its term from the clock. */
+  /**
+   * Whether a message may still carry a term that was derived from a wall clock. This is possible
+   * until the bootstrap ends, because a peer may have missed the first election.
+   */
   boolean mayMeetClockTerm() {
     return needsWallClock() || (firstTermFromClock && BootstrapState.isInProgress(configuration()));
   }
@@ -602,8 +666,9 @@ final class RaftState {
   }
 
   /**
-   * The term of the next candidacy: above all known terms. The clock counts only for a first term,
-   * because the members of an older cluster would refuse such a jump.
+   * Returns the term for the next candidacy, which is higher than all known terms. The wall clock
+   * is used only for a cluster's first term, because the members of an established cluster would
+   * refuse such a large jump.
    */
   long nextTerm() {
     return Math.max(Math.max(term(), seenTerm), needsWallClock() ? clockTerm : 0) + 1;
@@ -614,8 +679,9 @@ final class RaftState {
   }
 
   /**
-   * Random between both election timeouts, so that few followers campaign at the same time (Raft
-   * 5.2).
+   * Chooses a new random election timeout between the minimum and the maximum, and returns the
+   * resulting deadline. Random timeouts make it unlikely that several followers campaign at the
+   * same time (Raft 5.2).
    */
   long randomDeadline(long nowNanos) {
     drawTimeout();
@@ -628,8 +694,8 @@ final class RaftState {
   }
 
   /**
-   * The next deadline, with the timeout that was drawn last. A heartbeat therefore only postpones
-   * the deadline, and never needs an earlier timer.
+   * Returns the next election deadline without choosing a new random timeout. A heartbeat therefore
+   * can only postpone the deadline, and never requires the timer to be set earlier.
    */
   long nextDeadline(long nowNanos) {
     return holds.backingOff()
@@ -655,7 +721,10 @@ final class RaftState {
     }
   }
 
-  /** Most steps change nothing visible, and make no view. */
+  /**
+   * Whether {@code view} still matches this node's state. Most steps leave the view unchanged, and
+   * this check saves them from allocating a new view.
+   */
   private boolean isCurrent(NodeView view, Optional<Leader> known) {
     return view.matches(role.role(), term(), known, role.lease())
         && view.cluster().matches(publishedConfiguration(), failure, bootstrap.otherFounders());
@@ -684,12 +753,15 @@ final class RaftState {
 
   // ---- faults
 
-  /** The write has ended, so the effects that waited for it leave. */
+  /**
+   * Releases the effects that were waiting for the completed write. Returns whether the write has
+   * made the latest term and vote durable.
+   */
   boolean onDurable() {
     return outbox.onDurable();
   }
 
-  /** Ends the node because it cannot go on safely. */
+  /** Stops the node in the role {@code FAILED}, because it cannot continue safely. */
   void fail(String reason) {
     outbox.keepReports();
     failure = Optional.of(reason);
@@ -697,8 +769,9 @@ final class RaftState {
   }
 
   /**
-   * Ends the node. Changes that are not durable are dropped. No other member has seen them, and
-   * requests that waited for them are refused.
+   * Stops the node in the role {@code last}. Changes that are not yet durable are rolled back,
+   * which is safe because no other member has seen them. Requests that were waiting for those
+   * changes are refused.
    */
   void end(Role last, Cause cause, String reason) {
     Role announced = outbox.lastAnnouncedRole().orElse(role.role());
@@ -718,7 +791,10 @@ final class RaftState {
     return new NodeView(role.role(), term(), knownLeader(), role.lease(), cluster);
   }
 
-  /** A configuration that is not durable is not shown, because a crash would take it back. */
+  /**
+   * Returns the configuration to publish to readers. A new configuration is published only once it
+   * is durable, because a crash could otherwise undo a change that readers have seen.
+   */
   Configuration publishedConfiguration() {
     boolean isDurable = durable.writesUntil(Parts.CONFIGURATION) == 0;
     return isDurable ? configuration() : durable.durable().configuration();

@@ -16,7 +16,10 @@ final class Rank {
     return difference != 0 ? difference > 0 : one.compareTo(other) > 0;
   }
 
-  /** How many eligible members come before this node when a leader is gone. */
+  /**
+   * Returns how many members outrank this node, counting only the members that the configuration
+   * allows to lead. The member {@code gone}, usually the failed leader, is not counted.
+   */
   static int position(RaftState state, String gone) {
     int before = 0;
     for (ConfigurationMember member : state.configuration().members()) {

@@ -19,9 +19,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * How a leader changes the members without a log, after Schultz et al. (design, section 5). A
- * quorum must first confirm, each in one reply, the leader's term and exactly the current
- * configuration. Then one voter changes at a time.
+ * Carries out a leader's membership changes without a log, following Schultz et al. (design,
+ * section 5). Each step adds or removes at most one voter. Before each step, every member of a
+ * quorum must have confirmed, in a single reply, both the leader's term and exactly the current
+ * configuration.
  */
 final class Reconfiguration {
 
@@ -30,7 +31,10 @@ final class Reconfiguration {
   private final HandOver handOver;
   private final BootstrapRules bootstrap;
 
-  /** Until when a leader that was the sole voter adds no third voter: see {@link #isHeld}. */
+  /**
+   * The time before which a leader that was the sole voter must not add a third voter: see {@link
+   * #isHeld}.
+   */
   private OptionalLong heldUntilNanos = OptionalLong.empty();
 
   Reconfiguration(
@@ -56,7 +60,7 @@ final class Reconfiguration {
     }
   }
 
-  /** Reports a refusal. */
+  /** Whether this node can begin a change to {@code members}. If not, reports the reason. */
   private boolean accepts(List<Member> members) {
     if (!(state.role() instanceof Leader leading)) {
       report(MembersOutcome.NOT_LEADER, state.notLeaderMessage());
@@ -80,7 +84,7 @@ final class Reconfiguration {
 
   // ---- steps
 
-  /** Takes the next step if the last one is confirmed. */
+  /** Begins the next step of a membership change, if a quorum has confirmed the previous step. */
   void advance(long nowNanos) {
     if (!(state.role() instanceof Leader current) || isSettled(current)) {
       return;
@@ -121,9 +125,10 @@ final class Reconfiguration {
   }
 
   /**
-   * Whether a change may begin: the current configuration is confirmed, and the promises to earlier
-   * leaders have run out. Safety: after two more steps, the quorums of those leaders might share no
-   * voter with the new ones (design, section 5 rule 2, Change).
+   * Whether a change may begin: the current configuration must be confirmed, and the promises to
+   * earlier leaders must have expired. Safety: after two more steps, a quorum of the new voters
+   * might share no voter with the quorum that supports an earlier leader's lease (design, section 5
+   * rule 2, Change).
    */
   private boolean mayChange(Leader leading, long nowNanos) {
     return duties.isActiveOrCaretaker(leading, nowNanos)
@@ -135,8 +140,10 @@ final class Reconfiguration {
   }
 
   /**
-   * A caretaker changes the members while its tasks end, because a job may take minutes and a
-   * rollout goes on meanwhile. It still renews the lease that it has given up, by the same quorums.
+   * Whether a hand-over blocks membership changes, as every hand-over normally does. The exception
+   * is an ineligible replica (a caretaker) that is waiting for its tasks to end, because a job may
+   * run for minutes while a rollout replaces members. The caretaker has given up its lease, but
+   * still renews the lease with the same quorums as an active leader.
    */
   private boolean isHandOverInTheWay(Leader leading) {
     return leading.handOver().isInProgress()
@@ -158,15 +165,15 @@ final class Reconfiguration {
     return Quorum.isReached(state.configuration(), state.settings.minimumQuorum(), confirming);
   }
 
-  /** A reply confirms only the configuration that it names. */
+  /** Whether the peer's newest reply confirms exactly the current configuration. */
   private boolean holdsCurrent(Leader leading, String peer) {
     return leading.progress().isHeldBy(peer, state.configuration().id());
   }
 
   /**
-   * Records the identities of the state directories, so that a wiped disk is recognised (design,
-   * section 5 rule 13, Lost state directory). The voters stay the same. The first new version also
-   * ends the bootstrap.
+   * Returns the current configuration with the newly known identities of members added, so that a
+   * member with a wiped disk can be recognised (design, section 5 rule 13, Lost state directory).
+   * The voters stay the same. Writing the first such configuration also ends the bootstrap.
    */
   private Configuration withIdentities(Leader leading) {
     return state
@@ -188,9 +195,10 @@ final class Reconfiguration {
   }
 
   /**
-   * Whether to record a member's identity now. A founder's is recorded as soon as it is known, so
-   * that one version covers all founders. A later member must first hold the current configuration,
-   * because it may have left and returned with another state directory.
+   * Whether to record a member's identity now. The identity of an initial member is recorded as
+   * soon as it is known, so that one new version covers all initial members. A member that was
+   * added later must first confirm the current configuration, because it may have left and returned
+   * with another state directory.
    */
   private boolean isToBeIdentified(Leader leading, ConfigurationMember member) {
     return !member.isIdentified()
@@ -240,10 +248,11 @@ final class Reconfiguration {
   }
 
   /**
-   * Whether a step must wait because its voters could elect without this leader, whose lease had no
-   * end less than one lease ago. Tasks get that time to read the shorter lease. Otherwise a
-   * supervisor would keep its program running through a pause of this process, beside the next
-   * leader's (design, section 4 rule 14).
+   * Whether a step must wait because it adds a third voter too soon after this leader was the sole
+   * voter. A sole voter's lease has no end, but with three voters the other two can elect a new
+   * leader. The step therefore waits for one lease length, so that tasks can read the now finite
+   * lease. Otherwise, if this process paused, a supervisor would keep its program running alongside
+   * the next leader's program (design, section 4 rule 14).
    */
   private boolean isHeld(Configuration next, long nowNanos) {
     return next.voterCount() > 2
@@ -252,15 +261,18 @@ final class Reconfiguration {
   }
 
   /**
-   * Writes the next configuration. Until it is durable, the leader leads with the current one and
-   * shows no other.
+   * Begins to write the next configuration. Until the write completes, the leader keeps using the
+   * current configuration, and neither sends nor publishes the new configuration.
    */
   private void write(Configuration next) {
     long version = state.configuration().id().version() + 1;
     state.durable.stage(next.withId(new ConfigurationId(state.term(), version)));
   }
 
-  /** Puts the written configuration in force, and sends it to all members, old and new. */
+  /**
+   * Applies the newly written configuration once it is durable, and sends it to all members of the
+   * old and the new configuration.
+   */
   void onDurable(long nowNanos) {
     Configuration before = state.configuration();
     if (!(state.role() instanceof Leader earlier) || !state.durable.applyStaged()) {
@@ -283,8 +295,9 @@ final class Reconfiguration {
               .with(unconfirmed)
               .with(leading.progress().withFirstCountedRound(state.peekNextRound())));
     }
-    // Safety: confirmations of older heartbeats would renew the lease without a quorum of both
-    // configurations (design, section 5 rule 6, The lease during a change).
+    // Safety: the repeated heartbeats must stop. Their confirmations would otherwise renew the
+    // lease without a quorum of both configurations (design, section 5 rule 6, The lease during a
+    // change).
     state.emit(new Effect.StopRepeating());
     state.emit(new Effect.Announce(Configurations.changed(state.term(), state.configuration())));
     duties.sendHeartbeats(nowNanos);
@@ -294,8 +307,9 @@ final class Reconfiguration {
   }
 
   /**
-   * The end of the lease before a change of voters, which the change does not shorten. A sole
-   * voter's endless lease becomes an ordinary one that begins now.
+   * Returns the end of the lease as it was before a change of voters. The change does not shorten
+   * that lease, unless the leader was the sole voter: the endless lease of a sole voter becomes an
+   * ordinary lease that begins now.
    */
   private long leaseBefore(Leader leading, Configuration before, long nowNanos) {
     return before.voterCount() == 1

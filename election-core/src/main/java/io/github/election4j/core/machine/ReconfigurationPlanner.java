@@ -20,9 +20,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds the next step from the current members to the wanted ones. Each step adds or removes at
- * most one voter, so that both quorums share one (design, section 5 rule 2, Change). New members
- * listen before they vote, silent voters leave first, and the leader leaves last.
+ * Plans the next step from the current members to the wanted members. Each step adds or removes at
+ * most one voter, so that the quorums before and after the step share a voter (design, section 5
+ * rule 2, Change). A new member joins as an observer before it becomes a voter. Among the voters
+ * that must leave, unresponsive voters are removed first, and the leader is removed last.
  */
 final class ReconfigurationPlanner {
 
@@ -47,20 +48,24 @@ final class ReconfigurationPlanner {
 
   sealed interface Next {}
 
-  /** Writes this configuration. The writer sets its id. */
+  /** The next step is to write {@code configuration}. The caller assigns the configuration's id. */
   record Step(Configuration configuration) implements Next {}
 
   /** The next step must wait until a new member, or enough voters, have replied. */
   record Wait() implements Next {}
 
   /**
-   * The leader must leave, or may no longer lead. It hands over, and its successor does the rest.
+   * The next step is a hand-over, because the wanted members exclude the leader or do not allow it
+   * to lead. The successor completes the change.
    */
   record LeaveLast() implements Next {}
 
   record Done() implements Next {}
 
-  /** The faults of the wanted members, whatever the current ones are. */
+  /**
+   * Returns why {@code wanted} is not a valid member list, or empty if the list is valid. The
+   * result does not depend on the current members.
+   */
   static Optional<String> validate(List<Member> wanted, int minimumQuorum) {
     List<Fault> faults = MembershipRules.faults(wanted, minimumQuorum);
     return faults.isEmpty()
@@ -71,7 +76,7 @@ final class ReconfigurationPlanner {
                 .collect(Collectors.joining("; ")));
   }
 
-  /** Operators know the settings by other names than those of the builder. */
+  /** Formats a fault for operators, who do not know a setting by the name of its builder method. */
   private static String forOperators(Fault fault) {
     return fault.toText(
         setting -> setting.equals("minimumQuorum") ? "the minimum quorum" : setting);
@@ -88,8 +93,8 @@ final class ReconfigurationPlanner {
   }
 
   /**
-   * Applies, in one step, the changes that leave the set of voters as it is: addresses, priorities,
-   * and added or removed observers.
+   * Applies, in one step, all changes that do not affect the set of voters: new addresses, new
+   * priorities, and added or removed observers.
    */
   private Configuration withNonVotingChanges() {
     List<ConfigurationMember> members = new ArrayList<>();
@@ -112,7 +117,10 @@ final class ReconfigurationPlanner {
   }
 
   /**
-   * A wanted priority counts more than the declared one of a founder that has not confirmed yet.
+   * Returns {@code member} with the address of {@code target} and, unless the member is the leader,
+   * with the priority of {@code target}. An initial member with {@code UNKNOWN_IDENTITY} normally
+   * uses the priority that it declares itself. A changed priority must override the declared
+   * priority, so that placeholder identity is replaced as well.
    */
   private ConfigurationMember updated(ConfigurationMember member, ConfigurationMember target) {
     boolean priorityChanges = !member.id().equals(leader) && target.priority() != member.priority();
@@ -165,7 +173,7 @@ final class ReconfigurationPlanner {
         : new Step(withPriority(target.priority()));
   }
 
-  /** Voters that must leave or become observers, without the leader. */
+  /** Returns the voters, other than the leader, that must leave or become observers. */
   private List<ConfigurationMember> leavers() {
     return current.members().stream()
         .filter(
@@ -203,7 +211,9 @@ final class ReconfigurationPlanner {
         member -> member.id().equals(leader) ? member.withPriority(priority) : member);
   }
 
-  /** Whether the members that answer now are a quorum after the step. */
+  /**
+   * Whether the leader and the members that are currently responsive form a quorum of {@code next}.
+   */
   private boolean keepsQuorum(Configuration next) {
     Set<String> responsive = new HashSet<>();
     responsive.add(leader);

@@ -11,9 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How far a leader has come in a change of members (design, section 5). Immutable. {@code previous}
- * is the configuration before a step that changes voters and is not confirmed yet. Promises from
- * before that step last until {@code frozenLeaseNanos}.
+ * A leader's progress in a membership change (design, section 5). Immutable.
+ *
+ * @param previous the configuration before the latest change of voters, until a quorum confirms
+ *     that change
+ * @param frozenLeaseNanos the time until which the promises from before that change support the
+ *     lease
  */
 record ReconfigurationState(
     Optional<Configuration> previous,
@@ -26,14 +29,17 @@ record ReconfigurationState(
       new ReconfigurationState(Optional.empty(), 0, Optional.empty(), RemovedPeers.NONE, false);
 
   /**
-   * Removed members, which still get heartbeats for a while, so that they learn of their removal.
+   * Removed members that still receive heartbeats until {@code untilNanos}, so that they learn of
+   * their removal.
    */
   record RemovedPeers(Set<String> members, long untilNanos) {
 
     static final RemovedPeers NONE = new RemovedPeers(Set.of(), 0);
   }
 
-  /** Whether a step is not confirmed yet, or more steps follow. */
+  /**
+   * Whether a membership change is in progress: a step awaits confirmation, or more steps remain.
+   */
   boolean isInProgress() {
     return previous.isPresent() || wanted.isPresent();
   }

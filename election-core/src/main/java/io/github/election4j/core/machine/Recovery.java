@@ -14,27 +14,36 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * Gives new members to a cluster that has lost its majority (design, section 5 rule 15, Recovery).
+ * Replaces the member list of a cluster that has lost its majority, by building a new vote record
+ * for each surviving member (design, section 5 rule 15, Recovery).
  *
- * <p>A member of another era than the survivors must join again. If a record has impossible values,
- * the operator supplies the era and the longest lease.
+ * <p>All survivors must be in the same {@link Era}. A member from another era must join the cluster
+ * again. If a survivor's record contains impossible values, the operator supplies the era and the
+ * longest lease.
  */
 public final class Recovery {
 
-  /** A version after the first, so that the recovered cluster does not bootstrap again. */
+  /**
+   * The version of a recovered configuration. It is higher than the first version, so that the
+   * recovered cluster does not bootstrap again.
+   */
   private static final int BOOTSTRAPPED_VERSION = 2;
 
-  /** The last era with elections. */
+  /** The last era in which elections are possible. */
   public static final int LAST_ERA = Era.LAST;
 
-  /** The incarnation can start over, because the peers that remember a later one have stopped. */
+  /**
+   * The incarnation in a record that replaces an invalid record. Counting can start over, because
+   * all peers that remembered a higher incarnation have been stopped.
+   */
   private static final long FIRST_INCARNATION = 1;
 
   private Recovery() {}
 
   /**
-   * The new record of a survivor. Survivors with the same new members get the same configuration.
-   * After the next start a promise of the lost cluster counts as outstanding.
+   * Returns the new vote record of a survivor. Survivors that are given the same {@code members}
+   * get the same configuration. At its next start, the survivor assumes that it still owes the lost
+   * cluster a promise of at least {@code longestLeaseNanos}.
    */
   public static VoteRecord recovered(VoteRecord old, List<Member> members, long longestLeaseNanos) {
     int era = eraAfter(old).orElseThrow();
@@ -52,7 +61,8 @@ public final class Recovery {
   }
 
   /**
-   * The new record of a survivor with impossible values in its old one. Only its identity is kept.
+   * Returns the new vote record of a survivor whose old record contains impossible values. Only the
+   * identity is copied from the old record.
    */
   public static VoteRecord recoveredFromInvalid(
       VoteRecord old, List<Member> members, long longestLeaseNanos, int era) {
@@ -71,7 +81,10 @@ public final class Recovery {
         members.stream().map(Configurations::newcomer).toList());
   }
 
-  /** A cluster of unknown origin is bootstrapped anew. */
+  /**
+   * Returns the origin of the old configuration. If that origin is unknown, returns the origin that
+   * a bootstrap with {@code members} would produce.
+   */
   private static long originOf(VoteRecord old, List<Member> members) {
     long origin = old.configuration().origin();
     return origin == Configuration.UNKNOWN_ORIGIN

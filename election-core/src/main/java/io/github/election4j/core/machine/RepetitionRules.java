@@ -11,15 +11,16 @@ import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.PeerRequest.PreVoteRequest;
 
 /**
- * Decides what a transport may repeat between two steps (design, section 4 rule 16, Repetition).
- * The driver asks within a step of the same machine, and no method changes anything.
+ * Decides which heartbeats and replies a transport may repeat without running a step of the state
+ * machine (design, section 4 rule 16, Repetition). The driver calls these methods during a step of
+ * the same state machine. None of the methods changes any state.
  *
- * <p>The other parts of that rule are {@link Effect.StopRepeating}, by which a leader ends its
- * repetitions, and {@link LeaseRenewal}, which counts their confirmations.
+ * <p>Two other types implement the rest of rule 16: {@link Effect.StopRepeating} ends a leader's
+ * repetitions, and {@link LeaseRenewal} counts their confirmations.
  *
- * <p>Only a heartbeat that asks for the wanted length of promise is repeated. Another member's
- * pre-vote ends a repeated reply only if it brings a newer configuration, or if the cluster is
- * bootstrapping.
+ * <p>A heartbeat is repeated only if it requests the promise length that the leader wants from the
+ * peer. A follower keeps repeating its reply when a member other than the leader sends a pre-vote,
+ * unless the pre-vote carries a newer configuration or the cluster is bootstrapping.
  */
 public final class RepetitionRules {
 
@@ -42,7 +43,10 @@ public final class RepetitionRules {
     this.bootstrap = bootstrap;
   }
 
-  /** Whether this leader's next request to a peer would say the same as this one. */
+  /**
+   * Whether the transport may repeat {@code request}, because this leader's next heartbeat to
+   * {@code peer} would have the same content.
+   */
   public boolean mayRepeat(String peer, PeerRequest request) {
     return state.role() instanceof Leader leading
         && request instanceof Heartbeat heartbeat
@@ -54,8 +58,8 @@ public final class RepetitionRules {
 
   /**
    * Whether confirmations of a repeated request may renew the lease. This leader must have accepted
-   * the reply: that of a peer with a wiped disk or an earlier incarnation promises nothing, however
-   * often it is repeated.
+   * the peer's reply to the original request. A reply from a peer with a wiped disk, or from an
+   * earlier incarnation, is not a valid promise, however often it is repeated.
    */
   public boolean countsConfirmations(String peer, PeerRequest request) {
     return mayRepeat(peer, request)
@@ -64,9 +68,10 @@ public final class RepetitionRules {
   }
 
   /**
-   * Whether a reply of the latest step may be repeated. It must be a promise that answers the input
-   * of that step: a reply that has waited for the disk may be outdated by later inputs. No write
-   * may be under way either, whose end could change the configuration that the reply confirms.
+   * Whether the transport may repeat a reply that the latest step produced. The reply must grant a
+   * heartbeat that was the input of that same step, because later inputs may have outdated a reply
+   * that waited for the disk. In addition, no write may be in progress, because its completion
+   * could change which configuration the reply should confirm.
    */
   public boolean mayRepeatReply(Input input, Effect.Respond respond) {
     return input instanceof Input.RequestReceived received
@@ -77,10 +82,11 @@ public final class RepetitionRules {
   }
 
   /**
-   * Whether a follower must end its repeated reply before this input. Safety: it must unless the
-   * input is known to leave the reply unchanged, which holds only for {@link Input.PromiseWanted}
-   * and for certain pre-votes of members other than the leader. The exception keeps a returning
-   * process from interrupting the repetitions of all its elections.
+   * Whether a follower must stop repeating its heartbeat reply before it processes {@code input}.
+   * Safety: the result is true for every input that might change the reply. Only {@link
+   * Input.PromiseWanted} and certain pre-votes from members other than the leader are known to
+   * leave the reply unchanged. Those pre-votes are exempt so that a returning process does not
+   * interrupt the repetitions in all the elections in which it takes part.
    */
   public boolean endsRepeatedReply(Input input) {
     boolean keepsReply =
@@ -93,8 +99,9 @@ public final class RepetitionRules {
   }
 
   /**
-   * Whether the armed timer serves only heartbeats, so that beats postpone it without a step. A
-   * wrong result delays a timed action, but extends no lease.
+   * Whether the armed timer concerns only heartbeats, so that a repeated heartbeat may postpone the
+   * timer without a step of the state machine. A wrong result could delay a timed action, but
+   * cannot extend a lease.
    */
   public boolean timerSlides(long nowNanos) {
     return state.role() instanceof Leader leading

@@ -13,11 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Which configurations a replica takes, and how it becomes a new member (design, section 8). The
- * choices themselves come from {@code core.replicas}.
+ * Determines which configurations a replica accepts, and restarts a replica as a new member
+ * (design, section 8). {@code core.replicas} decides which members to propose and when to restart.
  *
- * <p>Only a leader that is itself a replica records the identity of a new member in advance. So a
- * persistent leader cannot add a replica.
+ * <p>A replica joins only through a configuration that already records its identity. Only a leader
+ * that is itself a replica records the identity of a new member in advance, so a persistent leader
+ * cannot add a replica.
  */
 final class ReplicaRules {
 
@@ -32,9 +33,10 @@ final class ReplicaRules {
   }
 
   /**
-   * Whether this node may take a newer configuration. Safety: a replica without a cluster takes
-   * only one with its own identity. Otherwise it would have a cluster that is not its own: that of
-   * an earlier process at its address, or the one that it has just left.
+   * Whether this node may install a newer configuration. Safety: a replica without a cluster
+   * accepts only a configuration that records the replica's current identity. Otherwise the replica
+   * could end up in the cluster of an earlier process at its address, or in the cluster that it has
+   * just left.
    */
   boolean mayTake(Configuration newer) {
     return !state.replica
@@ -47,8 +49,8 @@ final class ReplicaRules {
   }
 
   /**
-   * Takes this node's own proposal, or drops any if there are no founders. Returns whether it took
-   * one.
+   * Adopts the list of initial members that this replica proposes, or drops the current proposal if
+   * {@code founders} is empty. Returns whether {@code founders} is now this node's configuration.
    */
   boolean onFoundersChosen(List<ConfigurationMember> founders, long nowNanos) {
     Configuration list =
@@ -61,8 +63,9 @@ final class ReplicaRules {
   }
 
   /**
-   * Takes the proposal in a request. Only its first member may send it: the others could bring back
-   * a list that the proposer has replaced.
+   * Adopts the list of initial members that a request proposes, if the sender is the proposer (the
+   * first member of the list). A list from any other member is ignored, because the proposer may
+   * have replaced that list in the meantime.
    */
   void onListShown(String sender, Configuration list, long nowNanos) {
     if (state.replica
@@ -85,8 +88,10 @@ final class ReplicaRules {
   }
 
   /**
-   * Goes on as a new member. Safety: no configuration records the new identity, so for its peers
-   * the old member has crashed, and no vote or promise of the old one is forgotten by a voter.
+   * Leaves the cluster and continues as a new member with {@code identity}. Safety: no
+   * configuration records the new identity, so to the peers this is the same as a crash of the old
+   * member. The new member is not a voter, so it does not have to honour the old member's votes or
+   * promises.
    */
   void onRestarted(long identity, long nowNanos) {
     if (state.replica && !(state.role() instanceof Leader)) {
@@ -95,9 +100,9 @@ final class ReplicaRules {
   }
 
   /**
-   * Goes on as a new process at another address, and returns whether it does. Safety: without a
-   * configuration this node has no vote and no lease, so nothing counts for the new id that was
-   * meant for the old one.
+   * Continues as a new process at another address, if this node is a replica without a
+   * configuration. Returns whether the node has moved. Safety: a node without a configuration has
+   * neither a vote nor a lease, so nothing that was meant for the old id can count for the new id.
    */
   boolean onMoved(NodeIdentity next, long nowNanos) {
     if (!state.replica || !state.configuration().equals(Configuration.NONE)) {

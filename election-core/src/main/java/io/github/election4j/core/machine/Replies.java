@@ -22,8 +22,8 @@ import io.github.election4j.wire.Sender;
 import io.github.election4j.wire.Verdict;
 
 /**
- * Handles replies. A reply counts only for its own request, in the same incarnation, term, role and
- * round (design, section 3 rule 6, Replies).
+ * Handles the replies of peers. A reply counts only for the request that it answers, and only in
+ * the same incarnation, term, role and round (design, section 3 rule 6, Replies).
  */
 final class Replies {
 
@@ -58,8 +58,8 @@ final class Replies {
     if (!matchesRequest(input)) {
       return;
     }
-    // A node without a configuration would take any for its own, also the incomplete one of a
-    // refusal.
+    // A node without a configuration skips the normal handling. It would otherwise install any
+    // configuration in the reply, even the incomplete copy that comes with a refusal.
     if (!state.configuration().equals(Configuration.NONE)) {
       onMatchingReply(input, nowNanos);
     }
@@ -85,7 +85,8 @@ final class Replies {
       return;
     }
     if (reply.header().verdict() != Verdict.UNAVAILABLE) {
-      // An UNAVAILABLE peer may not have persisted its incarnation, so do not record it.
+      // Record the peer's incarnation, unless the peer replied UNAVAILABLE: such a peer may not
+      // have persisted its incarnation yet.
       state.recordIncarnation(reply.header().sender(), true);
     }
     duplicateSelfCheck.onReply(reply, nowNanos);
@@ -105,7 +106,8 @@ final class Replies {
     if (hints.leader().isPresent()) {
       onLeaderHint(input.peer(), hints.leader().get(), nowNanos);
     } else if (state.leader().filter(contact -> contact.isHintedBy(input.peer())).isPresent()) {
-      // The member that named the leader hears it no more.
+      // This node knew the leader only from this peer's hint, and the peer no longer reports a
+      // leader.
       state.forgetLeader();
     }
     if (input.request().header().term() == state.term()) {
@@ -114,8 +116,9 @@ final class Replies {
   }
 
   /**
-   * Whether a peer has refused a promise that can be shortened. Such a reply is anonymous, so it is
-   * not checked like the others; a forged one only shortens leases.
+   * Whether a peer has refused a request as {@code IMPLAUSIBLE}, and this node can retry with a
+   * shorter promise. Such a refusal carries no identity, so it skips the usual check of the sender.
+   * This is safe because a forged refusal can only shorten leases.
    */
   private boolean refusesPromise(Input.ReplyReceived input) {
     return input.reply().header().verdict() == Verdict.IMPLAUSIBLE
@@ -133,9 +136,10 @@ final class Replies {
   }
 
   /**
-   * Sends the configuration to a peer with a wiped disk, at once and then with each heartbeat. The
-   * peer learns from it that it has no vote, and must not bootstrap. Skipped if the peer has
-   * replied to a newer round: the reply is then a late one from an earlier process or disk.
+   * Sends the configuration to a peer whose disk was wiped, immediately and then with each
+   * heartbeat. The configuration tells the peer that it has no vote and must not bootstrap. Nothing
+   * is sent if the peer has already replied to a newer round, because {@code reply} is then a late
+   * reply from an earlier process or disk.
    */
   private void resendConfigurationIfWiped(PeerRequest request, ReplyHeader reply, long nowNanos) {
     Sender peer = reply.sender();
@@ -148,7 +152,8 @@ final class Replies {
         && state.role() instanceof Leader leading
         && !leading.progress().hasAckedAfter(reply.round(), peer.id())) {
       state.updateRoleState(leading.with(leading.progress().withoutConfigurationOf(peer.id())));
-      // A request that had the configuration is not repeated, or each refusal would cause the next.
+      // Send immediately only if the request lacked the configuration. Otherwise each refusal would
+      // trigger another request, in an endless loop.
       if (Configurations.shownIn(request).isEmpty()) {
         duties.sendConfiguration(peer.id(), nowNanos);
       }
@@ -156,8 +161,9 @@ final class Replies {
   }
 
   /**
-   * Whether another state directory has answered a newer round under this id. The leader would
-   * otherwise record the lost directory's identity for a member that it adds again.
+   * Whether {@code reply} is a late reply from a state directory that has been replaced: the same
+   * member id has answered a newer round with another identity. The leader ignores such a reply, or
+   * it would record the lost directory's identity when it adds the member again.
    */
   private boolean isFromReplacedDirectory(ReplyHeader reply) {
     return state.role() instanceof Leader leading
@@ -175,8 +181,8 @@ final class Replies {
   }
 
   /**
-   * A node that does not hear the leader learns of it from others (design, section 3 rule 4,
-   * Pre-vote).
+   * Records the leader that a peer reports in its reply, so that a node that receives no heartbeats
+   * still knows who leads (design, section 3 rule 4, Pre-vote).
    */
   private void onLeaderHint(String peer, LeaderHint hint, long nowNanos) {
     boolean isNew =
@@ -199,7 +205,8 @@ final class Replies {
     boolean voter = state.configuration().isVoter(peer);
     switch (reply) {
       case PreVoteReply preVote -> {
-        // The refusal of an observer may be the last answer that a founder waits for.
+        // An observer's refusal is passed on too, because it may be the last answer that an initial
+        // member needs before it can campaign.
         if (state.role() instanceof PreCandidate pre && (voter || !preVote.granted())) {
           campaign.onPreVoteReply(pre, peer, preVote, nowNanos);
         }

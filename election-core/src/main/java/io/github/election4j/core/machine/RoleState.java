@@ -11,30 +11,34 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * The role of a node, with the state that belongs to it. Immutable. {@link RaftState#become} and,
- * within a role, {@link RaftState#updateRoleState} replace it.
+ * The role of a node, together with the state that is specific to that role. Immutable. {@link
+ * RaftState#become} changes the role, and {@link RaftState#updateRoleState} replaces the state
+ * within a role.
  */
 sealed interface RoleState {
 
   Role role();
 
-  /** Announces the change to this role. */
+  /** Returns the effect that announces the change to this role. */
   default Effect entered(long term, Role from, Cause cause, String reason) {
     return new Effect.Announce(
         new ElectionEvent.RoleChanged(term, from, role(), reason, votes()), cause);
   }
 
-  /** The voters that have elected it. */
+  /** Returns the voters that elected this node if it is the leader, and otherwise an empty list. */
   default List<String> votes() {
     return List.of();
   }
 
-  /** Only a leader has a lease. */
+  /** Returns this node's lease, which is {@link Lease#NONE} in every role except leader. */
   default Lease lease() {
     return Lease.NONE;
   }
 
-  /** Follows a leader, or waits for one until the deadline (Raft 5.2). */
+  /**
+   * A voter that follows a leader or waits for a leader. Its election timeout expires at {@code
+   * deadlineNanos} (Raft 5.2).
+   */
   record Follower(long deadlineNanos) implements RoleState {
     @Override
     public Role role() {
@@ -43,8 +47,9 @@ sealed interface RoleState {
   }
 
   /**
-   * Asks whether it would win, and has changed nothing yet (thesis 9.6). It may let a higher rank
-   * go first until a moment.
+   * A node that asks the voters whether it would win an election, without changing its term or vote
+   * (thesis 9.6). If {@code heldUntilNanos} is present, the node defers to another candidate, and
+   * does not become a candidate before that time.
    */
   record PreCandidate(Round round, long deadlineNanos, OptionalLong heldUntilNanos)
       implements RoleState {
@@ -63,8 +68,9 @@ sealed interface RoleState {
   }
 
   /**
-   * Asks for votes in its term (Raft 5.2), and with them for {@code promiseNanos}. Safety: that
-   * length never grows within a term, so every granted vote has promised at least as much.
+   * A node that requests votes for its term (Raft 5.2), each with a promise of {@code
+   * promiseNanos}. Safety: {@code promiseNanos} never grows within a term, so every voter that has
+   * granted its vote has promised at least that length.
    */
   record Candidate(
       Round round, long deadlineNanos, Set<String> refused, long activeFromNanos, long promiseNanos)
@@ -88,7 +94,7 @@ sealed interface RoleState {
     }
   }
 
-  /** Has won the election of its term. */
+  /** A node that has won the election of its current term. */
   record Leader(
       ProgressTracker progress,
       Tenure tenure,
@@ -100,13 +106,20 @@ sealed interface RoleState {
       return Role.LEADER;
     }
 
-    /** Valid at the election, when the granted votes are the only entries of {@code progress}. */
+    /**
+     * Returns the voters that elected this leader. The result is valid only immediately after the
+     * election, when the granted votes are the only entries of {@code progress}.
+     */
     @Override
     public List<String> votes() {
       return progress.acks().stream().map(ProgressTracker.Ack::peer).toList();
     }
 
-    /** After the release another member may become active, so not even the lease's end is shown. */
+    /**
+     * Returns the leader's lease, or {@link Lease#NONE} after a hand-over has released it. Another
+     * member may become active right after the release, so readers must no longer rely on the
+     * lease's end.
+     */
     @Override
     public Lease lease() {
       boolean released = handOver.phase() == HandOverProgress.Phase.RELEASED;
@@ -130,7 +143,10 @@ sealed interface RoleState {
     }
   }
 
-  /** Listens without a vote. After a silent deadline it forgets the leader. */
+  /**
+   * A node that follows the leader but has no vote. If no heartbeat arrives by {@code
+   * deadlineNanos}, the observer forgets the leader.
+   */
   record Observer(long deadlineNanos) implements RoleState {
     @Override
     public Role role() {
@@ -138,6 +154,6 @@ sealed interface RoleState {
     }
   }
 
-  /** Has been closed, or has failed. */
+  /** A node that has been closed or has failed. */
   record Ended(Role role) implements RoleState {}
 }

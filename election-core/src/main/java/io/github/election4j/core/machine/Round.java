@@ -9,10 +9,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One round of pre-vote or vote requests, with the voters that have granted it. Immutable. Replies
- * to other rounds do not count (design, section 3 rule 6, Replies). The pause between resends
- * doubles, up to a limit. Safety: a resend keeps {@code sentAtNanos}, because the first lease
- * counts from it and a grant may belong to the first request.
+ * One round of pre-vote or vote requests, with the voters that have granted the request. Immutable.
+ * Replies to other rounds do not count (design, section 3 rule 6, Replies).
+ *
+ * <p>The requests are resent after a pause that doubles each time, up to a limit. Safety: a resend
+ * does not change {@code sentAtNanos}, because the first lease is measured from that time, and a
+ * granted vote may be the reply to the original request.
  */
 record Round(
     long number, long sentAtNanos, Set<String> granted, long resendAtNanos, long pauseNanos) {

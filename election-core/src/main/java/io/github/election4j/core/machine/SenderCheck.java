@@ -18,17 +18,18 @@ import io.github.election4j.wire.Verdict;
 import java.util.Optional;
 
 /**
- * Decides whose messages count: those from a member of the newest configuration, in its latest
- * incarnation, with the state directory that the configuration records (design, section 3 rule 1,
- * Terms, and section 5).
+ * Decides whose messages this node accepts. The sender must be a member of the newest
+ * configuration, must be in its latest known incarnation, and must have the identity (the state
+ * directory) that the configuration records (design, section 3 rule 1, Terms, and section 5).
  *
- * <p>Only a joining member accepts a configuration of an unknown origin. A voter without a live
- * leader also installs the newer configuration of a pre-vote that it refuses, because the only
- * holder of that configuration may be a witness or an ineligible member, which cannot win.
+ * <p>A node accepts only configurations with the origin of its own cluster, unless the node is
+ * still joining. A voter without a live leader installs the newer configuration in a pre-vote even
+ * if it refuses the pre-vote. The only holder of that configuration may be a witness or an
+ * ineligible member, which cannot spread the configuration by winning an election.
  *
  * <p>A member that was removed while it was down still campaigns, so its peers reply with the
- * configuration that removed it. Without TLS it must first prove its former membership: see {@link
- * #missedItsRemoval}.
+ * configuration that removed it. Without TLS, the removed member must first prove its former
+ * membership: see {@link #missedItsRemoval}.
  */
 final class SenderCheck {
 
@@ -56,8 +57,9 @@ final class SenderCheck {
   }
 
   /**
-   * Whether a request is considered at all; {@code GRANTED} if so. It also takes note of the
-   * founders' lists.
+   * Returns {@code GRANTED} if a request may be processed, and otherwise the verdict with which to
+   * refuse it. As a side effect, records whether the sender has the same list of initial members as
+   * this node.
    */
   Verdict check(PeerRequest request, Input.Caller caller, long nowNanos) {
     Sender sender = request.header().sender();
@@ -95,7 +97,8 @@ final class SenderCheck {
     if (newer && state.isSoleVoter()) {
       installer.rejoin(effective, nowNanos);
     } else if (newer && isEmptyFounderIn(effective)) {
-      // Safety: this ends the bootstrap, so it must not depend on whether the request is granted.
+      // Safety: installing the configuration ends this node's bootstrap, which must happen even if
+      // the request is then refused.
       installer.install(effective, nowNanos);
     }
     if (shown.isPresent() && !BootstrapState.isComplete(shown.get())) {
@@ -107,7 +110,11 @@ final class SenderCheck {
         : Verdict.GRANTED;
   }
 
-  /** Whether this node still bootstraps, although a cluster has recorded another disk for it. */
+  /**
+   * Whether this node is still bootstrapping, although {@code newer} belongs to an established
+   * cluster in which this node is not a voter. This happens when an initial member has lost its
+   * disk, so that the cluster records another identity for it.
+   */
   private boolean isEmptyFounderIn(Configuration newer) {
     return BootstrapState.isBeforeFirstElection(state.configuration())
         && BootstrapState.isComplete(newer)
@@ -115,9 +122,10 @@ final class SenderCheck {
   }
 
   /**
-   * Records the sender of a request. Its incarnation counts only if the sender is verified and the
-   * request is not refused as disruptive. Otherwise a copy of a state directory could silence the
-   * real member.
+   * Records the sender of a request. The sender's incarnation is recorded only if the sender is
+   * verified and the request is not refused as disruptive. Otherwise a process on a copied state
+   * directory could raise the known incarnation, and the real member's messages would be refused as
+   * stale.
    */
   void recordSender(Sender sender, Input.Caller caller, boolean disruptive) {
     boolean verified = caller.proved() || isIdentified(sender);
@@ -131,12 +139,15 @@ final class SenderCheck {
     }
   }
 
-  /** Takes the other list of founders in a reply, and returns whether there is one. */
+  /**
+   * Returns whether a reply carries a configuration with other initial members than this node's
+   * cluster has. If so, passes that configuration to {@link BootstrapRules}.
+   */
   boolean showsOtherFounders(PeerReply reply, long nowNanos) {
     Optional<Configuration> shown = reply.header().hints().configuration();
     boolean others = shown.isPresent() && !isOfOurCluster(shown.get());
     if (others) {
-      // Not reported during discovery, where different lists are normal.
+      // The refusal is not reported during discovery, when different lists are normal.
       if (!Configurations.isDiscoveryInProgress(state.configuration())) {
         state.emit(new Effect.ReplyRefused(Refusal.OTHER_FOUNDERS));
       }
@@ -149,19 +160,26 @@ final class SenderCheck {
     bootstrap.onReplyWithSameList(request, reply);
   }
 
-  /** The newer configuration of a request, or ours. */
+  /**
+   * Returns the configuration in a request if it is newer than this node's configuration, and
+   * otherwise this node's configuration.
+   */
   Configuration effectiveConfiguration(PeerRequest request) {
     return ifNewer(Configurations.shownIn(request)).orElse(state.configuration());
   }
 
-  /** Installs the newer configuration of a request that is not refused. */
+  /**
+   * Installs the configuration in a request, if it is newer than this node's configuration. The
+   * request must have passed {@link #check}.
+   */
   void installNewer(PeerRequest request, long nowNanos) {
     installNewer(Configurations.shownIn(request), nowNanos);
   }
 
   /**
-   * Whether a reply counts: its sender is a member, or a newer configuration in it names the
-   * sender.
+   * Whether this node accepts a reply. The sender must be a member, either of this node's
+   * configuration or of a newer configuration in the reply. The reply must also pass the checks of
+   * identity, incarnation and plausibility.
    */
   boolean accepts(PeerReply reply) {
     Sender sender = reply.header().sender();
@@ -195,7 +213,10 @@ final class SenderCheck {
         : Optional.empty();
   }
 
-  /** While a change is not confirmed, members of the old configuration count, too. */
+  /**
+   * Whether a peer is a member. Until a change of voters is confirmed, a leader also counts the
+   * members of the previous configuration.
+   */
   private boolean isMember(String peer) {
     return state.configuration().names(peer)
         || (state.role() instanceof RoleState.Leader leading
@@ -207,7 +228,7 @@ final class SenderCheck {
     return reply.header().sender().identity() == ConfigurationMember.UNKNOWN_IDENTITY;
   }
 
-  /** Installs the newer configuration of a reply. */
+  /** Installs the configuration in a reply, if it is newer than this node's configuration. */
   void installNewer(PeerReply reply, long nowNanos) {
     installNewer(reply.header().hints().configuration(), nowNanos);
   }
@@ -216,8 +237,8 @@ final class SenderCheck {
     if (ifNewer(shown).isEmpty()) {
       return;
     }
-    // MessageValidator lets a configuration of its own term reach no other leader than a sole
-    // voter.
+    // Only a sole voter can receive a newer configuration from the term that it leads. On any other
+    // leader, MessageValidator has already refused such a configuration.
     if (state.isSoleVoter() && state.role() instanceof RoleState.Leader) {
       installer.rejoin(shown.get(), nowNanos);
     } else {
@@ -252,9 +273,11 @@ final class SenderCheck {
   }
 
   /**
-   * Whether a sender may bring a newer configuration (design, section 5 rule 4, Who may bring one).
-   * It is a member, has proved its id, or knows this node's own identity, which only members learn.
-   * The last case is for a node whose peers were all replaced while it was down.
+   * Whether this node accepts a newer configuration from {@code sender} (design, section 5 rule 4,
+   * Who may bring one). The sender must be a member, have proved its id, or know this node's
+   * identity, which only members learn. The last case serves a node whose peers were all replaced
+   * while it was down. A node that is not a member, or knows no peer's identity, accepts any
+   * sender.
    */
   private boolean mayIntroduce(Sender sender, Configuration newer, Input.Caller caller) {
     Configuration inForce = state.configuration();
@@ -269,8 +292,9 @@ final class SenderCheck {
   }
 
   /**
-   * Whether a former member does not know of its removal. It proves its membership by this node's
-   * identity in the older configuration that it shows.
+   * Whether a request comes from a former member that does not know of its removal. The request
+   * must carry an older configuration that lists the sender and contains this node's secret
+   * identity, which proves that the sender was a member.
    */
   boolean missedItsRemoval(PeerRequest request) {
     return Configurations.shownIn(request)
@@ -292,7 +316,10 @@ final class SenderCheck {
         && member.get().identity() == sender.identity();
   }
 
-  /** Whether the member's identity proves anything. That of volatile votes is a public constant. */
+  /**
+   * Whether a member's recorded identity is a secret that can authenticate the member. Members that
+   * keep their votes in memory all share a public constant as their identity.
+   */
   private static boolean isSecret(ConfigurationMember member) {
     return member.isIdentified() && member.identity() != ConfigurationMember.VOLATILE_IDENTITY;
   }
@@ -336,8 +363,9 @@ final class SenderCheck {
   }
 
   /**
-   * Whether the sender has the recorded identity, if there is one; warns if it has another. Safety:
-   * a member with a new state directory has forgotten its votes and could vote twice.
+   * Whether the sender has the identity that is recorded for {@code member}, or no identity is
+   * recorded yet. Warns if the sender has a different identity. Safety: a member with a new state
+   * directory has forgotten its votes and could vote twice.
    */
   boolean hasRecordedIdentity(ConfigurationMember member, Sender sender) {
     boolean known = !member.isIdentified() || member.identity() == sender.identity();
@@ -352,10 +380,15 @@ final class SenderCheck {
   }
 
   /**
-   * Whether a configuration replaces ours. A replaceable discovered list never does: each founder
-   * discovers its own, and could otherwise get back a list that it has given up. Safety: a node
-   * that knows of a cluster takes no list of founders, or it would help them to bootstrap a second
-   * one.
+   * Whether a peer's {@code configuration} should replace this node's configuration. It must be
+   * newer, and two kinds of list are never accepted:
+   *
+   * <ul>
+   *   <li>A discovered list with which no leader has been elected. Each initial member discovers
+   *       its own list, and could otherwise get back a list that it has already discarded.
+   *   <li>Any list of initial members, once this node knows that a cluster exists. Safety: this
+   *       node would otherwise help those members to bootstrap a second cluster.
+   * </ul>
    */
   private boolean isNewer(Configuration configuration) {
     return BootstrapState.isOutdated(state.configuration(), configuration)
@@ -365,8 +398,9 @@ final class SenderCheck {
   }
 
   /**
-   * Founders with different lists are different clusters, also after later changes. A joining node
-   * accepts any.
+   * Whether a peer's configuration belongs to this node's cluster. Clusters that began with
+   * different lists of initial members remain distinct, even after membership changes. A joining
+   * node has no configuration yet, and accepts any cluster.
    */
   boolean isOfOurCluster(Configuration theirs) {
     Configuration ours = state.configuration();
@@ -381,8 +415,9 @@ final class SenderCheck {
    * member.
    */
   ReplyHeader anonymousHeader(PeerRequest request, Verdict verdict, long nowNanos) {
-    // The incarnation is shown only during the bootstrap, so that founders can discard stale
-    // replies. A founder takes its absence for an existing cluster.
+    // The incarnation is included only during the bootstrap, so that initial members can discard
+    // stale replies. An initial member treats a missing incarnation as evidence that a cluster
+    // already exists.
     long incarnation = bootstrap.isInProgress() ? state.sender().incarnation() : 0;
     Sender anonymous = new Sender(state.self, incarnation, ConfigurationMember.UNKNOWN_IDENTITY);
     return new ReplyHeader(
@@ -397,9 +432,9 @@ final class SenderCheck {
   }
 
   /**
-   * Only a leader that this node has just heard itself. Otherwise a node that has noticed the loss
-   * of the leader would learn of it again from one that has not (design, section 3 rule 4,
-   * Pre-vote).
+   * Returns the leader to report in a reply, but only if this node has direct, recent evidence that
+   * the leader is alive. Otherwise a node that has noticed the leader's failure would learn of the
+   * failed leader again from a peer that has not noticed (design, section 3 rule 4, Pre-vote).
    */
   private Optional<LeaderHint> leaderHint(long nowNanos) {
     return state
@@ -409,12 +444,13 @@ final class SenderCheck {
   }
 
   /**
-   * The reply header for a member, with hints of the leader, configuration and incarnation that it
-   * may not know.
+   * Returns the reply header for a member. The header includes hints that the member may need: the
+   * current leader, a newer configuration, or a newer incarnation under the member's id.
    */
   ReplyHeader header(PeerRequest request, Verdict verdict, long nowNanos) {
-    // A granted heartbeat needs no hint, so one that names the leader says that this node is not
-    // eligible. Earlier releases ignore it (design, section 6 rule 10, Eligibility).
+    // A reply that grants a heartbeat normally has no leader hint, so including the hint signals
+    // that this node is not eligible. Previews 1 and 2 ignore this signal (design, section 6 rule
+    // 10, Eligibility).
     boolean declines = request instanceof PeerRequest.Heartbeat && !state.isEligible();
     Optional<LeaderHint> leader =
         verdict == Verdict.GRANTED && !declines ? Optional.empty() : leaderHint(nowNanos);
@@ -441,8 +477,9 @@ final class SenderCheck {
   }
 
   /**
-   * Whether the leader that this node follows tries a promise above its limit. That needs no
-   * warning, because the leader goes on with a shorter one (design, section 7 rule 6, Refusals).
+   * Whether a request is a heartbeat from this node's current leader that asks for a longer promise
+   * than this node grants. Such a heartbeat is refused without a warning, because the leader then
+   * continues with a shorter promise (design, section 7 rule 6, Refusals).
    */
   private boolean isStretchOfOwnLeader(PeerRequest request) {
     return request instanceof PeerRequest.Heartbeat heartbeat
@@ -455,7 +492,11 @@ final class SenderCheck {
     return reply instanceof PeerReply.VoteReply vote ? vote.remainingPromiseNanos() : 0;
   }
 
-  /** A correct member with longer times names long promises too, so they have their own warning. */
+  /**
+   * Returns whether {@code error} is present, and if so warns once per sender. A promise that is
+   * too long gets a separate warning, because it may come from a correct member that is configured
+   * with longer timeouts.
+   */
   private boolean isRefused(Sender sender, Optional<String> error, long promiseNanos) {
     if (error.isPresent() && error.equals(validator.validatePromise(promiseNanos))) {
       warnings.warnOnce(

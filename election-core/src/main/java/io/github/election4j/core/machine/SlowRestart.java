@@ -7,13 +7,17 @@ package io.github.election4j.core.machine;
 import java.time.Duration;
 
 /**
- * How long a process may be missing during a start or a deployment. A state that a missing process
- * explains is logged at INFO, and causes a warning only when it has lasted this long. The time
- * depends on the application and its platform, so it does not follow the election timeouts.
+ * Defines how long a process may normally be absent during a start or a deployment. A condition
+ * that an absent process would explain is first logged at INFO, and causes a warning only after it
+ * has lasted for {@link #DURATION}. Start-up times depend on the application and its platform, so
+ * the duration is independent of the election timeouts.
  */
 public final class SlowRestart {
 
-  /** Three services that take 30 s each can start one after another in half of this time. */
+  /**
+   * The tolerated absence of a process. With three services that start one after another and take
+   * 30 s each, the first service waits half of this time for the other two.
+   */
   public static final Duration DURATION = Duration.ofMinutes(2);
 
   public static final long NANOS = DURATION.toNanos();

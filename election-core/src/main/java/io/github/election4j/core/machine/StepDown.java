@@ -8,8 +8,9 @@ import io.github.election4j.core.machine.RoleState.Follower;
 import io.github.election4j.core.machine.RoleState.Observer;
 
 /**
- * How a node returns to following: a leader without a quorum or with a lower term, a candidate that
- * has lost, a follower that hears its leader (Raft 5.1, 5.2; thesis 6.2).
+ * Returns a node to the role of follower or observer. This happens when a leader loses its quorum
+ * or sees a higher term, when a candidate loses its election, and when a node accepts a leader's
+ * heartbeat (Raft 5.1, 5.2; thesis 6.2).
  */
 final class StepDown {
 
@@ -19,7 +20,9 @@ final class StepDown {
     this.state = state;
   }
 
-  /** Becomes a follower, or an observer without a vote, with a new deadline. */
+  /**
+   * Makes this node a follower, or an observer if it is not a voter, with a new election deadline.
+   */
   void stepDown(long nowNanos, Cause cause, String reason) {
     state.promiseToSelfAtStepDown(nowNanos);
     RoleState next = followingRole(state.randomDeadline(nowNanos));
@@ -28,7 +31,10 @@ final class StepDown {
     }
   }
 
-  /** Steps down because a leader was heard. A node that already follows keeps its drawn timeout. */
+  /**
+   * Follows {@code leader} after a heartbeat, and restarts the election timeout. A node that is
+   * already a follower or observer reuses its random timeout instead of choosing a new value.
+   */
   void follow(String leader, long nowNanos) {
     boolean follows = state.role() instanceof Follower || state.role() instanceof Observer;
     RoleState next =
@@ -51,8 +57,9 @@ final class StepDown {
   }
 
   /**
-   * Forgets the leader and its times after a timeout, unless it is known from a recent hint of
-   * another member.
+   * Forgets the leader after an election timeout, and switches from the timeouts that matched the
+   * leader's promise back to this node's own timeouts. Does nothing if this node knows the leader
+   * only from a peer's hint, and that hint is recent.
    */
   void forgetSilentLeader(long nowNanos) {
     long longest = state.timing().maxElectionNanos();

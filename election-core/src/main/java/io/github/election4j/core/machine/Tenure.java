@@ -4,16 +4,22 @@
  */
 package io.github.election4j.core.machine;
 
-/** The time in which a leader is active. Immutable. */
+/**
+ * The lease of a leader, with the times at which its leadership began and the stage that the
+ * leadership has reached. Immutable.
+ */
 record Tenure(Start start, long leaseUntilNanos, Stage stage) {
 
   /**
-   * The fixed times of a leadership. {@code exclusiveFromNanos} is when the last promise to another
-   * leader ends. {@code activeFromNanos} is the same, or the election with {@code WHEN_ELECTED}.
+   * The times that are fixed when a leader is elected.
+   *
+   * @param activeFromNanos the earliest time at which the leader may become active: normally {@code
+   *     exclusiveFromNanos}, but {@code electedAtNanos} with {@code WHEN_ELECTED}
+   * @param exclusiveFromNanos the time at which the last promise to another leader expires
    */
   record Start(long electedAtNanos, long activeFromNanos, long exclusiveFromNanos) {}
 
-  /** The progress of a leadership; it never goes back. */
+  /** The stages of a leadership, in order. A leadership never returns to an earlier stage. */
   enum Stage {
     /** Elected, and not active yet. */
     ELECTED,
@@ -47,8 +53,9 @@ record Tenure(Start start, long leaseUntilNanos, Stage stage) {
   }
 
   /**
-   * There is no lease before the leadership is announced. After it is given up, its end says until
-   * when nobody else is active.
+   * Returns the lease, or {@link Lease#NONE} if the leader has not become active yet. A lease that
+   * was given up is invalid, but its end is still reported, because no other member can be active
+   * before that time.
    */
   Lease lease() {
     return stage == Stage.ELECTED
@@ -57,10 +64,11 @@ record Tenure(Start start, long leaseUntilNanos, Stage stage) {
   }
 
   /**
-   * When a leader steps down unless a quorum replies (check-quorum, thesis 6.2). A leader that is
-   * not active yet gets at least one lease length from its election, because its votes may have
-   * taken too long to give it a lease. A lease that was given up gets no such time, because jobs
-   * that are finishing must be interrupted at its end.
+   * Returns the time at which the leader steps down unless a quorum replies (check-quorum, thesis
+   * 6.2). This time is normally the end of the lease. A leader that is not active yet gets at least
+   * {@code leaseNanos} from its election, because the votes may have arrived too late to give it a
+   * usable lease. A leader that has given up its lease gets no extra time, because any jobs that
+   * are still running must be interrupted when the lease ends.
    */
   long stepDownAtNanos(long leaseNanos) {
     return stage == Stage.ELECTED

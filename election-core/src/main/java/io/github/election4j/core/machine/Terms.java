@@ -11,10 +11,11 @@ import io.github.election4j.wire.PeerRequest;
 import java.util.Optional;
 
 /**
- * Compares terms before anything else is considered (Raft 5.1; design, section 3 rule 1, Terms).
+ * Compares the term of each message with this node's term, before the message is handled (Raft 5.1;
+ * design, section 3 rule 1, Terms).
  *
- * <p>A member that is stuck at a higher term than the leader's rejoins through its replies to
- * heartbeats, because the leader adopts the term of those replies.
+ * <p>A member whose term is higher than the leader's term refuses the leader's heartbeats. The
+ * leader adopts the higher term from those refusals, which lets the member rejoin the cluster.
  */
 final class Terms {
 
@@ -27,18 +28,21 @@ final class Terms {
   }
 
   /**
-   * Applies the term of a request. Returns false if it is lower than ours; the reply then carries
-   * our term, and nothing changes.
+   * Compares the term of a request with this node's term, and adopts a higher term, with the
+   * exceptions noted below. Returns false if the request must be refused because its term is lower.
+   * The refusal then carries this node's term, and no state changes.
    */
   boolean isCurrent(PeerRequest request, boolean disruptive, long nowNanos) {
-    // A pre-vote only asks about a later term (thesis 9.6). A vote request that is refused
-    // because a leader is alive must not depose it by its term (thesis 4.2.3).
+    // Two kinds of request never change the term. A pre-vote only asks about a later term (thesis
+    // 9.6). A vote request that is refused because a leader is alive must not depose that leader
+    // (thesis 4.2.3).
     if (request instanceof PeerRequest.PreVoteRequest || disruptive) {
       return true;
     }
     long term = request.header().term();
-    // Safety: Voter adopts the term of a vote request together with the vote, in one write. With
-    // two writes a crash could keep the term and lose the vote.
+    // Safety: the term of a vote request is not adopted here. Voter stores that term together with
+    // the vote in one write, because a crash between two writes could keep the term and lose the
+    // vote.
     if (!(request instanceof PeerRequest.VoteRequest)) {
       follow(term, nowNanos);
     }
@@ -48,7 +52,8 @@ final class Terms {
   void onReply(PeerReply reply, long nowNanos) {
     long term = reply.header().term();
     if (reply instanceof PeerReply.PreVoteReply) {
-      // The next candidacy uses the term. A node that had adopted it could not vote in it.
+      // Remember the term for the next candidacy, but do not adopt it: a node cannot vote in a term
+      // that it has already adopted.
       state.recordSeenTerm(term);
     } else if (mayPrecedeVoteRequest(reply, nowNanos)) {
       state.recordSeenTerm(term);
@@ -59,9 +64,10 @@ final class Terms {
   }
 
   /**
-   * Whether a reply may come from the successor of this node, ahead of its vote request. This node
-   * could not vote in a term that it had adopted, and one of two voters cannot win without the
-   * other.
+   * Whether a reply with the next term may come from this node's successor in a hand-over, and may
+   * have overtaken the successor's vote request. This node must not adopt the term of such a reply,
+   * because it could then no longer vote in that term. In a cluster of two voters, the successor
+   * cannot win without this node's vote.
    */
   private boolean mayPrecedeVoteRequest(PeerReply reply, long nowNanos) {
     boolean handsOver =
@@ -73,7 +79,10 @@ final class Terms {
         && reply.header().hints().leader().isEmpty();
   }
 
-  /** Adopts a higher term, and becomes a follower, also as a leader. */
+  /**
+   * If {@code term} is higher than this node's term, adopts it. A leader, candidate or
+   * pre-candidate steps down first.
+   */
   void follow(long term, long nowNanos) {
     if (term <= state.term()) {
       return;

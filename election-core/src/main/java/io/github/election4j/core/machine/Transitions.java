@@ -11,18 +11,21 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The allowed changes of the role. Any other change is a fault of the machine and fails the node.
+ * The allowed role changes. Any other change is a bug in the state machine, and fails the node.
  *
  * <ul>
- *   <li>A follower becomes a pre-candidate after silence or evidence, and a candidate with the
- *       leader's consent or when it is alone.
+ *   <li>A follower becomes a pre-candidate after an election timeout, or on evidence that the
+ *       leader has failed. It becomes a candidate directly in a hand-over, on proof of the leader's
+ *       death, or if it is the sole voter.
  *   <li>A pre-candidate becomes a candidate when a quorum would vote for it, and a follower when it
- *       hears a leader or a higher term.
+ *       receives a leader's heartbeat or a higher term.
  *   <li>A candidate becomes the leader when it wins, a pre-candidate after a timeout, and a
  *       follower when it loses.
- *   <li>A leader becomes a follower.
- *   <li>The configuration makes any of them an observer, and an observer a follower.
- *   <li>Any of them can be closed or fail, and then nothing follows.
+ *   <li>A leader becomes a follower when it steps down.
+ *   <li>A new configuration can turn a node in any of these roles into an observer, and an observer
+ *       into a follower.
+ *   <li>A node in any of these roles can be closed or can fail. {@code CLOSED} and {@code FAILED}
+ *       are final.
  * </ul>
  */
 final class Transitions {

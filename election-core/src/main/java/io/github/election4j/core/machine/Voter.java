@@ -40,7 +40,8 @@ final class Voter {
   private final BootstrapRules bootstrap;
 
   /**
-   * The newest accepted heartbeat, for detecting replays. It survives a campaign, not a restart.
+   * The newest accepted heartbeat, which is used to detect replays. The value is kept when this
+   * node campaigns, but is lost in a restart.
    */
   private Optional<Heartbeat> lastHeartbeat = Optional.empty();
 
@@ -64,13 +65,18 @@ final class Voter {
     this.bootstrap = bootstrap;
   }
 
-  /** Returns the reply, which {@link Outbox} holds until its vote and promise are durable. */
+  /**
+   * Returns the reply to a request. {@link Outbox} holds the reply back until any vote or promise
+   * that the reply grants is durable.
+   */
   PeerReply onRequest(PeerRequest request, Input.Caller caller, long nowNanos) {
     Verdict sender = senders.check(request, caller, nowNanos);
     if (sender == Verdict.NOT_A_MEMBER
         && !(request instanceof Heartbeat)
         && state.configuration().equals(Configuration.NONE)) {
-      // A founder takes NOT_A_MEMBER for a cluster, and a reply with an identity for agreement.
+      // This node has no configuration, so it refuses anonymously with NOT_A_VOTER. An initial
+      // member would treat NOT_A_MEMBER as evidence of an existing cluster, and a reply with an
+      // identity as agreement with its member list.
       return refuseAnonymously(request, Verdict.NOT_A_VOTER, nowNanos);
     }
     if (sender != Verdict.GRANTED) {
@@ -119,7 +125,10 @@ final class Voter {
         request, senders.header(request, verdict, nowNanos), state.durableConfigurationId());
   }
 
-  /** Refuses an unknown sender, which learns nothing about the members. */
+  /**
+   * Refuses the request of an unknown sender, without revealing this node's identity or the id of
+   * its configuration.
+   */
   PeerReply refuseAnonymously(PeerRequest request, Verdict verdict, long nowNanos) {
     return refusal(
         request, senders.anonymousHeader(request, verdict, nowNanos), ConfigurationId.NONE);
@@ -139,7 +148,8 @@ final class Voter {
 
   private PeerReply onPreVote(PreVoteRequest request, long nowNanos) {
     Verdict verdict = checkPreVote(request, nowNanos);
-    // Also after a refusal: the only holder of the configuration may be a member that cannot lead.
+    // Install a newer configuration even if the pre-vote is refused, because the only holder of
+    // that configuration may be a member that cannot lead.
     if (!state.isLeaderAlive(nowNanos)) {
       senders.installNewer(request, nowNanos);
     }
@@ -156,12 +166,18 @@ final class Voter {
     }
     Verdict disruption = checkDisruption(request, Optional.empty(), nowNanos);
     boolean later = request.proposedTerm() > state.term();
-    // A founder that still waits returns TERM_NOT_NEWER to Campaign.pollForLeader, not
-    // UNAVAILABLE, so that the reply counts as agreement with the sender's list.
+    // A poll from Campaign.pollForLeader proposes no later term. An initial member that is still
+    // waiting for its peers answers a poll with TERM_NOT_NEWER rather than UNAVAILABLE, so that the
+    // reply counts as agreement with the sender's member list.
     return later || disruption == Verdict.LEADER_ALIVE ? disruption : Verdict.TERM_NOT_NEWER;
   }
 
-  /** Whether every candidate is refused: a leader is alive, or this node cannot know yet. */
+  /**
+   * Checks whether this node currently refuses all candidates. Returns {@code LEADER_ALIVE} if a
+   * leader is alive, and {@code UNAVAILABLE} if this node cannot know yet whether a leader is
+   * alive. Returns {@code GRANTED} otherwise, or if {@code release} was issued by this node's
+   * leader.
+   */
   private Verdict checkDisruption(PeerRequest request, Optional<Release> release, long nowNanos) {
     boolean released =
         state
@@ -186,8 +202,8 @@ final class Voter {
   }
 
   /**
-   * The candidate must be a voter that may lead, and its configuration must not be older than ours.
-   * This node must be a voter, too.
+   * Returns {@code GRANTED} if this node is a voter, the candidate is a voter that may lead, and
+   * the candidate's configuration is not older than this node's configuration.
    */
   private Verdict checkCandidate(PeerRequest request, Configuration theirs) {
     if (senders.isOlder(theirs)) {
@@ -236,10 +252,11 @@ final class Voter {
   }
 
   /**
-   * Safety: a node grants a vote only if its own term is lower, or again to the same candidate.
-   * Raft also grants a first vote in the current term, which here could elect two leaders during a
-   * reconfiguration (design, section 5 rule 8, The trap). Another incarnation of the candidate is
-   * another candidate, because both would count the vote.
+   * Decides whether to grant a vote. Safety: this node grants a vote only if its own term is lower
+   * than the candidate's term, or if it is repeating its vote for the same candidate. Raft also
+   * allows a first vote in the current term, but here that could elect two leaders during a
+   * reconfiguration (design, section 5 rule 8, The trap). A different incarnation of the candidate
+   * is treated as a different candidate, because both processes would count the vote.
    */
   private Verdict checkVote(VoteRequest request) {
     String candidate = request.header().sender().id();
@@ -277,9 +294,9 @@ final class Voter {
   // ---- heartbeat
 
   /**
-   * Accepts a heartbeat. If it installs a configuration, the reply confirms that one and waits
-   * until it is durable. Other replies confirm the configuration that is already durable, so that
-   * the leader's lease does not depend on this disk.
+   * Accepts a heartbeat. The reply normally confirms the configuration that is already durable, so
+   * that the leader's lease does not depend on this node's disk. If the heartbeat installs a new
+   * configuration, the reply confirms the new configuration and waits until it is durable.
    */
   private PeerReply onHeartbeat(Heartbeat request, long nowNanos) {
     lastHeartbeat = Optional.of(request);
@@ -303,8 +320,9 @@ final class Voter {
   }
 
   /**
-   * Renews the promise of the last heartbeat from {@code heardNanos}, when the transport last
-   * repeated it. Safety: the leader may have extended its lease by that beat.
+   * Renews the promise for the last heartbeat, starting at {@code heardNanos}, the time at which
+   * the transport last received a repetition of that heartbeat. Safety: the leader may have
+   * extended its lease because that repetition was confirmed.
    */
   void onLeaderHeard(long heardNanos) {
     Heartbeat last = lastHeartbeat.orElseThrow();
@@ -322,9 +340,9 @@ final class Voter {
   }
 
   /**
-   * Whether this heartbeat, or a later one of the same incarnation of the leader, was already
-   * accepted. Otherwise a replay could keep a dead leader alive (design, section 3 rule 10,
-   * Repeated heartbeats).
+   * Whether this node has already accepted this heartbeat round, or a later round, from the same
+   * incarnation of the leader. Such a heartbeat is refused, because replays could otherwise make a
+   * dead leader appear alive (design, section 3 rule 10, Repeated heartbeats).
    */
   private boolean isReplay(RequestHeader header) {
     if (lastHeartbeat.isEmpty()) {
@@ -338,8 +356,9 @@ final class Voter {
   }
 
   /**
-   * A term has at most one leader (Raft 5.2, figure 3). If two members claim it, this node keeps
-   * the first one, or itself.
+   * Whether a heartbeat comes from a second member that claims to lead the current term; warns if
+   * so. A term has at most one leader (Raft 5.2, figure 3), so this node keeps following the first
+   * leader, or keeps leading if it is the leader itself.
    */
   private boolean isOfSecondLeader(RequestHeader header) {
     String sender = header.sender().id();
@@ -354,7 +373,7 @@ final class Voter {
     return second;
   }
 
-  // ---- consent
+  // ---- hand-over
 
   private PeerReply onTimeoutNow(TimeoutNow request, long nowNanos) {
     boolean fromLeader =

@@ -38,7 +38,10 @@ final class Warnings {
     emitted.removeIf(key -> key.startsWith(peer + '/' + subject));
   }
 
-  /** As {@link #warnOnce}, for lists and identities that differ. Among replicas that is normal. */
+  /**
+   * Calls {@link #warnOnce} unless this node is a replica. This method is for warnings about
+   * differing member lists or identities, which are normal among replicas.
+   */
   void warnUnlessReplica(String peer, String subject, String message) {
     if (!state.replica) {
       warnOnce(peer, subject, message);

@@ -3,17 +3,19 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The rules of the election: votes, leadership, leases and members. They follow Ongaro and
+ * The rules of the election: votes, leadership, leases and membership. They follow Ongaro and
  * Ousterhout, section 5; Ongaro's thesis, 3.10, 4.2.3, 6.2 and 9.6; Schultz et al., Design and
  * Analysis of a Logless Dynamic Reconfiguration Protocol.
  *
- * <p>The package is pure. {@link ElectionMachine} takes one {@link Input} and the time, and returns
- * an ordered list of {@link Effect}s. There is no thread, clock, lock, file, socket or random
- * source here, and a test checks that. So the runtime drives it with threads and disks, the
- * simulation with a virtual clock and a seed, and the exploration with every possible order.
+ * <p>The package is a pure state machine. {@link ElectionMachine} takes one {@link Input} and the
+ * current time, and returns an ordered list of {@link Effect}s. The package has no thread, clock,
+ * lock, file, socket or source of randomness, which a test verifies. The same code can therefore
+ * run in production with threads and disks, in the simulation with a virtual clock and a seed, and
+ * in the exploration with every possible order of inputs.
  *
- * <p>Begin with {@link ElectionMachine}, {@link RoleState} and {@link RaftState}, the state of one
- * node. Each rule has a type of its own that uses the node. {@link Invariants} are always checked.
+ * <p>Start reading at {@link ElectionMachine}, {@link RoleState} and {@link RaftState}. Each group
+ * of rules has its own class, which reads and changes the node's {@code RaftState}. {@link
+ * Invariants} are always checked.
  *
  * <ul>
  *   <li><b>State:</b> {@code DurableState}, {@code Transitions}, {@code Outbox}, {@code NodeView}.
@@ -32,7 +34,8 @@
  * <p>An input is a timeout, a message, a command or the completion of a write. An effect is a
  * write, a reply, a call, a timer, a view or an event.
  *
- * <p>To add a rule, first write it into the design. Then add a test that cites the rule, the code,
- * and a planted fault that omits the rule.
+ * <p>To add a rule, first describe it in the design document. Then add a test that cites the rule,
+ * the implementation, and a planted fault (a deliberate bug that the tests must detect) that omits
+ * the rule.
  */
 package io.github.election4j.core.machine;
