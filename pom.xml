@@ -56,49 +56,64 @@
   </modules>
 
   <properties>
-    <!-- The version of everything; a release is given its own: see CONTRIBUTING.md. -->
+    <!-- The version of all modules. A release overrides it with -Drevision (see CONTRIBUTING.md). -->
     <revision>0.1.0-SNAPSHOT</revision>
 
     <maven.compiler.release>21</maven.compiler.release>
-    <!-- Which JDKs may compile and test; another range may be given, as the hosted build does. -->
+    <!-- The JDK versions that may compile and test the code. CI overrides the range to select a specific JDK. -->
     <toolchain.jdk.version>[21,)</toolchain.jdk.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <!-- A fixed time makes the jars of two builds byte-identical. -->
+    <!-- A fixed timestamp makes the jars of two builds byte-identical. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- For each JVM that lives for seconds, the most tests' too: it is over before an optimised method has earned what it cost. -->
+    <!--
+      Options for short-lived JVMs, including those of most tests. Such a JVM exits before the optimising JIT compiler
+      pays off, so the options disable that compiler.
+    -->
     <quick.jvm>-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/quick.options</quick.jvm>
     <quiet.log>-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties</quiet.log>
     <tests.jvm>"${quick.jvm}" "${quiet.log}"</tests.jvm>
     <argLine>${tests.jvm}</argLine>
-    <!-- For simulations. Those of the default build end before an optimising compiler has paid off. -->
+    <!--
+      JVM options for the simulations. In the default build, the simulations also end before the optimising JIT compiler
+      pays off.
+    -->
     <proof.jvm>"${quick.jvm}"</proof.jvm>
 
     <junit.version>6.1.3</junit.version>
 
-    <!-- The profile "release" has phases for what only a release needs. -->
+    <!--
+      The phases of the plugin executions that only a release needs. "none" disables these executions, and the profile
+      "release" sets real phases.
+    -->
     <release.phase>none</release.phase>
     <release.last.phase>none</release.last.phase>
     <image.skip>false</image.skip>
-    <!-- The caches of the image take as long as its tests. They are made for use, and by CI. -->
+    <!--
+      Building the ahead-of-time caches of the command's runtime image takes as long as testing the image, so the
+      default build skips the caches. The profiles "for-use" (-DskipTests) and "thorough" (CI) build them.
+    -->
     <cache.skip>true</cache.skip>
 
-    <!-- A module that has a target for the fuzzer names it, and does not skip. -->
+    <!-- A module with a fuzz target sets fuzzing.target, and sets this property to false. -->
     <fuzzing.skip>true</fuzzing.skip>
 
-    <!-- Tests with this tag are left to the profile "thorough", which CI has. -->
+    <!-- The default build skips tests with this JUnit tag. They run in the profile "thorough", which CI uses. -->
     <left.out>thorough</left.out>
 
-    <!-- Whether each class of tests prints its result and duration. Failures are always printed. -->
+    <!-- Whether Surefire prints the result and duration of each test class. Failures are always printed. -->
     <each.test.class>false</each.test.class>
 
-    <!-- mvn -N -Dformat validate formats the tree; the profile "thorough" checks it. -->
+    <!--
+      The default build skips the formatter. "mvn -N -Dformat validate" formats all Java files, and the profile
+      "thorough" checks their format.
+    -->
     <format.goal>check</format.goal>
     <format.skip>true</format.skip>
   </properties>
 
-  <!-- What is published, and nothing else: election-bom hands this list on. -->
+  <!-- List only published artifacts here, because election-bom exports this list to users. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -107,10 +122,10 @@
         <version>${project.version}</version>
       </dependency>
       <!--
-        The test kit (package io.github.election4j.testkit). A module takes it with
-          <type>test-jar</type><scope>test</scope>
-        and nothing else: no descriptor requires it, so it is put on the class path of the tests,
-        where it sees the exported packages of the api and the patched module under test reads it.
+        The test kit (package io.github.election4j.testkit). To use it, a module only declares this dependency with type
+        "test-jar" and scope "test". No module-info.java requires the kit, so Maven puts the kit on the test class path.
+        There the kit can access the exported packages of election-api, and the patched module under test can read the
+        kit.
       -->
       <dependency>
         <groupId>io.github.election4j</groupId>
@@ -172,7 +187,10 @@
   </dependencies>
 
   <build>
-    <!-- Also for modules that have only tests, because the compiler warns if target/classes is missing. -->
+    <!--
+      Every module gets LICENSE and NOTICE, even a module that has only tests. Copying the files creates target/classes,
+      and the compiler warns if that directory is missing.
+    -->
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -187,19 +205,23 @@
       </resource>
     </resources>
     <pluginManagement>
-      <!-- Every plugin that any lifecycle phase binds is pinned here. -->
+      <!-- Pins the version of every plugin that is bound to a lifecycle phase. -->
       <plugins>
         <!--
-          Mutation tests; see the profile "mutation" of the api and the core. PIT changes single instructions of a
-          package, and runs that package's tests against each change. The simulations take no part. A mutation that
-          makes a test time out counts as detected. The build fails if the tests detect fewer than 90%.
+          Mutation tests, which the profile "mutation" of election-api and election-core runs. PIT changes single
+          instructions of a package, and runs that package's tests, without the simulations, against each change. A
+          mutation that makes a test time out counts as detected. The build fails if the tests detect fewer than 90% of
+          the mutations.
         -->
         <plugin>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-maven</artifactId>
           <version>1.30.0</version>
           <configuration>
-            <!-- Tests run on the class path here: those of modules and processes are not for this. -->
+            <!--
+              PIT runs tests on the class path, so tests of module descriptors and of separate processes are unsuitable
+              for mutation testing.
+            -->
             <parseSurefireArgLine>false</parseSurefireArgLine>
             <threads>2</threads>
             <timestampedReports>false</timestampedReports>
@@ -236,10 +258,13 @@
             <showWarnings>true</showWarnings>
             <fork>true</fork>
             <compilerArgs>
-              <!-- path: the documentation has no main classes. -->
+              <!-- The "path" warning is disabled because the module module-info-docs has no main classes. -->
               <arg>-Xlint:all,-path</arg>
               <arg>-J${quick.jvm}</arg>
-              <!-- Each place that joins texts would otherwise be linked when it is first met: in a failover. -->
+              <!--
+                Compile string concatenation without invokedynamic. Otherwise each concatenation is linked when it first
+                runs, which can slow down a failover.
+              -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
@@ -260,7 +285,10 @@
           <configuration>
             <archive>
               <manifest>
-                <!-- On the class path, this is the only place for the version. -->
+                <!--
+                  Writes the version to the manifest, which is the only source of the version when the jar is on the
+                  class path.
+                -->
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
             </archive>
@@ -286,7 +314,10 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
-            <!-- missing: this plugin also asks it of what is not exported; the profile "thorough" asks it of what is. -->
+            <!--
+              The "missing" check is disabled because this plugin would also demand comments in packages that are not
+              exported. The profile "thorough" runs the check on the exported packages.
+            -->
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
             <notimestamp>true</notimestamp>
@@ -305,8 +336,8 @@
           <version>3.2.0</version>
         </plugin>
         <!--
-          The POM that others see: without the parent, the build and the dependencies of tests, and
-          with the version in it that "revision" stands for.
+          Generates the published POM. It omits the parent, the build section and the test dependencies, and has the
+          actual version in place of the property "revision".
         -->
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -344,7 +375,7 @@
     </pluginManagement>
 
     <plugins>
-      <!-- This POM alone is not published: none that is names a parent. -->
+      <!-- The parent POM is not published, because the published POMs are flattened and do not refer to a parent. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-deploy-plugin</artifactId>
@@ -354,28 +385,34 @@
         </configuration>
       </plugin>
 
-      <!-- Maven may run on JDK 17; the JDK that compiles and tests is found on the machine. -->
+      <!-- Selects an installed JDK for compiling and testing, so that Maven itself may run on JDK 17. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
         <executions>
           <execution>
-            <!-- Maven shows this name when none is found. -->
+            <!-- The id is worded as advice, because Maven prints it when no suitable JDK is found. -->
             <id>needs a JDK of 21 or newer: install one</id>
             <phase>validate</phase>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <!-- Also when Maven runs on such a JDK: a tool of the path, like jar, may be of another one. -->
+              <!--
+                Select a toolchain even if Maven itself runs on a suitable JDK. Otherwise tools such as jar are taken
+                from the PATH, and may belong to a different JDK.
+              -->
               <useJdk>Never</useJdk>
             </configuration>
           </execution>
         </executions>
       </plugin>
 
-      <!-- All Java files have one format. The formatter runs on the JDK that was found, not on Maven's. -->
+      <!--
+        Downloads google-java-format, which the next plugin runs on all Java files. The formatter runs on the toolchain
+        JDK, not on the JDK that runs Maven.
+      -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -435,7 +472,7 @@
         </executions>
       </plugin>
 
-      <!-- The library depends on nothing but itself. -->
+      <!-- Fails the build if a module has a third-party dependency outside the test scope. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -490,7 +527,10 @@
       </properties>
     </profile>
 
-    <!-- mvn -DskipTests package: what is built without tests is built for use. -->
+    <!--
+      mvn -DskipTests package: a build without tests is assumed to be for real use, so it also builds the ahead-of-time
+      caches of the runtime image.
+    -->
     <profile>
       <id>for-use</id>
       <activation>
@@ -504,8 +544,9 @@
     </profile>
 
     <!--
-      mvn -Pthorough verify: all that CI checks. Adds to the default build the tests with the tag "thorough", the
-      examples, the format, and Error Prone with NullAway, which run in the modules' own compilers.
+      mvn -Pthorough verify: runs all checks of CI. In addition to the default build, it runs the tests tagged
+      "thorough", builds the examples, checks the format, and runs Error Prone with NullAway as part of each module's
+      compilation.
     -->
     <profile>
       <id>thorough</id>
@@ -516,14 +557,15 @@
         <left.out>none</left.out>
         <each.test.class>true</each.test.class>
         <!--
-          Simulation and exploration run the same code for long. Its profile is flat: with less inlining it runs as fast,
-          and is compiled in a third of the time.
+          In this profile, simulation and exploration run long enough to benefit from the optimising JIT compiler. They
+          have no dominant hot spots, so with less inlining they run equally fast, and JIT compilation takes a third of
+          the time.
         -->
         <proof.jvm>-XX:+UseSerialGC -Xms1g -XX:FreqInlineSize=60 -XX:InlineSmallCode=500</proof.jvm>
         <cache.skip>false</cache.skip>
         <format.skip>false</format.skip>
         <errorprone.main>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.election4j -Xep:InlineFormatString:OFF -Xep:VoidUsed:OFF -Xep:InlineMeSuggester:OFF</errorprone.main>
-        <!-- What protects users of an API is not asked of tests. -->
+        <!-- Tests are exempt from NullAway and from the Error Prone checks that protect the users of an API. -->
         <errorprone.tests>-Xplugin:ErrorProne -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=io.github.election4j -Xep:InlineFormatString:OFF -Xep:VoidUsed:OFF -Xep:StringSplitter:OFF -Xep:ArrayRecordComponent:OFF -Xep:AnnotateFormatMethod:OFF</errorprone.tests>
       </properties>
       <build>
@@ -545,7 +587,7 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
-                <!-- What Error Prone needs of the compiler that it runs in. -->
+                <!-- Error Prone runs inside javac, and needs these options and access to the internals of javac. -->
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -567,7 +609,10 @@
                 <configuration>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone.main}</arg>
-                    <!-- missing: javadoc asks for comments where they are due, on exported types. -->
+                    <!--
+                      The "missing" check is disabled because only exported types need comments, and a separate javadoc
+                      run checks those types.
+                    -->
                     <arg>-Xdoclint:all,-missing</arg>
                   </compilerArgs>
                 </configuration>
@@ -587,17 +632,21 @@
     </profile>
 
     <!--
-      What a release needs beside the jars, up to the point of upload: "deploy" writes into the folder
-      target/staging. ".ci/stage" runs it, and lets a program use what is staged. Maven itself runs on
-      JDK 21 or newer here: its javadoc plugin reads the descriptors with Maven's own JDK.
+      Builds everything that a release needs in addition to the jars, but uploads nothing: "deploy" writes to
+      target/staging. The script .ci/stage runs this profile, and then tests the staged artifacts with an application.
+      Maven itself must run on JDK 21 or newer, because the javadoc plugin reads the module descriptors with the JDK
+      that runs Maven.
     -->
     <profile>
       <id>release</id>
       <properties>
-        <!-- They have run before: a release is made of a commit that has passed them. -->
+        <!-- Tests are skipped, because a release is built from a commit that has already passed them. -->
         <maven.test.skip>true</maven.test.skip>
         <image.skip>true</image.skip>
-        <!-- "deploy" comes after "install", which would leave a release that is none in the user's repository. -->
+        <!--
+          "deploy" also runs "install", which would put a staged but unpublished version into the local Maven
+          repository.
+        -->
         <maven.install.skip>true</maven.install.skip>
         <release.phase>package</release.phase>
         <release.last.phase>pre-integration-test</release.last.phase>
@@ -631,7 +680,10 @@
       </build>
     </profile>
 
-    <!-- mvn -Prelease,sign deploy: with the key that GnuPG takes by default, and that a release is to be known by. -->
+    <!--
+      mvn -Prelease,sign deploy: signs the artifacts with GnuPG's default key, which must be the key that users will
+      verify the release with.
+    -->
     <profile>
       <id>sign</id>
       <build>
@@ -655,9 +707,9 @@
     </profile>
 
     <!--
-      mvn -Pfuzzing test -DskipTests -Dfuzzing.seconds=300 fuzzes each parser, guided by coverage. It runs
-      for that long in each module that sets fuzzing.target. The default build has only the seeded tests of
-      the parsers. The fuzzer runs on the class path, because it is not a module and instruments the classes.
+      mvn -Pfuzzing test -DskipTests -Dfuzzing.seconds=300: fuzzes each parser, guided by coverage. The fuzzer runs for
+      fuzzing.seconds in each module that sets fuzzing.target. The default build runs only the seeded tests of the
+      parsers. The fuzzer runs on the class path, because it is not a module and instruments the classes.
     -->
     <profile>
       <id>fuzzing</id>
@@ -688,7 +740,7 @@
                   <skip>${fuzzing.skip}</skip>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
-                  <!-- What is found is written there. -->
+                  <!-- The fuzzer writes the inputs that cause failures to this directory. -->
                   <workingDirectory>${project.build.directory}/fuzzing</workingDirectory>
                   <commandlineArgs>-Xmx512m -cp %classpath com.code_intelligence.jazzer.Jazzer --target_class=${fuzzing.target} --instrumentation_includes=io.github.election4j.** -max_total_time=${fuzzing.seconds} -timeout=10 -rss_limit_mb=2048 -max_len=4096</commandlineArgs>
                 </configuration>
@@ -699,7 +751,10 @@
       </build>
     </profile>
 
-    <!-- What every folder with main sources gets, and the root does not. -->
+    <!--
+      The plugins for every module that has main sources. The root project has none, so this profile does not apply to
+      it.
+    -->
     <profile>
       <id>module</id>
       <activation>
@@ -740,9 +795,9 @@
             </executions>
           </plugin>
           <!--
-            The jar plugin hands a jar with a descriptor to the jar tool of the JDK that Maven runs
-            on, and that of JDK 17 refuses a descriptor of release 21. So the jar is first made
-            without it, and the jar tool of the JDK that was found adds it.
+            If a jar contains module-info.class, the jar plugin runs the jar tool of the JDK that runs Maven, and the
+            tool of JDK 17 rejects a descriptor compiled for release 21. The jar is therefore built without
+            module-info.class, and the execution "add-module-descriptor" adds that file with the toolchain JDK.
           -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -802,7 +857,10 @@
               </execution>
             </executions>
           </plugin>
-          <!-- After it: the documentation of other modules reads the descriptor in the jar. -->
+          <!--
+            This plugin must come after the execution "add-module-descriptor", because the Javadoc of other modules
+            reads the module descriptor from the jar.
+          -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>

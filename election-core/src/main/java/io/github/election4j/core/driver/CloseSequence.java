@@ -15,26 +15,32 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The steps of one close, in their order: the hand-over, the end of the machine, the end of the
- * tasks, the port. No step blocks. The waits between them belong to a {@link Waiter}, so the
- * runtime and the simulation run the same steps.
+ * Closes a member in four stages: it hands over the leadership, stops the state machine, waits for
+ * the tasks to end, and closes the port. No stage blocks. A {@link Waiter} does the waiting between
+ * the stages, so the runtime and the simulation can share this class.
  */
 public final class CloseSequence {
 
   /** The hand-over may take this fraction of the close timeout. */
   private static final double HAND_OVER_FRACTION = 0.75;
 
-  /** After this fraction of the close timeout the member ends without its machine. */
+  /**
+   * If the state machine has not stopped after this fraction of the close timeout, the member is
+   * stopped by force ({@link GroupDriver#abandon}).
+   */
   private static final double MACHINE_FRACTION = 0.85;
 
   /**
-   * Waits between two steps. It must not rely on the election's scheduler, whose threads may be
-   * stuck in a step or have ended.
+   * Waits between two stages of the close. An implementation must not rely on the election's
+   * scheduler, whose threads may have ended or be stuck in a step of the state machine.
    */
   @FunctionalInterface
   public interface Waiter {
 
-    /** Runs {@code next} once, outside of any step, when {@code done} or the deadline has come. */
+    /**
+     * Runs {@code next} once, as soon as {@code done} completes or the deadline passes. {@code
+     * next} must not run inside a step of the state machine.
+     */
     void await(CompletableFuture<?> done, Deadline deadline, Runnable next);
   }
 
@@ -52,20 +58,24 @@ public final class CloseSequence {
     this.clock = clock;
     this.log = log;
     ended = view.when(NodeView::isEnded);
-    // The role decides, not the next Effect.HandOverEnded. That may be the refusal of a transfer
-    // which was under way, after which the machine only begins to wait for the tasks.
+    // Wait until the member is no longer the leader, rather than for the next Effect.HandOverEnded.
+    // That effect may report the refusal of a transfer that was already under way, and in that case
+    // the state machine is only beginning to wait for the tasks.
     handedOver =
         CompletableFuture.anyOf(
             driver.beginClose().thenCompose(begun -> view.when(CloseSequence::doesNotLead)), ended);
   }
 
-  /** Makes the member ineligible for good, so that it hands over if it leads. For any thread. */
+  /**
+   * Begins the close by making the member permanently ineligible, which causes a leader to hand
+   * over. May be called on any thread.
+   */
   public static CloseSequence begin(
       GroupDriver driver, PublishedView view, Clock clock, MemberLog log) {
     return new CloseSequence(driver, view, clock, log);
   }
 
-  /** Takes the remaining steps, the last of which is {@code closePort}. Call it once. */
+  /** Runs the remaining stages of the close, ending with {@code closePort}. Call only once. */
   public void finish(Duration timeout, Waiter waiter, Runnable closePort) {
     Deadline machineDeadline = after(timeout, MACHINE_FRACTION);
     Deadline handOverDeadline = after(timeout, HAND_OVER_FRACTION);
@@ -89,7 +99,7 @@ public final class CloseSequence {
     return extension;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The view shows the result of the step.
+  @SuppressWarnings("FutureReturnValueIgnored") // finish() waits for the view instead.
   private void closeMachine() {
     if (!doesNotLead(view.current())) {
       log.warning(
@@ -106,7 +116,8 @@ public final class CloseSequence {
               + " Either the process is overloaded, or a call into the transport blocks.");
       driver.abandon();
     }
-    // Safety: peers may take a closed port as proof that no task of this member runs.
+    // Safety: keep the port open until the tasks have ended or the lease has expired, because peers
+    // may treat a closed port as proof that no task of this member is running.
     waiter.await(driver.inactive(), Deadline.after(clock, driver.leaseLeft()), closePort);
   }
 

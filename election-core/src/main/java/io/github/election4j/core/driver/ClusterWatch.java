@@ -14,15 +14,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells {@link LeaderWork} what the steps reveal about the other members, for the records of its
- * jobs. Confined to the executor.
+ * Watches the state machine's inputs and views, and tells {@link LeaderWork} about heartbeats, lost
+ * or restarted peers, and changes of the term, leader or members. {@code LeaderWork} needs these
+ * facts to maintain the records of its scheduled jobs. Confined to the driver's executor.
  */
 final class ClusterWatch {
 
   private final LeaderWork work;
   private final long heartbeatNanos;
 
-  /** The process that has replied last for each member. */
+  /** The process that sent each member's latest reply, by member id. Used to detect restarts. */
   private final Map<String, Sender> processes = new HashMap<>();
 
   private NodeView latest;
@@ -33,7 +34,7 @@ final class ClusterWatch {
     this.heartbeatNanos = heartbeatNanos;
   }
 
-  /** Called before the machine takes the input. */
+  /** Called before the state machine processes {@code input}. */
   void onInput(Input input, long nowNanos) {
     switch (input) {
       case Input.RequestReceived received

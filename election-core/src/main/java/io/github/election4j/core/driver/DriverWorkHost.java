@@ -28,10 +28,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Connects {@code LeaderWork} with the executor, the view and the machine of one driver. */
+/** Gives {@code LeaderWork} access to a driver's executor, published view and state machine. */
 final class DriverWorkHost implements WorkHost {
 
-  /** An envelope is far larger than a heartbeat, and no lease depends on it. */
+  /**
+   * The minimum timeout for exchanging an {@link Envelope}. An envelope is far larger than a
+   * heartbeat and may need more than the RPC timeout. Waiting is harmless, because no lease depends
+   * on an envelope.
+   */
   private static final Duration MIN_ENVELOPE_TIMEOUT = Duration.ofSeconds(1);
 
   private final DriverContext context;

@@ -10,30 +10,40 @@ import io.github.election4j.core.platform.Scheduler;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The one timer of an election. Each heartbeat postpones its deadline, so postponing schedules
- * nothing: the task for the earlier time runs, finds the new deadline, and schedules itself again.
- * Confined to the executor, except for {@link #lateNanos}.
+ * The single timer of an election. Every heartbeat postpones the deadline, so postponing is kept
+ * cheap and schedules nothing. Instead, the wake-up for the earlier deadline runs, finds the new
+ * deadline, and reschedules itself. Confined to the driver's executor, except for {@link
+ * #lateNanos}.
  */
 final class ElectionTimer {
 
-  /** A leader's machine wants its heartbeats this fraction of the interval early. */
+  /**
+   * A leader's state machine schedules each heartbeat a tenth of the heartbeat interval early,
+   * which leaves {@link #alignToBeat} room to delay the heartbeat.
+   */
   static final int EARLY_DIVISOR = 10;
 
-  /** The echoes of a beat have normally come after this fraction of the interval. */
+  /**
+   * The replies to repeated heartbeats (the <em>echoes</em>) normally arrive within a fifth of the
+   * heartbeat interval.
+   */
   private static final int ECHO_DIVISOR = 5;
 
-  /** A wake-up counts as late after this time. */
+  /** A wake-up counts as late if it runs more than this long after the deadline. */
   private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** The time that a late wake-up leaves to the messages that have arrived meanwhile. */
+  /**
+   * How long a late wake-up waits before it reports the deadline, so that messages received during
+   * the delay are processed first.
+   */
   private static final long YIELD_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** What the timer reports, within tasks of the executor. */
+  /** Receives the timer's notifications. All methods are called in the driver's executor. */
   interface Listener {
 
     /**
-     * The timer has woken up, {@code lateNanos} after it should, and is about to compare the
-     * deadline with the clock. May {@link #set} another one.
+     * Called when the timer has woken up, {@code lateNanos} behind schedule, and is about to
+     * compare the deadline with the clock. The listener may {@link #set} a new deadline.
      */
     void beforeCheck(long lateNanos);
 
@@ -47,13 +57,18 @@ final class ElectionTimer {
   private final long intervalNanos;
   private final Listener listener;
 
-  /** One instance, because each election schedules it several times a second. */
+  /**
+   * Allocated once and reused, because each election schedules a wake-up several times a second.
+   */
   private final Runnable wakeUp;
 
   private volatile boolean armed;
   private volatile long deadlineNanos;
 
-  /** When the wake-up is due that counts, while {@link #armed}. Superseded ones still run. */
+  /**
+   * When the current wake-up is due. Valid only while {@link #armed}. Superseded wake-ups still
+   * run, but do nothing before this time.
+   */
   private long wakeUpNanos;
 
   private boolean yielded;
@@ -73,8 +88,9 @@ final class ElectionTimer {
   }
 
   /**
-   * Delays a leader's deadline to the next multiple of the interval if that is near. So all leaders
-   * of a process come to send their heartbeats together.
+   * Delays a leader's deadline to the next multiple of the heartbeat interval, if that multiple is
+   * at most a tenth of the interval away. As a result, all leaders in a process eventually send
+   * their heartbeats at the same moment.
    */
   static long alignToBeat(long atNanos, long intervalNanos) {
     long untilBeat = intervalNanos - Math.floorMod(atNanos, intervalNanos);
@@ -82,15 +98,19 @@ final class ElectionTimer {
   }
 
   /**
-   * When to wake up for a deadline. A beat will probably postpone a distant one, so all elections
-   * check theirs in one wake-up, just after the last beat before it.
+   * Returns when to wake up for the deadline {@code atNanos}. A deadline within one heartbeat
+   * interval is returned unchanged. A more distant deadline will probably be postponed by a
+   * repeated heartbeat, so it is checked just after the last heartbeat that precedes it. All
+   * elections of the process can then share one wake-up.
    */
   static long checkTime(long atNanos, long nowNanos, long intervalNanos) {
     long check = atNanos - Math.floorMod(atNanos - intervalNanos / ECHO_DIVISOR, intervalNanos);
     return check - nowNanos > 0 && atNanos - nowNanos > intervalNanos ? check : atNanos;
   }
 
-  /** Replaces the deadline. One that has passed is due now, and does not count as late. */
+  /**
+   * Replaces the deadline. A deadline in the past is due immediately, and does not count as late.
+   */
   void set(long atNanos) {
     long now = clock.nanoTime();
     deadlineNanos = atNanos - now < 0 ? now : atNanos;
@@ -121,7 +141,10 @@ final class ElectionTimer {
     }
   }
 
-  /** Reports the deadline if it has passed. Also makes up for a wake-up that was lost. */
+  /**
+   * Notifies the listener if the deadline has passed. May also be called to recover from a lost
+   * wake-up.
+   */
   void checkDeadline() {
     if (!isWakeUpDue()) {
       return;
@@ -130,8 +153,9 @@ final class ElectionTimer {
     if (lateNanos < 0) {
       scheduleWakeUp(deadlineNanos);
     } else if (lateNanos > LATE_NANOS && !yielded) {
-      // The process has paused, and messages have arrived meanwhile. They are processed first,
-      // once, before a peer counts as silent (design, section 4 rule 11, Late wake-ups).
+      // The process was paused, and messages may have arrived during the pause. Yield once, so that
+      // they are processed before a peer is considered silent (design, section 4 rule 11, Late
+      // wake-ups).
       yielded = true;
       listener.onLate(lateNanos);
       scheduleWakeUp(clock.nanoTime() + YIELD_NANOS);
@@ -141,7 +165,10 @@ final class ElectionTimer {
     }
   }
 
-  /** The time since the deadline; zero or less if it has not passed. For any thread. */
+  /**
+   * Returns the time since the deadline, or zero or less if the deadline has not passed. May be
+   * called on any thread.
+   */
   long lateNanos() {
     return armed ? clock.nanoTime() - deadlineNanos : 0;
   }

@@ -10,18 +10,21 @@ import io.github.election4j.core.platform.Platform;
 import io.github.election4j.core.platform.Scheduler;
 import java.time.Duration;
 
-/** What the drivers of one process share. */
+/** The services that all {@link GroupDriver}s of a process share. */
 public record Environment(
     Platform platform, Scheduler scheduler, CampaignLimiter campaigns, DelayTracker delays) {
 
-  /** Starts a scheduler, which the caller shuts down when the last driver has ended. */
+  /**
+   * Creates an environment with a new scheduler. The caller must shut the scheduler down when the
+   * last driver has ended.
+   */
   public static Environment start(Platform platform) {
     return start(platform, DelayTracker.DEFAULT_PERIOD);
   }
 
   /**
-   * Remembers delays for another period, so that a simulation of some seconds sees the times
-   * shrink.
+   * Like {@link #start(Platform)}, but remembers observed delays for {@code delayPeriod}. With a
+   * short period, lengthened timeouts shrink again within a simulation of a few seconds.
    */
   public static Environment start(Platform platform, Duration delayPeriod) {
     Scheduler scheduler = platform.newScheduler();

@@ -12,9 +12,10 @@ import java.time.Instant;
 public interface EventSink {
 
   /**
-   * Queues an event and returns at once. {@code Stopped} is the last one.
+   * Queues an event and returns immediately. {@code Stopped} is the last event of an election.
    *
-   * @param beforeListener runs on the thread of each listener before that gets the event; may block
+   * @param beforeListener runs on each listener's thread before the listener receives the event;
+   *     may block
    */
   void dispatch(Instant at, ElectionEvent event, Runnable beforeListener);
 }

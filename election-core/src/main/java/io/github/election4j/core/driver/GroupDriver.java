@@ -51,46 +51,50 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Runs the machine of one election: it turns what happens into inputs, steps the machine, and
- * executes the effects in their order. It decides no rule, and it never blocks: not for the disk,
- * the log, a listener, a task or a peer. Methods that take time return futures.
+ * Runs the state machine of one election. The driver turns messages, timeouts and completed writes
+ * into inputs, passes each input to the state machine (a <em>step</em>), and executes the resulting
+ * effects in order. The driver contains no election rules, and never blocks on the disk, the log, a
+ * listener, a task or a peer. Slow operations return futures.
  *
  * <h2>Threads</h2>
  *
- * The driver has no thread. Every input is a task of its {@link SerialExecutor}, and runs on the
- * thread that brought it: the transport's for a message, the timer's for a timeout, the disk's for
- * the end of a write. If another thread holds the executor, that one runs it. Threads of the
- * application only queue their tasks, for the scheduler's thread. The public methods are for any
- * thread.
+ * The driver has no thread of its own. Every input is a task of the driver's {@link
+ * SerialExecutor}, and normally runs on the thread that produced the input: a transport thread for
+ * a message, the timer thread for a timeout, and the disk thread for a completed write. If another
+ * thread holds the executor, that thread runs the task. Application threads only queue their tasks,
+ * which the scheduler's thread then runs. Public methods may be called on any thread unless they
+ * state otherwise.
  *
  * <h2>Ownership</h2>
  *
- * The machine and the parts of this package are confined to the executor. A part gets its
- * collaborators and a {@link DriverContext}, never the driver. These values cross threads:
+ * The state machine and the components in this package are confined to the executor. A component
+ * receives its collaborators and a {@link DriverContext}, never the driver itself. Only these
+ * values are shared between threads:
  *
  * <ul>
- *   <li>the {@link PublishedView}, which readers compare with the clock;
- *   <li>the times of beats in {@link HeartbeatRepeater} and {@link ReplyRepeater}, which the
- *       transport writes without a step;
- *   <li>the delays that {@link Stretcher} measures, which only choose the length of promises;
- *   <li>whether a task still runs, and how late the timer is. They decide only how long a close
- *       waits, and whether a stalled election is woken.
+ *   <li>the {@link PublishedView}, from which readers take the lease and compare it with the clock;
+ *   <li>the times of <em>beats</em> (heartbeats that the transport repeats) in {@link
+ *       HeartbeatRepeater} and {@link ReplyRepeater}, which the transport writes without a step;
+ *   <li>the delays that {@link Stretcher} measures, which affect only the length of promises;
+ *   <li>whether a task is still running, and how late the timer is. These two values affect only
+ *       how long a close waits, and whether a stalled election is woken.
  * </ul>
  *
  * <h2>Order</h2>
  *
  * <ol>
- *   <li>Before each input the machine learns of the beats since its last step, and a follower first
- *       ends its repeated reply: {@link #stepAfterBeats}. Otherwise it could vote without knowing
- *       its latest promise.
- *   <li>All effects of a step are executed before the next step. An effect that causes an input
- *       queues it.
- *   <li>The machine orders the effects. It holds back those that depend on a write, and puts the
- *       view without a lease before any reply. So the driver must not reorder them.
+ *   <li>Before each input, {@link #stepAfterBeats} tells the state machine about the beats since
+ *       the last step. A follower first stops repeating its reply, if the input may change that
+ *       reply. Otherwise the follower could vote without knowing its latest promise.
+ *   <li>All effects of a step are executed before the next step. If an effect causes an input, the
+ *       input is queued.
+ *   <li>The driver must not reorder effects. The state machine holds back the effects that depend
+ *       on a write, and a leader that steps down publishes a view without a lease before it sends
+ *       any reply.
  * </ol>
  *
- * <p>A thread may stop anywhere for any time. That cannot extend a lease, because readers compare
- * it with the clock (design, section 4 rule 10, Validity).
+ * <p>A thread may be paused at any point and for any length of time. A pause cannot extend a lease,
+ * because readers compare the lease with the clock (design, section 4 rule 10, Validity).
  */
 public final class GroupDriver {
 
@@ -123,13 +127,22 @@ public final class GroupDriver {
 
   private volatile Steering steering = Steering.NONE;
 
-  /** Set when a step has thrown: some of its effects may be missing, so the member must fail. */
+  /**
+   * Set when a step has thrown an exception, or when the timer has stalled while the heap is full.
+   * Some effects may not have been executed, so the member must fail.
+   */
   private volatile boolean broken;
 
-  /** Volatile: the timer's thread reads it in {@link #tick}. */
+  /**
+   * Whether {@link #release} has finished. Volatile because {@link #tick} reads it on the timer
+   * thread.
+   */
   private volatile boolean released;
 
-  /** The member takes no part before {@link #start}. {@code view} has the machine's first view. */
+  /**
+   * Creates a driver, which does not participate in the election until {@link #start} is called.
+   * {@code view} must hold the state machine's initial view.
+   */
   public GroupDriver(
       Environment environment,
       ElectionMachine machine,
@@ -149,7 +162,8 @@ public final class GroupDriver {
     executor = new SerialExecutor(scheduler, log);
     context =
         new DriverContext(platform, scheduler, executor, settings, log, listener, this::process);
-    // A shorter suspension ends within the lease.
+    // Suspensions of the host that last less than half a lease are ignored, because they end before
+    // the lease does.
     suspensions = new SuspensionDetector(platform, machineSettings.leaseNanos() / 2);
 
     peers =
@@ -197,8 +211,9 @@ public final class GroupDriver {
   }
 
   /**
-   * The settings for the machine of a driver. Its heartbeats are due a little early, which leaves
-   * the timer room to send them together with those of other elections.
+   * Returns the settings for a driver's state machine. The heartbeat interval is slightly shorter
+   * than configured, so that the timer can delay a heartbeat and send it together with the
+   * heartbeats of other elections.
    */
   public static MachineSettings machineSettings(ElectionSettings settings, StartOptions options) {
     ElectionSettings.Timing timing = settings.timing();
@@ -216,11 +231,13 @@ public final class GroupDriver {
   // ---- commands
 
   /**
-   * Takes the first step. The result completes when the first record is durable, when that has
-   * taken an election timeout, or when the member has failed.
+   * Starts the state machine. The result completes when the first vote record is durable. It
+   * completes earlier if the write takes longer than the shortest election timeout, or if the
+   * member fails.
    */
   public CompletableFuture<?> start(boolean eligible) {
-    // On the caller's thread, which so gets any error of the transport. No task can run yet.
+    // Update the peers on the caller's thread, so that the caller receives any error from the
+    // transport. This is safe outside the executor, because no task can be running yet.
     peers.update(view.current().cluster().configuration());
     executor.executeAsync(
         () -> {
@@ -233,14 +250,15 @@ public final class GroupDriver {
     return CompletableFuture.anyOf(started, ended);
   }
 
-  /** Called once, before {@link #start}. */
+  /** Installs the {@link Steering} of a replica. Call at most once, before {@link #start}. */
   public void setSteering(Steering replicas) {
     steering = replicas;
   }
 
   /**
-   * Runs a task between two steps, unless the member has ended. The status includes the latest
-   * confirmations of repeated heartbeats. Not for threads of the application.
+   * Passes the current status to {@code task}, between two steps of the state machine. The status
+   * includes the latest confirmations of repeated heartbeats. Does nothing if the member has ended.
+   * Must not be called on an application thread.
    */
   public void inspect(Consumer<NodeStatus> task) {
     executor.execute(
@@ -256,14 +274,15 @@ public final class GroupDriver {
     return machine.status(platform.nanoTime());
   }
 
-  /** Runs a task between two steps, on a thread of the library. */
+  /** Runs {@code task} on a library thread, between two steps of the state machine. */
   public void executeAsync(Runnable task) {
     executor.executeAsync(task);
   }
 
   /**
-   * Takes the step of {@link Input.Moved} at once, and returns whether the machine has moved. The
-   * caller must be a task of {@link #inspect}.
+   * Moves this replica to the address of {@code next} by processing {@link Input.Moved}
+   * immediately. Returns whether the state machine accepted the move. Must be called from a task
+   * that was passed to {@link #inspect}.
    */
   public boolean move(NodeIdentity next) {
     process(new Input.Moved(next));
@@ -283,12 +302,18 @@ public final class GroupDriver {
     return work;
   }
 
-  /** Steps the machine, on the calling thread if possible. Not for threads of the application. */
+  /**
+   * Passes {@code input} to the state machine, on the calling thread if the executor is free. Must
+   * not be called on an application thread.
+   */
   public void submit(Input input) {
     context.submit(input);
   }
 
-  /** Steps the machine on a thread of the library. Completes after the step, or at the end. */
+  /**
+   * Passes {@code input} to the state machine on a library thread. The result completes when the
+   * input has been processed or the member has ended.
+   */
   public CompletableFuture<?> submitAsync(Input input) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     executor.executeAsync(
@@ -300,9 +325,11 @@ public final class GroupDriver {
   }
 
   /**
-   * Gives the machine a command whose outcome is an effect of this type. {@code command} runs
-   * within the step, so it can check the view; if it throws, the result fails and the machine gets
-   * nothing. The result does not complete if the member ends first: see {@link #ended}.
+   * Passes a command to the state machine, and returns the next effect of {@code outcomeType} as
+   * the outcome. {@code command} runs in the executor just before the step, so it can check the
+   * view. If {@code command} throws, the result fails and the state machine receives no input. The
+   * result never completes if the member ends first, so callers should also wait for {@link
+   * #ended}.
    */
   public <T extends Effect> CompletableFuture<T> ask(
       Class<T> outcomeType, Supplier<Input> command) {
@@ -320,14 +347,17 @@ public final class GroupDriver {
     return outcome;
   }
 
-  /** Takes the application's word on eligibility. Completes after the step, or at the end. */
+  /**
+   * Sets whether the application allows this member to lead. The result completes when the state
+   * machine has processed the change or the member has ended.
+   */
   public CompletableFuture<?> setEligible(boolean eligible) {
     return changeEligibility(() -> eligibility.set(Eligibility.Reason.APPLICATION, !eligible));
   }
 
   /**
-   * Makes the member ineligible for good. Completes after the step, and for a replica when it has
-   * left its cluster.
+   * Makes the member permanently ineligible. The result completes when the state machine has
+   * processed the change and, if the member is a replica, the replica has left its cluster.
    */
   CompletableFuture<?> beginClose() {
     work.calls().onCloseBegun();
@@ -354,24 +384,30 @@ public final class GroupDriver {
     return eligibility.reasons();
   }
 
-  /** The configured close timeout, or with scheduled jobs at least 1.5 times their grace. */
+  /**
+   * Returns the configured close timeout. If the member has scheduled jobs, the result is at least
+   * 1.5 times their grace period.
+   */
   public Duration closeTimeout() {
     long leastNanos = work.hasScheduledJobs() ? machineSettings.longestGraceNanos() * 3 / 2 : 0;
     return Duration.ofNanos(
         Math.max(leastNanos, context.settings().handOver().closeTimeout().toNanos()));
   }
 
-  /** Announces a warning, in order with the other events. {@link MemberLog} explains topics. */
+  /**
+   * Emits a warning event, in order with the other events. See {@link MemberLog} for the meaning of
+   * {@code topic}.
+   */
   public void warn(String topic, String message) {
     executor.executeAsync(() -> lifecycle.warn(topic, message));
   }
 
-  /** Ends the member without its machine, because a step does not end. */
+  /** Marks the member as closed without involving the state machine. Used when a step is stuck. */
   public void abandon() {
     end(Role.CLOSED, Optional.empty());
   }
 
-  /** As {@link #abandon}, for a member that has failed. */
+  /** Like {@link #abandon}, but marks the member as failed. */
   public void abandonAsFailed(String reason) {
     end(Role.FAILED, Optional.of(reason));
   }
@@ -382,10 +418,10 @@ public final class GroupDriver {
   }
 
   /**
-   * Completes when the member has ended and none of its tasks runs. Until then, or for {@link
-   * #leaseLeft} at most, the caller must keep the member's port open: peers may take a refused
-   * connect as proof that nothing acts as the leader here (design, section 6 rule 7, Proof of
-   * death).
+   * Completes when the member has ended and none of its tasks is running. The caller must keep the
+   * member's port open until then, but for no longer than {@link #leaseLeft}. Peers may treat a
+   * refused connection as proof that this member no longer acts as the leader (design, section 6
+   * rule 7, Proof of death).
    */
   public CompletableFuture<Void> inactive() {
     return inactive;
@@ -399,7 +435,10 @@ public final class GroupDriver {
     return Duration.ofNanos(view.leaseLeftNanos(machineSettings, platform.nanoTime()));
   }
 
-  /** How much longer than its close timeout this member may keep its vote. */
+  /**
+   * Returns how long a closing replica may keep voting beyond its close timeout, while it waits to
+   * be removed from the cluster. Zero for other members.
+   */
   public Duration closeExtension() {
     return isReplica() ? longestFailover() : Duration.ZERO;
   }
@@ -427,7 +466,9 @@ public final class GroupDriver {
         });
   }
 
-  /** Answers an envelope whose sender is verified. It takes no step. */
+  /**
+   * Answers an envelope without involving the state machine. The caller has verified the sender.
+   */
   CompletableFuture<Envelope> exchange(Envelope request) {
     return hasEnded()
         ? CompletableFuture.failedFuture(new RequestRefusedException(PendingRequests.ENDED))
@@ -437,7 +478,8 @@ public final class GroupDriver {
   /** Notes whether the transport has evidence that a peer's process is gone. */
   void setGone(String peer, boolean gone) {
     if (gone) {
-      // A dead peer is mostly restarted at once, and the lease must be longer before it returns.
+      // A dead peer is usually restarted immediately, and its return creates work for every
+      // election. Lengthen the lease now, before the peer returns.
       stretcher.onBusy(platform.nanoTime());
     }
     executor.execute(() -> peers.find(peer).ifPresent(found -> found.setGone(gone)));
@@ -454,8 +496,9 @@ public final class GroupDriver {
       if (hasEnded() || machine.ignores(input)) {
         return;
       }
-      // Safety: beats that were drained come first. A follower that got another input before them
-      // could vote without knowing its promise, and a leader would find its lease expired.
+      // Safety: an input that reports repeated heartbeats must be processed before the inputs that
+      // are generated below. Otherwise a follower could vote without knowing its latest promise,
+      // and a leader would consider its lease expired.
       boolean beats = input instanceof Input.HeartbeatsAcked || input instanceof Input.LeaderHeard;
       if (beats) {
         step(input);
@@ -476,7 +519,7 @@ public final class GroupDriver {
       }
       timer.takePostponed().ifPresent(this::stepAfterBeats);
     } catch (Throwable failure) {
-      // Whatever it was, the member fails and not the process (design, section 3 rule 9,
+      // Any failure stops only this member, never the process (design, section 3 rule 9,
       // Invariants).
       broken = true;
       fail("internal error at input %s: %s".formatted(input, failure), failure);
@@ -488,14 +531,16 @@ public final class GroupDriver {
   }
 
   /**
-   * Gives the machine what beats have brought, then the input. Every input of a running member must
-   * come this way (design, section 4 rule 16, Repetition).
+   * Tells the state machine about the heartbeats that the transport has repeated since the last
+   * step, and then passes it {@code input}. Every input of a running member must go through this
+   * method (design, section 4 rule 16, Repetition).
    */
   private void stepAfterBeats(Input input) {
     Optional<Input> beats =
         replies.isRepeating() ? replies.drainBefore(input) : heartbeats.drainAcks();
     beats.ifPresent(this::step);
-    // That step has armed the timer again, mostly for later, so a timer that has fired is outdated.
+    // Drop a TimerFired input if there were new beats: processing the beats has re-armed the timer,
+    // usually for a later time, so the input is outdated.
     if (beats.isEmpty() || !(input instanceof Input.TimerFired)) {
       step(input);
     }
@@ -530,7 +575,8 @@ public final class GroupDriver {
       }
     }
     heartbeats.markRunning(now);
-    // After all effects, so that a caller finds the view that belongs to its outcome.
+    // Complete commands only after all effects, so that a caller who receives an outcome also sees
+    // the matching view.
     commands.completeBy(effects);
     context.listener().onStepEnded();
     steering.afterStep(input);
@@ -542,10 +588,11 @@ public final class GroupDriver {
 
   private void publish(NodeView next) {
     peers.update(next);
-    // A member that has ended will hear of no later leader, so it names none.
+    // A member that has ended will not learn of later leaders, so its view reports no leader.
     lifecycle.publish(next.isEnded() ? endedView(next.role(), next.term(), next.cluster()) : next);
     if (view.isMarkedExpired()) {
-      // The machine may hold a longer lease than readers see, and would lead without being active.
+      // A reader has seen the lease expire, but the state machine may have renewed its own copy.
+      // Report the expiry, or the member would remain the leader without ever being active.
       submit(new Input.LeaseExpired(next.term()));
     }
     watch.onPublished(view.current());
@@ -561,7 +608,7 @@ public final class GroupDriver {
     lifecycle.announce(event);
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback handles a failed write.
   private void persist(VoteRecord record) {
     peers.update(record.configuration());
     long sinceNanos = platform.nanoTime();
@@ -586,7 +633,7 @@ public final class GroupDriver {
     started.complete(null);
   }
 
-  /** After any failure of the store the record may not be durable, so the member fails. */
+  /** Fails the member, because the vote record may not be durable after an error of the store. */
   private void onWriteFailed(Throwable failure) {
     String reason =
         "the vote could not be saved (%s). Repair the storage, then restart the member"
@@ -631,8 +678,9 @@ public final class GroupDriver {
   }
 
   /**
-   * Runs once a second on the timer's thread, outside of the executor, until it returns false. With
-   * a full heap no step may come, and the member must still fail and release what it holds.
+   * Checks for a stalled timer, a full heap and outdated timeouts. Runs once a second on the timer
+   * thread, outside the executor, until it returns false. When the heap is full, the state machine
+   * may never run again, so this method must then fail the member and release its resources.
    */
   private boolean tick() {
     if (hasEnded()) {
@@ -678,7 +726,10 @@ public final class GroupDriver {
         Optional.of("the heap is full. Give the process more memory (-Xmx), and restart it"));
   }
 
-  /** Ends the member without a step, from any thread. Readers see it at once; the rest follows. */
+  /**
+   * Ends the member without involving the state machine. Readers see the final view immediately,
+   * and {@link #release} runs asynchronously. May be called on any thread.
+   */
   private void end(Role role, Optional<String> failure) {
     NodeView last = view.current();
     view.publish(
@@ -694,7 +745,9 @@ public final class GroupDriver {
     }
   }
 
-  /** Announces the end, and ends everything that waits or runs. */
+  /**
+   * Emits the {@code Stopped} event, cancels the timer, refuses pending requests and stops calls.
+   */
   private void release() {
     if (released) {
       return;
@@ -709,7 +762,7 @@ public final class GroupDriver {
     client.close();
     checkInactive();
     outputs.onEnd().run();
-    // Last, so that the next tick tries again if a lack of memory has ended this method early.
+    // Set last, so that the next tick() retries if an OutOfMemoryError has aborted this method.
     released = true;
   }
 }

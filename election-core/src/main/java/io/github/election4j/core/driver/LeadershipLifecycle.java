@@ -18,13 +18,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Starts and ends leaderships for the application, in a fixed order. At a gain the view is
- * published, then the tasks start, then listeners get the event. At a loss the view is published,
- * then the tasks are interrupted, except jobs that may finish, then listeners get the event.
- * Nothing waits for a task or a listener.
+ * Starts and ends leaderships for the application, in a fixed order. When the member gains the
+ * leadership, this class publishes the view, starts the tasks, and then notifies the listeners.
+ * When the member loses the leadership, this class publishes the view, interrupts the tasks (except
+ * jobs that are allowed to finish), and then notifies the listeners. It never waits for a task or a
+ * listener.
  *
- * <p>Exactly one loss follows each gain, also if the member ends without its machine. Confined to
- * the executor.
+ * <p>Each {@code LeadershipGained} event is followed by exactly one {@code LeadershipLost} event,
+ * even if the member is stopped by force. Confined to the driver's executor.
  */
 final class LeadershipLifecycle {
 
@@ -34,7 +35,7 @@ final class LeadershipLifecycle {
   private final GroupListener listener;
   private final Clock clock;
 
-  /** The term of the leadership whose gain was announced and whose loss was not. */
+  /** The term of the last {@code LeadershipGained} event, until {@code LeadershipLost} follows. */
   private OptionalLong gainedTerm = OptionalLong.empty();
 
   private Instant latestEvent = Instant.EPOCH;
@@ -49,32 +50,40 @@ final class LeadershipLifecycle {
     this.clock = clock;
   }
 
-  /** Stops the tasks as soon as readers see the loss, before any other effect of the step. */
+  /**
+   * Publishes a view. If the view ends the lease, the tasks are stopped immediately, before the
+   * driver executes any other effect of the step.
+   */
   void publish(NodeView next) {
     if (view.publish(next)) {
       work.onLeaseChanged();
     }
   }
 
-  /** Announces an event of a step that began at {@code stepNanos} with the lease {@code before}. */
+  /**
+   * Announces an event that the state machine has emitted. {@code stepNanos} is the time at which
+   * the step began, and {@code before} is the lease at that time.
+   */
   void announce(Effect.Announce effect, Lease before, long stepNanos) {
     announce(timeOf(effect.event(), before, stepNanos), effect);
   }
 
-  /** Announces an event that happens now, outside of the machine. */
+  /** Announces an event that does not come from the state machine, with the current time. */
   void announce(ElectionEvent event) {
     announce(clock.wallTime(), new Effect.Announce(event));
   }
 
-  /** Announces a warning that arises now, outside of the machine. */
+  /** Announces a warning that does not come from the state machine, with the current time. */
   void warn(String topic, String message) {
     ElectionEvent warning = new ElectionEvent.Warning(view.current().term(), message);
     announce(clock.wallTime(), new Effect.Announce(warning, Cause.NONE, topic));
   }
 
   /**
-   * An event has the time of its step, however late it is announced, so that no gain looks later
-   * than its loss. A lease that has expired during a pause of the process was lost at its end.
+   * Returns the timestamp of an event. This is normally the time of the step that emitted the
+   * event, however late the event is announced, so that {@code LeadershipGained} never appears
+   * later than the matching {@code LeadershipLost}. If the lease expired before the step, for
+   * example during a pause of the process, {@code LeadershipLost} gets the time of the expiry.
    */
   private Instant timeOf(ElectionEvent event, Lease before, long stepNanos) {
     boolean expired =
@@ -82,7 +91,8 @@ final class LeadershipLifecycle {
             && before.held()
             && before.untilNanos() - stepNanos < 0;
     Instant time = clock.instantOf(expired ? before.untilNanos() : stepNanos);
-    // Conversions to wall time differ by microseconds. Consecutive events keep their order.
+    // Converting nanoTime to wall time is imprecise by some microseconds. Do not let this error
+    // give an event an earlier timestamp than the preceding event.
     boolean imprecise =
         time.isBefore(latestEvent) && time.plusNanos(Clock.MAX_READING_NANOS).isAfter(latestEvent);
     latestEvent = imprecise ? latestEvent : time;
@@ -124,7 +134,8 @@ final class LeadershipLifecycle {
       long term = gainedTerm.getAsLong();
       gainedTerm = OptionalLong.empty();
       work.onLeaseChanged();
-      // Interrupts are delivered by another thread, so each listener first waits for them.
+      // Another thread interrupts the tasks, so each listener waits until the interrupts have been
+      // delivered before it receives LeadershipLost.
       dispatch(
           at,
           new ElectionEvent.LeadershipLost(term, reason),

@@ -12,10 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Where the effects of one driver go. None of these may block.
+ * The components that execute a driver's effects. None of them may block.
  *
- * @param store begins to save a record, and completes after the fsync with the nanoseconds it took
- * @param onEnd runs when the driver has ended and will save nothing more; again if it has thrown
+ * @param store begins to save a vote record; the result completes after the fsync, with the
+ *     duration of the write in nanoseconds
+ * @param onEnd runs when the driver has ended and will save no more records; runs again later if it
+ *     throws
  */
 public record Outputs(
     NonBlockingTransport transport,

@@ -17,7 +17,10 @@ import io.github.election4j.wire.PeerRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Takes what a transport reports about peers, for one driver. For the transport's threads. */
+/**
+ * Receives a transport's requests and reports about peers, and forwards them to one {@link
+ * GroupDriver}. Called on the transport's threads.
+ */
 public final class PeerHandler {
 
   private final GroupDriver driver;
@@ -34,7 +37,7 @@ public final class PeerHandler {
     this.log = log;
   }
 
-  /** As {@link RequestHandler#receive}. */
+  /** See {@link RequestHandler#receive}. */
   public void receive(
       PeerRequest request, RequestHandler.Origin origin, RequestHandler.Answer answer) {
     if (maySpeakFor(origin.speaker(), request.header().sender().id())) {
@@ -46,7 +49,7 @@ public final class PeerHandler {
     }
   }
 
-  /** As {@link RequestHandler#exchange}. */
+  /** See {@link RequestHandler#exchange}. */
   public CompletableFuture<Envelope> exchange(Envelope request, RequestHandler.Origin origin) {
     if (maySpeakFor(origin.speaker(), request.sender())) {
       return driver.exchange(request);
@@ -56,8 +59,9 @@ public final class PeerHandler {
   }
 
   /**
-   * Safety: the machine believes the sender of a request. A member that could speak for others
-   * could forge a quorum (design, section 12 rule 4, A transport reports its caller).
+   * Returns whether the caller on a connection may send requests as member {@code sender}. Safety:
+   * the state machine trusts the sender field of a request, so a member that could impersonate
+   * other members could forge a quorum (design, section 12 rule 4, A transport reports its caller).
    */
   private static boolean maySpeakFor(Speaker speaker, String sender) {
     return speaker instanceof Speaker.Untold
@@ -65,7 +69,7 @@ public final class PeerHandler {
         || (speaker instanceof Speaker.Proved proved && proved.memberIds().contains(sender));
   }
 
-  /** Logs the refusal, and returns its reason. */
+  /** Logs that a request was refused because of a false sender, and returns the reason. */
   private String reportWrongSpeaker(String sender, RequestHandler.Origin origin) {
     String reason =
         "a request in the name of member '%s' came from %s at %s"
@@ -92,7 +96,7 @@ public final class PeerHandler {
     };
   }
 
-  /** As {@link RequestHandler#suspect}. */
+  /** See {@link RequestHandler#suspect}. */
   public void suspect(String peer, Evidence evidence) {
     log.debug(() -> "Evidence that '%s' is gone: %s".formatted(peer, evidence));
     listener.onEvidence(peer, evidence);
@@ -100,15 +104,17 @@ public final class PeerHandler {
     driver.submit(new Input.PeerSuspected(peer));
   }
 
-  /** As {@link RequestHandler#acquit}. */
+  /** See {@link RequestHandler#acquit}. */
   public void acquit(String peer) {
     driver.setGone(peer, false);
     driver.submit(new Input.PeerReconnected(peer));
   }
 
   /**
-   * As {@link RequestHandler#refused}. Safety: this voids a promise, so it counts only if the user
-   * has stated that no proxy answers for a member (design, section 6 rule 7, Proof of death).
+   * See {@link RequestHandler#refused}. Safety: {@code ProcessDead} voids this member's promise to
+   * the peer. A refused connection is therefore reported only if the user has set {@code
+   * refusedMeansDead}, which asserts that no proxy answers for a member (design, section 6 rule 7,
+   * Proof of death).
    */
   public void refused(String peer, long incarnation) {
     if (refusedMeansDead) {
@@ -118,12 +124,15 @@ public final class PeerHandler {
     }
   }
 
-  /** Fails the member. The caller keeps the port open until {@link GroupDriver#inactive}. */
+  /**
+   * Fails the member. The caller must keep the port open until {@link GroupDriver#inactive}
+   * completes.
+   */
   public void onTransportFailed(String reason) {
     driver.submit(new Input.Failed(transportFailure(reason)));
   }
 
-  /** The failure that the status shows after {@link #onTransportFailed}. */
+  /** Returns the failure message that the member's status has after {@link #onTransportFailed}. */
   public static String transportFailure(String reason) {
     return "the transport has failed (%s). Restart the member".formatted(reason);
   }

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The commands of the application that wait for the effect with their outcome. */
+/**
+ * The application's commands, such as a hand-over or a membership change, that are waiting for the
+ * state machine to emit their outcome as an effect.
+ */
 final class PendingCommands {
 
   private final List<Command<?>> commands = new ArrayList<>();
@@ -21,7 +24,10 @@ final class PendingCommands {
     }
   }
 
-  /** The next outcome of this type completes all commands that wait for the type. */
+  /**
+   * Registers a command. The next outcome of {@code outcomeType} completes all commands that are
+   * waiting for that type.
+   */
   <T extends Effect> void add(Class<T> outcomeType, CompletableFuture<T> outcome) {
     commands.add(new Command<>(outcomeType, outcome));
   }

@@ -12,19 +12,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * What a driver reports to the part above it that chooses the members of replicas. No method
- * blocks. The defaults serve members with disks.
+ * The hooks through which a {@link GroupDriver} calls the component that manages a cluster of
+ * replicas. No method may block. The default implementations suit ordinary members, which have a
+ * state directory and are not replicas.
  */
 public interface Steering {
 
   Steering NONE = new Steering() {};
 
-  /** Runs in the driver's executor after each step. */
+  /** Called in the driver's executor after the state machine has processed {@code input}. */
   default void afterStep(Input input) {}
 
   /**
-   * Runs in the driver's executor. Returns whether it has answered a request in the machine's
-   * place.
+   * Lets the implementation answer a request instead of the state machine, and returns whether it
+   * has done so. Called in the driver's executor.
    */
   default boolean intercept(
       PeerRequest request, RequestHandler.Answer answer, Supplier<NodeStatus> status) {
@@ -32,13 +33,17 @@ public interface Steering {
   }
 
   /**
-   * The close has begun. Completes when the cluster no longer needs this member. For any thread.
+   * Called, on any thread, when the member begins to close. The result completes when the cluster
+   * no longer needs this member.
    */
   default CompletableFuture<?> leave() {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** Runs in the driver's executor. Returns the time from which a founder takes its first term. */
+  /**
+   * Returns the wall-clock time from which an initial member derives the cluster's first term,
+   * given the member's own wall clock. Called in the driver's executor.
+   */
   default long firstTermMillis(long wallMillis) {
     return wallMillis;
   }

@@ -9,13 +9,17 @@ import java.time.Instant;
 import java.util.OptionalLong;
 
 /**
- * Notices that the wall clock has advanced much further than the monotonic clock. The machine was
- * probably suspended, and a lease that looks valid has expired (design, section 4 rule 12, Not
- * covered). An operator who sets the wall clock forwards ends a leadership too, which is safe.
+ * Detects that the wall clock has advanced much further than the monotonic clock. This usually
+ * means that the host was suspended, so a lease that looks valid may have expired (design, section
+ * 4 rule 12, Not covered). Setting the wall clock forward has the same effect and also ends a
+ * leadership, which is safe.
  */
 final class SuspensionDetector {
 
-  /** The wall clock of Windows advances in ticks of up to 15.6 ms, which are no suspension. */
+  /**
+   * On Windows, the wall clock advances in ticks of up to 15.6 ms, and such a tick must not be
+   * mistaken for a suspension.
+   */
   private static final long MIN_TOLERANCE_NANOS = 20_000_000;
 
   private final Clock clock;
@@ -27,7 +31,10 @@ final class SuspensionDetector {
     this.toleranceNanos = Math.max(toleranceNanos, MIN_TOLERANCE_NANOS);
   }
 
-  /** How far the wall clock has jumped since the last call; empty within the tolerance. */
+  /**
+   * Returns how far the wall clock has jumped ahead of the monotonic clock since the last call, or
+   * empty if the jump is within the tolerance.
+   */
   OptionalLong jump() {
     long before = clock.nanoTime();
     Instant wall = clock.wallTime();

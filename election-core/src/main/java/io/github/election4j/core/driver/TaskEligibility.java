@@ -17,15 +17,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Keeps a member from leading while its tasks cannot work. Confined to the executor.
+ * Makes a member ineligible to lead while one of its tasks has failed or is hanging. Confined to
+ * the driver's executor.
  *
- * <p>A run may hang for ever, and the member may have other tasks. So it stays out only while
- * another member leads. If none does, it leads as a last resort, and offers the leadership again
- * with back-off.
+ * <p>A task may hang forever, while the member's other tasks could still run. A hanging task
+ * therefore keeps the member ineligible only as long as another member leads. If no other member
+ * leads, this member becomes eligible as a last resort. After a back-off period it becomes
+ * ineligible again, to give the other members another chance.
  */
 final class TaskEligibility {
 
-  /** After so many election timeouts without a leader, no other member is expected to lead. */
+  /**
+   * After this many election timeouts without a leader, this member stops expecting another member
+   * to lead, and becomes eligible despite its hanging task.
+   */
   private static final int VACANT_TIMEOUTS = 3;
 
   private final DriverContext context;
@@ -35,7 +40,10 @@ final class TaskEligibility {
 
   private final Backoff backoff = new Backoff(OnFailure.resign());
 
-  /** Present while this member is the last resort: the timer that ends this. */
+  /**
+   * Present while this member is eligible despite a hanging task, because no other member leads.
+   * Holds the timer that makes the member ineligible again.
+   */
   private Optional<Registration> lastResort = Optional.empty();
 
   private boolean hanging;

@@ -17,26 +17,29 @@ import io.github.election4j.core.platform.Clock;
 import java.util.Optional;
 
 /**
- * Decides when the timer of an election causes a step. The machine arms a deadline, but two things
- * that it does not see defer the step: beats, which mostly just postpone the deadline, and
- * pre-votes that wait for a permit. A step that comes too late or too early costs time, never
- * safety, because the machine and the readers of a lease compare it with the clock. Confined to the
+ * Decides when the election's timer is passed to the state machine as {@code TimerFired}. The state
+ * machine sets the deadline, but this class defers the input in two cases that the state machine
+ * cannot see. Heartbeats that the transport repeats (<em>beats</em>) usually just postpone the
+ * deadline, and pre-votes may still be waiting for a permit from the {@code CampaignLimiter}.
+ *
+ * <p>An input that comes too early or too late can cause a delay but cannot violate safety, because
+ * the state machine and all readers compare the lease with the clock. Confined to the driver's
  * executor, except for {@link #lateNanos}.
  */
 final class TimerPolicy implements ElectionTimer.Listener {
 
-  /** What the policy asks of its driver, within a task of the executor. */
+  /** The driver's operations that {@code TimerPolicy} uses. All are called in the executor. */
   interface Steps {
 
     void process(Input input);
 
-    /** Gives the machine the beats that it does not know of yet. */
+    /** Tells the state machine about the heartbeats that were repeated since its last step. */
     void processBeats();
 
-    /** Gives the machine the promise that the delays call for, if it has another. */
+    /** Gives the state machine a new promise length, if the observed delays require a change. */
     void applyStretch();
 
-    /** Tells the machine of a suspension of the host, and returns whether there was one. */
+    /** Checks whether the host was suspended. If so, tells the state machine and returns true. */
     boolean reportSuspension();
   }
 
@@ -50,15 +53,21 @@ final class TimerPolicy implements ElectionTimer.Listener {
   private final long intervalNanos;
   private final ElectionTimer timer;
 
-  /** The parts that send and receive beats without steps. */
+  /** The components that repeat heartbeats and replies without involving the state machine. */
   record Beats(HeartbeatRepeater heartbeats, ReplyRepeater replies, PeerClient client) {}
 
-  /** The time of the latest {@code Effect.ArmTimer}, and whether beats postpone it. */
+  /**
+   * The deadline of the latest {@code Effect.ArmTimer}. While {@link #slides} is true, repeated
+   * heartbeats postpone the timer beyond this deadline.
+   */
   private long armedNanos;
 
   private boolean slides;
 
-  /** Whether the deadline has passed, and the machine is not told while its pre-votes wait. */
+  /**
+   * Whether the deadline has passed, but {@code TimerFired} is being held back because pre-votes
+   * are still waiting for a permit.
+   */
   private boolean postponed;
 
   TimerPolicy(
@@ -79,7 +88,10 @@ final class TimerPolicy implements ElectionTimer.Listener {
     timer = new ElectionTimer(clock, context.scheduler(), context.executor(), intervalNanos, this);
   }
 
-  /** Takes the machine's word, after each step, on whether beats postpone its deadline. */
+  /**
+   * Called after each step of the state machine. {@code deadlineSlides} says whether repeated
+   * heartbeats may postpone the current deadline without another step.
+   */
   void onStep(boolean deadlineSlides) {
     slides = deadlineSlides;
   }
@@ -95,7 +107,11 @@ final class TimerPolicy implements ElectionTimer.Listener {
         : atNanos;
   }
 
-  /** Beats since the last step mostly just postpone the deadline, which then needs no step. */
+  /**
+   * Accounts for the heartbeats that were repeated since the state machine's last step. Usually
+   * they only postpone the deadline, so this method moves the timer without running the state
+   * machine.
+   */
   @Override
   public void beforeCheck(long lateNanos) {
     long now = clock.nanoTime();
@@ -117,7 +133,10 @@ final class TimerPolicy implements ElectionTimer.Listener {
     }
   }
 
-  /** A machine that saw its timer while its pre-votes wait would only ask for more of them. */
+  /**
+   * Passes {@code TimerFired} to the state machine, unless pre-votes are still waiting for a
+   * permit. In that case the timeout would only make the state machine request more pre-votes.
+   */
   @Override
   public void onDeadline() {
     postponed = campaigns.areWaiting();
@@ -131,7 +150,10 @@ final class TimerPolicy implements ElectionTimer.Listener {
     context.listener().onTimerLate(lateNanos);
   }
 
-  /** The input for a postponed deadline, once a step has made the waiting pre-votes needless. */
+  /**
+   * Returns the {@code TimerFired} input that {@link #onDeadline} held back, once no pre-votes are
+   * waiting for a permit any more.
+   */
   Optional<Input> takePostponed() {
     if (!postponed || campaigns.areWaiting()) {
       return Optional.empty();
@@ -141,7 +163,8 @@ final class TimerPolicy implements ElectionTimer.Listener {
   }
 
   /**
-   * The waiting pre-votes are about to be sent, so a postponed deadline leaves time for replies.
+   * Called just before the waiting pre-votes are sent. If {@code TimerFired} was held back, sets
+   * the timer one heartbeat interval ahead, so that the replies have time to arrive.
    */
   void onPermitGranted() {
     if (postponed) {
@@ -150,12 +173,15 @@ final class TimerPolicy implements ElectionTimer.Listener {
     }
   }
 
-  /** The time since the deadline; zero or less if it has not passed. For any thread. */
+  /**
+   * Returns the time since the deadline, or zero or less if the deadline has not passed. May be
+   * called on any thread.
+   */
   long lateNanos() {
     return timer.lateNanos();
   }
 
-  /** Makes up for a wake-up that was lost. */
+  /** Checks the deadline now, in case the timer's scheduled wake-up was lost. */
   void checkDeadline() {
     timer.checkDeadline();
   }

@@ -4,10 +4,11 @@
  */
 
 /**
- * Runs the machine of one election: inputs in, effects out. Nothing here blocks, starts a thread or
- * decides a rule of the election. {@link io.github.election4j.core.driver.GroupDriver} explains the
- * threads, the ownership and the order. The sections below follow the main operations through the
- * code, including the machine and the socket transport.
+ * Runs the state machine of one election, by passing it inputs and executing its effects. One call
+ * of the state machine is a <em>step</em>. This package never blocks, starts no thread and contains
+ * no election rules. {@link io.github.election4j.core.driver.GroupDriver} explains the threading
+ * model and the order of inputs and effects. The sections below follow the main operations through
+ * the code, including the state machine and the socket transport.
  *
  * <h2>A vote</h2>
  *
@@ -39,7 +40,7 @@
  * <h2>A heartbeat</h2>
  *
  * <ol>
- *   <li>{@code ElectionTimer} fires, and {@code TimerPolicy} decides that the machine needs a step.
+ *   <li>{@code ElectionTimer} fires, and {@code TimerPolicy} decides to run the state machine.
  *       {@code LeaderDuties} records the time, and <em>then</em> calls each member. The first
  *       heartbeat takes the same path as a vote, because it carries the configuration of the new
  *       term. For later heartbeats, the follower makes its promise and replies without a write.
@@ -48,20 +49,20 @@
  *       that round.
  *   <li>{@code LeadershipLifecycle.publish} puts the view into {@code PublishedView}. {@code
  *       isValid()} compares the view with the clock, without taking a lock.
- *   <li>The following heartbeats would be identical. If the machine's {@code RepetitionRules} allow
- *       it, the leader asks for repetition ({@code Rpc.repeatEvery}), the follower agrees ({@code
+ *   <li>The following heartbeats would be identical. If {@code RepetitionRules} allows it, the
+ *       leader asks for repetition ({@code Rpc.repeatEvery}), the follower agrees ({@code
  *       PendingRequests.respond}), and the leader begins to count confirmations ({@code
  *       Rpc.beginRepetition}). From then on, {@code RepeatedCalls} sends one <em>beat</em> per
  *       interval, which lists the repeated calls of all elections on the connection.
  *   <li>At the follower, {@code RepeatedReplies.echo} lets {@code ReplyRepeater} record the time,
  *       and then confirms each reply that is still being repeated.
  *   <li>At the leader, {@code RepeatedCalls.onEcho} reaches {@code HeartbeatRepeater.onConfirmed}
- *       through {@code PeerClient.Rpc.repliedAgain}. The machine's {@code LeaseRenewal} extends the
- *       published lease without a step.
- *   <li>Before its next input, each machine is told of the beats by {@code
- *       GroupDriver.stepAfterBeats}. If the input may change the follower's reply, {@code
- *       ReplyRepeater.drainBefore} <em>first</em> ends the repetition, and then reads the time. A
- *       leader ends its repetitions with {@code Effect.StopRepeating}.
+ *       through {@code PeerClient.Rpc.repliedAgain}. {@code LeaseRenewal} extends the published
+ *       lease without a step.
+ *   <li>Before the next input, {@code GroupDriver.stepAfterBeats} tells the state machine about the
+ *       beats. If the input may change the follower's reply, {@code ReplyRepeater.drainBefore}
+ *       <em>first</em> ends the repetition, and then reads the time of the latest beat. A leader
+ *       ends its repetitions with {@code Effect.StopRepeating}.
  * </ol>
  *
  * <h2>A failover</h2>
@@ -74,7 +75,7 @@
  *   <li>When the reconnect fails ({@code PeerConnector.onConnectFailed}) and the leader's own
  *       stream has also closed ({@code PeerTable.onInboundClosed}), {@code
  *       FailureDetector.evaluate} reports the evidence. {@code PeerHandler.suspect} turns the
- *       evidence into the input {@code PeerSuspected}. If the user has allowed it, {@code
+ *       evidence into the input {@code PeerSuspected}. If {@code refusedMeansDead} is set, {@code
  *       PeerHandler.refused} turns a refused connection into {@code ProcessDead}. Without evidence,
  *       {@code ElectionTimer} fires after the election timeout.
  *   <li>{@code Campaign} asks for pre-votes. {@code CampaignQueue} holds the requests until {@code
@@ -87,34 +88,35 @@
  * <ol>
  *   <li>The lease expires by the clock, so {@code isValid()} returns false without any step. That
  *       call marks the {@code PublishedView}, so that a late renewal does not count. If a step
- *       publishes a late renewal, the driver gives the machine the input {@code LeaseExpired}.
- *   <li>{@code ElectionTimer} fires, and the machine steps down.
+ *       publishes a late renewal, the driver gives the state machine the input {@code
+ *       LeaseExpired}.
+ *   <li>{@code ElectionTimer} fires, and the leader steps down.
  *   <li>{@code LeadershipLifecycle} publishes the view, has {@code LeaderWork} interrupt the tasks,
  *       and then passes the event to {@code EventDispatcher}.
  * </ol>
  *
  * <h2>A hand-over</h2>
  *
- * <p>The machine gives up its lease and emits {@code Effect.EndTasks}, while its heartbeats
- * continue. The package {@code internal.work} of the API's module ends the tasks and jobs. {@code
- * DriverWorkHost} then submits {@code TasksEnded}, and the machine releases the lease. After {@code
- * TasksOverran}, the machine lets the lease expire instead.
+ * <p>The leader's state machine gives up its lease and emits {@code Effect.EndTasks}, while its
+ * heartbeats continue. The package {@code internal.work} of the API's module ends the tasks and
+ * jobs. {@code DriverWorkHost} then submits {@code TasksEnded}, and the leader releases the lease.
+ * After {@code TasksOverran}, the leader lets the lease expire instead.
  *
  * <h2>Lengthening the timeouts</h2>
  *
  * <ol>
- *   <li>{@code Stretcher} detects a near miss: a late timer, a late quorum or an expired lease. It
- *       reports the delay to the process's {@code DelayTracker}, whose {@code DelayMemory} keeps
- *       each delay until a deadline. {@code FollowedLeader} also reports the pause of a leader that
- *       the follower had given up and that answers again.
+ *   <li>{@code Stretcher} detects a delay that threatens the lease: a late timer, a late quorum or
+ *       an expired lease. It reports the delay to the process's {@code DelayTracker}, whose {@code
+ *       DelayMemory} keeps each delay until a deadline. {@code FollowedLeader} also reports a delay
+ *       if a leader falls silent, is presumed dead, and then answers again.
  *   <li>Before its next input, and once a second, each driver asks {@code StretchRule} for the
- *       right promise length. If the length has changed, the driver gives the machine the input
- *       {@code PromiseWanted}.
- *   <li>A leader writes the new length to its disk, unless the stored length already covers it.
- *       Then {@code LeaderDuties.adjustPromise} ends the leader's repetitions, and {@code
- *       requestLongerPromise} asks each peer.
- *   <li>Each reply is a {@code ProgressTracker.Grant} with its own length. A follower derives its
- *       timeouts from the promise in {@code RaftState.useTimesOf}.
+ *       right promise length. If the length has changed, the driver gives the state machine the
+ *       input {@code PromiseWanted}.
+ *   <li>A leader writes the new length to its disk, unless the stored length is already at least as
+ *       long. Then {@code LeaderDuties.adjustPromise} ends the leader's repetitions, and {@code
+ *       requestLongerPromise} asks each peer for the longer promise.
+ *   <li>The leader records each reply as a {@code ProgressTracker.Grant} with its own promise
+ *       length. A follower derives its timeouts from the promise in {@code RaftState.useTimesOf}.
  *   <li>After the step, {@code Stretcher} publishes the promise and the timeouts together as one
  *       {@code TimesInForce}, which the API, the monitor and operators read.
  * </ol>

@@ -5,15 +5,15 @@
 package io.github.election4j.core.driver.context;
 
 /**
- * The counters beyond the released {@code ElectionCounters}, whose records cannot grow. Each is
- * incremented by {@link GroupListener#count}, and appears under its key in {@code
- * Election.namedCounters()}, in {@code election status --json} and in JMX.
+ * Counters that are not part of {@code ElectionCounters}, because new components cannot be added to
+ * its released records. Each counter is incremented by {@link GroupListener#count}, and appears
+ * under its key in {@code Election.namedCounters()}, in {@code election status --json} and in JMX.
  */
 public enum Counter {
-  /** The times in force have become longer. */
+  /** How often the member's promise and timeouts ({@link TimesInForce}) were lengthened. */
   TIMES_STRETCHED("times-stretched"),
 
-  /** The times in force have become shorter. */
+  /** How often the member's promise and timeouts ({@link TimesInForce}) were shortened. */
   TIMES_SHORTENED("times-shortened");
 
   private final String key;
@@ -22,7 +22,7 @@ public enum Counter {
     this.key = key;
   }
 
-  /** The name that operators read. Scripts depend on it. */
+  /** The counter's name in reports to operators. Do not change it, because scripts depend on it. */
   public String key() {
     return key;
   }

@@ -10,8 +10,8 @@ public record Delay(Kind kind, long nanos) {
   public static final Delay NONE = new Delay(Kind.NONE, 0);
 
   /**
-   * The signs of delay, and when each counts (design, section 7 rule 2, Near misses). Each is here
-   * because {@code StretchScoreTest} is worse without it.
+   * The sources of a delay, and how each is counted (design, section 7 rule 2, Near misses). Every
+   * kind is needed: {@code StretchScoreTest} scores worse if any of them is removed.
    */
   public enum Kind {
     NONE(/* isLoss= */ false, /* countsBeyondCeiling= */ true),
@@ -21,18 +21,25 @@ public record Delay(Kind kind, long nanos) {
     QUORUM(/* isLoss= */ false, /* countsBeyondCeiling= */ true),
     /** A lease expired. The delay was at least what that lease tolerated. */
     EXPIRY(/* isLoss= */ true, /* countsBeyondCeiling= */ true),
-    /** A leader that was silent for this long, and was given up, has answered again. */
+    /**
+     * A leader was silent for this long and this member stopped following it, but the same leader
+     * process then answered again.
+     */
     LEADER(/* isLoss= */ true, /* countsBeyondCeiling= */ false),
-    /** The process runs many elections, which may all have work at once. This is an estimate. */
+    /** An estimated delay: the process runs many elections, which may all be busy at once. */
     ELECTIONS(/* isLoss= */ false, /* countsBeyondCeiling= */ true);
 
-    /** The delay has cost a leadership, so {@code DelayMemory} keeps it longer. */
+    /**
+     * Whether the delay caused a leader to lose its leadership. {@code DelayMemory} remembers such
+     * delays longer.
+     */
     public final boolean isLoss;
 
     /**
-     * A pause that not even the ceiling tolerates is no reason for a longer lease, which would only
-     * slow the next failover. A quorum that is so slow is one, because elections then need the
-     * timeouts of the ceiling.
+     * Whether the delay counts even if it is too long for the longest allowed lease (the
+     * <em>ceiling</em>). A process pause of that length does not count, because a longer lease
+     * would not survive the pause and would only slow down the next failover. A quorum delay of
+     * that length does count, because elections then need the longest allowed timeouts.
      */
     public final boolean countsBeyondCeiling;
 

@@ -17,10 +17,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * What every part of one driver may use, in place of the driver itself.
+ * The services that a driver's components use, so that they need no reference to the driver.
  *
- * @param inputs steps the machine at once. The caller must be a task of {@code executor}, and must
- *     not be executing an effect: that one would be overtaken by the effects of the new step
+ * @param inputs passes an input to the state machine immediately. The caller must be running in
+ *     {@code executor}. It must not be executing an effect, because the effects of the new input
+ *     would overtake that effect
  */
 public record DriverContext(
     Clock clock,
@@ -31,14 +32,21 @@ public record DriverContext(
     GroupListener listener,
     Consumer<Input> inputs) {
 
-  /** Steps the machine after the present task, or at once if there is none. For any thread. */
+  /**
+   * Passes {@code input} to the state machine after the executor's current task, or immediately if
+   * the executor is idle. May be called on any library thread.
+   */
   public void submit(Input input) {
     executor.execute(() -> inputs.accept(input));
   }
 
-  /** Runs a task in the executor after a delay, unless the executor closes the result first. */
+  /**
+   * Runs {@code task} in the executor after a delay. Closing the returned registration from within
+   * the executor cancels the task, if it has not run yet.
+   */
   public Registration executeAfter(long delayNanos, Runnable task) {
-    // The scheduler cannot remove a task, so a cancelled one must not keep the election alive.
+    // The scheduler cannot remove a scheduled task. It therefore holds only this reference, which
+    // is cleared on cancellation so that the election can be garbage-collected.
     AtomicReference<Optional<Runnable>> due = new AtomicReference<>(Optional.empty());
     due.set(
         Optional.of(

@@ -10,28 +10,36 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The reasons for which a member may not lead at present. It is eligible while there is none
- * (design, section 6 rule 10, Eligibility). Confined to the executor, except for {@link #reasons}.
+ * Tracks the reasons for which a member may not lead at present. The member is eligible while there
+ * is no such reason (design, section 6 rule 10, Eligibility). Confined to the driver's executor,
+ * except for {@link #reasons}.
  *
  * <p>Eligibility is local, and is not stored. A member that becomes ineligible ends its candidacy
  * and refuses {@code TimeoutNow}. One eligible member that reaches a quorum is enough to elect a
- * leader. A member without a leader that becomes eligible campaigns after a few heartbeat
- * intervals, or at once if it is the sole voter.
+ * leader. If a member becomes eligible while there is no leader, it campaigns after a few heartbeat
+ * intervals, or immediately if it is the sole voter.
  *
- * <p>An ineligible member names its leader in each granted heartbeat reply, which otherwise has no
- * hint. So the leader can skip that member in a hand-over, without a new wire format. A leader that
- * ignores the hint has its {@code TimeoutNow} refused, and asks the next member.
+ * <p>A granted heartbeat reply normally has no leader hint. An ineligible member sets the hint to
+ * signal that the leader should skip this member in a hand-over, which needs no new wire format. If
+ * the leader ignores the hint, the member refuses {@code TimeoutNow}, and the leader asks the next
+ * member.
  */
 public final class Eligibility {
 
-  /** Each reason is set and cleared by one owner, so none takes back another's. */
+  /**
+   * Why a member is ineligible. Each reason is set and cleared by a single component, so no
+   * component can undo the decision of another.
+   */
   public enum Reason {
-    /** The application has said so. */
+    /** The application has declared the member ineligible. */
     APPLICATION("application"),
 
-    /** A task has failed, and its policy keeps the member out for a while. */
+    /** A task has failed, and its {@code OnFailure} policy makes the member resign for a while. */
     TASK_FAILED("task-failed"),
-    /** A task of an earlier leadership has not ended, so it could not run in a new one. */
+    /**
+     * A task from an earlier leadership is still running, so the task could not be started again if
+     * the member became the leader.
+     */
     TASK_HANGS("task-hangs");
 
     private final String key;
@@ -40,7 +48,9 @@ public final class Eligibility {
       this.key = key;
     }
 
-    /** The name in reports to operators. Scripts depend on it. */
+    /**
+     * The reason's name in reports to operators. Do not change it, because scripts depend on it.
+     */
     public String key() {
       return key;
     }
@@ -50,10 +60,16 @@ public final class Eligibility {
   private final Consumer<Set<Reason>> onChanged;
   private volatile Set<Reason> reasons = Set.of();
 
-  /** Whether the machine takes changes: after its first input, and until the close begins. */
+  /**
+   * Whether changes of eligibility are forwarded to the state machine. True from {@link #start}
+   * until {@link #close}.
+   */
   private boolean open;
 
-  /** Whether the application has called before the start, which overrides its builder. */
+  /**
+   * Whether the application has set the eligibility explicitly. A value that was set before {@link
+   * #start} overrides the builder's value.
+   */
   private boolean overridden;
 
   public Eligibility(Consumer<Input> submit, Consumer<Set<Reason>> onChanged) {
@@ -61,12 +77,12 @@ public final class Eligibility {
     this.onChanged = onChanged;
   }
 
-  /** For any thread. */
+  /** Returns the current reasons for being ineligible. May be called on any thread. */
   public Set<Reason> reasons() {
     return reasons;
   }
 
-  /** The machine's first input. */
+  /** Returns the state machine's first input, which carries the initial eligibility. */
   public Input start(boolean eligible) {
     if (!overridden) {
       set(Reason.APPLICATION, !eligible);
@@ -75,7 +91,9 @@ public final class Eligibility {
     return new Input.Started(reasons.isEmpty());
   }
 
-  /** The member closes, so it must not be elected again while it waits for its end. */
+  /**
+   * Makes the member permanently ineligible, so that it is not elected again while it is closing.
+   */
   public void close() {
     if (open) {
       open = false;
@@ -83,7 +101,10 @@ public final class Eligibility {
     }
   }
 
-  /** Queues the machine's input, so this may be called while an effect is executed. */
+  /**
+   * Adds or removes a reason. The resulting input for the state machine is only queued, so this
+   * method may be called while the driver is executing an effect.
+   */
   public void set(Reason reason, boolean applies) {
     overridden |= reason == Reason.APPLICATION;
     if (reasons.contains(reason) == applies) {

@@ -20,12 +20,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Observes one driver, for counters, health and the log. Nothing that it does or returns steers the
- * election. No method may block. They are called within steps, except where it says otherwise.
+ * Observes one driver, to maintain counters, health and the log. A listener does not influence the
+ * election, and none of its methods may block. Methods are called in the driver's executor unless
+ * they state otherwise.
  */
 public interface GroupListener {
 
-  /** The machine has taken an input at {@code nowNanos}. None of its effects is executed yet. */
+  /**
+   * Called when the state machine has processed {@code input} at {@code nowNanos}, before any of
+   * the {@code effects} is executed.
+   */
   default void onStep(Input input, long nowNanos, List<Effect> effects) {}
 
   /** All effects of the latest {@link #onStep} have been executed. */
@@ -34,61 +38,76 @@ public interface GroupListener {
   /** The driver is about to execute an effect. */
   void onEffect(Effect effect);
 
-  /** The machine has published a view, and readers see it. */
+  /** Called when a new view of the state machine has become visible to readers. */
   void onPublished(NodeView view);
 
   /** An event is about to be dispatched to the application. */
   void onEvent(ElectionEvent event, Cause cause);
 
   /**
-   * Precedes {@link #onEvent} for a warning. The log counts repeated lines by their {@code topic}.
+   * Called for a warning, before {@link #onEvent}. The log uses {@code topic} to recognise and
+   * count repeated warnings.
    */
   default void onWarning(String topic, ElectionEvent.Warning warning) {}
 
-  /** The write of the latest {@link Effect.Persist} has ended. On any thread. */
+  /** Called, on any thread, when the write for the latest {@link Effect.Persist} has ended. */
   void onWriteEnded(boolean durable, long tookNanos);
 
   void onTimerLate(long lateNanos);
 
-  /** These are now the reasons for which the member may not lead; none if it is eligible. */
+  /**
+   * Called when the reasons for which the member may not lead have changed. {@code reasons} is
+   * empty if the member is eligible.
+   */
   default void onEligibilityChanged(Set<Eligibility.Reason> reasons) {}
 
-  /** This member has other times in force: its own stretched ones, or those of its leader. */
+  /**
+   * Called when this member's promise length and timeouts have changed, either because of its own
+   * delays or because it has adopted its leader's values.
+   */
   default void onTimesChanged(TimesInForce inForce) {}
 
   /**
-   * The times with which this process leads and campaigns have changed, because {@code longest} is
-   * now its longest recent delay. Only the first election that notices calls this.
+   * Called when the promise length and timeouts with which this process leads and campaigns have
+   * changed. {@code longest} is the longest recent delay, which determines the new values. Only the
+   * first election that notices the change calls this method.
    */
   default void onStretched(TimesInForce before, TimesInForce after, Delay longest) {}
 
-  /** A line about a task or job, for the log. On any thread. */
+  /** Logs a message about a task or job. Called on any thread. */
   default void onWorkLog(
       WorkHost.Level level, long term, String topic, String text, Optional<Throwable> cause) {}
 
-  /** Adds one to a counter. On any thread. */
+  /** Increments {@code counter}. Called on any thread. */
   default void count(Counter counter) {}
 
-  /** Once a second while the member runs. On the timer's thread, outside of steps. */
+  /** Called once a second while the member runs, on the timer thread and outside the executor. */
   void onTick();
 
-  /** The driver keeps the addresses of these peers from now on. */
+  /**
+   * Called when the set of peers has changed. {@code peers} has the ids of all peers whose
+   * addresses the driver now keeps, including removed members.
+   */
   void onPeersChanged(Collection<String> peers);
 
-  /** The listener for one of the peers of the latest {@link #onPeersChanged}. */
+  /** Returns the listener for peer {@code id}, which was in the latest {@link #onPeersChanged}. */
   PeerListener peer(String id);
 
   /**
-   * A request that arrived at {@code receivedNanos} was answered, also one of an unknown sender.
+   * Called when a request that arrived at {@code receivedNanos} has been answered, even if the
+   * sender is unknown.
    */
   void onRequestAnswered(PeerRequest request, String origin, Verdict verdict, long receivedNanos);
 
-  /** A request was refused because it names another sender than its connection. On any thread. */
+  /**
+   * Called, on any thread, when a request was refused because its sender field does not match the
+   * caller on the connection.
+   */
   void onSpeakerRefused(PeerRequest request, String origin);
 
-  /** The transport has evidence that a peer is gone. On any thread. */
+  /** Called, on any thread, when the transport has evidence that a peer's process has ended. */
   void onEvidence(String peer, Evidence evidence);
 
-  /** This replica goes on at another address, and so with another id. */
+  /** Called when this replica has moved to another address, which also changes its member id. */
   default void onMoved(Member self) {}
 }

@@ -10,7 +10,8 @@ import java.io.IOException;
 
 /**
  * Observes the messages to and from one peer. The transport's thread calls most methods, up to
- * 20,000 times a second in a process with 1,000 elections, so they neither lock nor allocate.
+ * 20,000 times a second in a process with 1,000 elections, so implementations must neither lock nor
+ * allocate.
  */
 public interface PeerListener {
 
@@ -20,9 +21,9 @@ public interface PeerListener {
 
   void onCallFailed(PeerRequest request, IOException reason, long nowNanos);
 
-  /** The peer has confirmed a beat of this leader. */
+  /** Called on the leader when the peer has confirmed a repeated heartbeat. */
   void onBeatConfirmed(long sentNanos, long nowNanos);
 
-  /** The peer leads, and a beat has repeated its heartbeat. */
+  /** Called on a follower when the peer, which is the leader, has repeated {@code heartbeat}. */
   void onBeatHeard(PeerRequest.Heartbeat heartbeat, long nowNanos);
 }

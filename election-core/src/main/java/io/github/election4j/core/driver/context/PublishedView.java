@@ -22,26 +22,27 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 /**
- * The view of one election that readers see. It takes no lock, so that {@code isLeader()} never
- * waits and a loss is visible at once. For any thread.
+ * Holds the view of one election that is visible to readers such as {@code isLeader()}. This class
+ * is thread-safe without locks, so that readers never wait and see a lost leadership immediately.
  *
- * <p>A reader that finds the lease expired marks the view before it says so, and a marked lease is
- * never extended (design, section 4 rule 10, Validity). Otherwise a thread that has computed a
- * renewal before a pause could publish it after a task has returned because of the expiry.
+ * <p>A reader that finds the lease expired marks the view before it reports the expiry, and a
+ * marked lease is never extended (design, section 4 rule 10, Validity). Without the mark, a thread
+ * could compute a renewal, be paused, and publish the renewal after a task has already returned
+ * because of the expiry.
  */
 public final class PublishedView {
 
-  /** The mark says that a reader has seen the lease of this view expired. */
+  /** The current view. The mark is set once a reader has seen that the view's lease has expired. */
   private final AtomicMarkableReference<NodeView> current;
 
   private final Clock clock;
   private final LeaseListener leaseListener;
   private final Queue<Runnable> watchers = new ConcurrentLinkedQueue<>();
 
-  /** The latest lease that a later view has replaced by none. */
+  /** The most recent lease that ended because a view without a lease was published. */
   private final AtomicReference<Lease> endedLease = new AtomicReference<>(Lease.NONE);
 
-  /** Observes each replacement of the view, on the thread that has made it. */
+  /** Observes each replacement of the view. Called on the thread that replaced the view. */
   @FunctionalInterface
   public interface LeaseListener {
 
@@ -64,13 +65,14 @@ public final class PublishedView {
   }
 
   /**
-   * How long this member stays active in a term without a renewal; 0 if it is not active. Once the
-   * result has fallen to 0, it stays 0 for that term.
+   * Returns how long this member stays active in {@code term} without a renewal, or 0 if it is not
+   * active. Once the result has fallen to 0, it stays 0 for that term.
    */
   public long remainingNanos(long term) {
     for (NodeView view = current(); view.holdsLease(term); view = current()) {
       long now = clock.nanoTime();
-      // If attemptMark fails, the view was replaced, and its successor may have a longer lease.
+      // If attemptMark fails, another thread has replaced the view. Retry, because the new view may
+      // have a longer lease.
       if (!view.lease().isExpired(now) || current.attemptMark(view, true)) {
         return view.remainingNanos(now);
       }
@@ -78,14 +80,15 @@ public final class PublishedView {
     return 0;
   }
 
-  /** Whether a reader has seen the published lease expired, so that nothing can extend it. */
+  /** Whether a reader has seen the published lease expire. Such a lease can never be extended. */
   public boolean isMarkedExpired() {
     return current.isMarked();
   }
 
   /**
-   * How long the latest lease lasts, also if this member no longer leads. At least the configured
-   * length, and at most that of the ceiling, because a sole voter's lease has no end.
+   * Returns the remaining time of the latest lease, even if this member no longer leads. The result
+   * is at least the configured lease length. It is capped at the longest lease that the settings
+   * allow, because a sole voter's lease never ends.
    */
   public long leaseLeftNanos(MachineSettings settings, long nowNanos) {
     Lease lease = current().lease();
@@ -97,9 +100,11 @@ public final class PublishedView {
   }
 
   /**
-   * Replaces the view, and returns false if the member has ended. The view of an ended member is
-   * final: a step that was stuck meanwhile must not make a closed member lead again. A marked lease
-   * stays in place of any lease that {@code next} holds in the same term.
+   * Replaces the view and returns true. If a reader has marked the lease as expired, the expired
+   * lease replaces any lease that {@code next} holds in the same term.
+   *
+   * <p>Returns false and changes nothing if the member has ended, so that a step that was stuck
+   * during the close cannot make the closed member lead again.
    */
   public boolean publish(NodeView next) {
     for (NodeView before = current(); !before.isEnded(); before = current()) {
@@ -107,7 +112,7 @@ public final class PublishedView {
       boolean staysExpired = marked && next.holdsLease(before.term());
       NodeView view = staysExpired ? withLease(next, before.lease()) : next;
       boolean endsLease = view.lease().equals(Lease.NONE) && !before.lease().equals(Lease.NONE);
-      // Before the view, so that no reader of the new view misses endedLease.
+      // Set endedLease before replacing the view, so that every reader of the new view sees it.
       if (endsLease && !trySetEndedLease(before.lease())) {
         continue;
       }
@@ -121,8 +126,9 @@ public final class PublishedView {
   }
 
   /**
-   * Returns false if another thread has published meanwhile. A thread that was paused must not put
-   * back an older lease, or the port could close before the latest one has expired.
+   * Stores {@code lease} in {@link #endedLease}, or returns false if another thread has published a
+   * different lease in the meantime. A thread that was paused must not restore an older lease, or
+   * the port could close before the latest lease has expired.
    */
   private boolean trySetEndedLease(Lease lease) {
     Lease known = endedLease.get();
@@ -134,8 +140,9 @@ public final class PublishedView {
   }
 
   /**
-   * Replaces a view by its renewal, unless a reader has marked it, or a step has published another
-   * view meanwhile. The next confirmation then renews that one, by its own configuration.
+   * Replaces {@code view} with {@code renewed}, which extends the lease. Does nothing if a reader
+   * has marked the lease as expired, or if another view has been published in the meantime. In the
+   * latter case, the next confirmed heartbeat renews the new view, using the new view's voters.
    */
   public void renew(NodeView view, NodeView renewed, long nowNanos) {
     if (!renewed.lease().equals(view.lease())
@@ -144,13 +151,19 @@ public final class PublishedView {
     }
   }
 
-  /** Runs a watcher after each {@link #publish}, but not after a renewal. It must not block. */
+  /**
+   * Runs {@code watcher} after each {@link #publish}, but not after {@link #renew}. The watcher
+   * must not block.
+   */
   public Registration watch(Runnable watcher) {
     watchers.add(watcher);
     return () -> watchers.remove(watcher);
   }
 
-  /** Completes as soon as the current view is {@code wanted}, possibly within a step. */
+  /**
+   * Returns a future that completes as soon as the current view satisfies {@code wanted}. The
+   * future may complete inside a step of the state machine.
+   */
   public CompletableFuture<?> when(Predicate<NodeView> wanted) {
     CompletableFuture<Void> found = new CompletableFuture<>();
     Runnable check =
@@ -173,7 +186,10 @@ public final class PublishedView {
     return leadership(current().term());
   }
 
-  /** The leadership of a term, which consults the view and the clock at each call. */
+  /**
+   * Returns the {@link Leadership} of {@code term}. Its methods read the current view and the clock
+   * on every call.
+   */
   public Leadership leadership(long term) {
     return new TermLeadership(this, term);
   }

@@ -11,9 +11,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Runs tasks one at a time and in order, under a {@link ReentrantLock} that no thread waits for. A
- * thread queues its task and calls {@code tryLock}, and the holder empties the queue. So the thread
- * that has read a message usually processes it, and a descheduled holder blocks no other thread.
+ * Runs tasks one at a time and in order, under a {@link ReentrantLock} that no thread ever waits
+ * for. A thread queues its task and calls {@code tryLock}, and whichever thread holds the lock runs
+ * all queued tasks. As a result, the thread that has read a message usually also processes the
+ * message, and a descheduled lock holder blocks no other thread.
  */
 public final class SerialExecutor {
 
@@ -36,15 +37,15 @@ public final class SerialExecutor {
   }
 
   /**
-   * Runs a task on a thread of the library. Threads of the application must use this method: their
-   * interrupt would close the channel that a step writes to.
+   * Runs {@code task} on a library thread. Application threads must use this method, because
+   * interrupting such a thread during a task would close any NIO channel that the task writes to.
    */
   public void executeAsync(Runnable task) {
     queue.add(task);
     scheduler.execute(this::drain);
   }
 
-  /** Fails unless the caller is one of the tasks. */
+  /** Throws {@code IllegalStateException} unless called from a task of this executor. */
   public void checkInTask() {
     if (!lock.isHeldByCurrentThread()) {
       throw new IllegalStateException(
@@ -54,8 +55,9 @@ public final class SerialExecutor {
   }
 
   private void drain() {
-    // The queue is checked again after unlock: a thread may have failed in tryLock just before. A
-    // task that another task queues is not run reentrantly, but by the inner loop of the holder.
+    // Check the queue again after unlock(), because another thread may have queued a task and
+    // failed in tryLock() just before. If a task queues another task, the new task does not run
+    // reentrantly: the lock holder's inner loop runs it afterwards.
     while (!queue.isEmpty() && !lock.isHeldByCurrentThread() && lock.tryLock()) {
       try {
         for (Runnable next = queue.poll(); next != null; next = queue.poll()) {

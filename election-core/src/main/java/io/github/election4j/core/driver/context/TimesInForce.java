@@ -9,12 +9,16 @@ import io.github.election4j.core.machine.MachineSettings;
 import java.time.Duration;
 
 /**
- * A length of the promise, and the times that belong to it. They are published as one value, so a
- * reader never combines the promise of one moment with the timeouts of another.
+ * A promise length, together with the heartbeat interval and timeouts that are derived from it.
+ * Both are published as one value, so that a reader never combines a new promise length with old
+ * timeouts, or the reverse.
  */
 public record TimesInForce(long promiseNanos, Timing timing) {
 
-  /** Stretches the {@code configured} times as the machine does for {@code promiseNanos}. */
+  /**
+   * Scales the {@code configured} timing to {@code promiseNanos}, in the same way as the state
+   * machine.
+   */
   public static TimesInForce of(long promiseNanos, Timing configured, MachineSettings settings) {
     return new TimesInForce(
         promiseNanos,
@@ -25,7 +29,11 @@ public record TimesInForce(long promiseNanos, Timing timing) {
             stretched(configured.rpcTimeout(), promiseNanos, settings)));
   }
 
-  /** The machine's configured interval is a little shorter: see {@code ElectionTimer}. */
+  /**
+   * Returns the heartbeat interval for {@code promiseNanos}. The result is at least the configured
+   * interval, although the state machine's {@code settings} have a slightly shorter interval (see
+   * {@code GroupDriver.machineSettings}).
+   */
   public static long heartbeatNanos(
       long promiseNanos, Timing configured, MachineSettings settings) {
     return Math.max(

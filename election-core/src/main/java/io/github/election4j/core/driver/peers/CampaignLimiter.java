@@ -20,27 +20,33 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits how many elections of a process campaign at a time. If hundreds did so at once, their
- * requests would queue for seconds in front of each other's heartbeats. The limiter only delays
- * requests, so safety does not depend on it.
+ * Limits how many elections of a process campaign at a time. If hundreds campaigned at once, their
+ * requests would queue for seconds and delay the heartbeats of the other elections. The limiter
+ * only delays requests, so safety does not depend on it.
  *
- * <p>The limit applies to each set of peer addresses separately. So elections that wait for peers
- * that hang do not delay those with other peers.
+ * <p>The limit applies to each set of peer addresses separately, so elections that are waiting for
+ * unresponsive peers do not delay elections that have other peers.
  */
 public final class CampaignLimiter {
 
   private static final int PERMITS_PER_PROCESSOR = 4;
 
-  /** The order in which requests are granted; within each kind, the oldest first. */
+  /** The order in which permits are granted. Within a priority, the oldest request is first. */
   private enum Priority {
-    /** This member is the preferred one. So each member gets its share of the leaderships. */
+    /**
+     * This member is the election's preferred leader. Such elections campaign first, so that each
+     * member gets its share of the leaderships.
+     */
     PREFERRED,
     OTHER,
-    /** The election has had a permit and found no leader. */
+    /** The election has already had a permit, but did not elect a leader. */
     RETRY
   }
 
-  /** One use of a permit. {@code released} is set once, by the election or by the expiry. */
+  /**
+   * One request for a permit. {@code released} is set once, when the election releases the permit
+   * or the permit expires.
+   */
   private record Request(
       Permit permit,
       Set<String> addresses,
@@ -57,7 +63,7 @@ public final class CampaignLimiter {
     }
   }
 
-  /** The requests of the elections with one set of peers. */
+  /** The waiting and granted requests of all elections that have the same peer addresses. */
   private static final class Lane {
     private final Queue<Request> waiting = new PriorityQueue<>();
     private int granted;
@@ -67,7 +73,8 @@ public final class CampaignLimiter {
   private final int maxPermits;
 
   /**
-   * Guards the fields below. It is not that of an election, whose stall must not stop the others.
+   * Guards the fields below. The limiter has its own executor, so that one stalled election cannot
+   * block the other elections.
    */
   private final SerialExecutor executor;
 
@@ -85,10 +92,10 @@ public final class CampaignLimiter {
   }
 
   /**
-   * The permit of one election.
+   * Creates the permit for one election.
    *
-   * @param sendWaiting runs on {@code electionExecutor} when the permit is granted, and returns
-   *     whether any request was still waiting
+   * @param sendWaiting runs on {@code electionExecutor} when the permit is granted, sends the
+   *     election's waiting requests, and returns whether there were any
    */
   public Permit newPermit(SerialExecutor electionExecutor, BooleanSupplier sendWaiting) {
     return new Permit(electionExecutor, sendWaiting);
@@ -105,13 +112,16 @@ public final class CampaignLimiter {
     while (!lane.waiting.isEmpty() && lane.granted < maxPermits) {
       Request next = lane.waiting.remove();
       lane.granted++;
-      // The expiry is no step of the election, because that may have stalled.
+      // Expire the permit on the scheduler, because the election's executor may have stalled.
       scheduler.schedule(next.expiry.toNanos(), () -> release(next));
       next.permit.electionExecutor.execute(() -> next.permit.onGranted(next));
     }
   }
 
-  /** Frees the place of a granted request, unless it is free already. For any thread. */
+  /**
+   * Releases the permit of a granted request, unless it was already released. May be called on any
+   * thread.
+   */
   private void release(Request request) {
     if (!request.released.getAndSet(true)) {
       executor.execute(() -> onReleased(request.addresses));
@@ -127,7 +137,7 @@ public final class CampaignLimiter {
     }
   }
 
-  /** The permit of one election. Its methods run on the executor of that election. */
+  /** One election's permission to campaign. Confined to the executor of that election. */
   public final class Permit {
 
     private final SerialExecutor electionExecutor;
@@ -149,7 +159,8 @@ public final class CampaignLimiter {
     }
 
     /**
-     * Queues the permit, unless it is queued. Once granted, it lasts for {@code expiry} at most.
+     * Requests the permit, unless a request is already waiting. Once granted, the permit is held
+     * for at most {@code expiry}.
      */
     public void request(Set<String> peerAddresses, boolean preferred, Duration expiry) {
       if (!requested) {
@@ -169,7 +180,10 @@ public final class CampaignLimiter {
       }
     }
 
-    /** The election has a leader, so its next request is no retry. */
+    /**
+     * Releases the permit because the election has a leader. The next request does not count as a
+     * retry.
+     */
     void onElectionOver() {
       tried = false;
       release();

@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * The requests of one election that begin a campaign and wait for a permit of the {@link
- * CampaignLimiter}: its pre-votes, or the release of a hand-over. Confined to the executor.
+ * Holds the requests that begin a campaign until the {@link CampaignLimiter} grants the election a
+ * permit. These requests are pre-votes and the {@code TimeoutNow} of a hand-over. Confined to the
+ * driver's executor.
  */
 public final class CampaignQueue {
 
@@ -28,10 +29,10 @@ public final class CampaignQueue {
   private final CampaignLimiter.Permit permit;
   private final Runnable onGranted;
 
-  /** What sends the latest request to each peer, by its id. */
+  /** For each peer id, the action that sends the latest waiting request to that peer. */
   private final Map<String, Runnable> waiting = new LinkedHashMap<>();
 
-  /** The leader that was known last; empty if there was none. */
+  /** The id of the last known leader, or an empty string if there has been no leader. */
   private String lastLeader = "";
 
   /** {@code onGranted} runs just before the waiting requests are sent. */
@@ -48,8 +49,8 @@ public final class CampaignQueue {
   }
 
   /**
-   * Sends a request now if this election has its permit, and otherwise when it gets it. The permit
-   * lasts for {@code expiry} at most.
+   * Runs {@code send} now if this election holds its permit, and otherwise when the permit is
+   * granted. The permit is held for at most {@code expiry}.
    */
   void sendWithPermit(Peer peer, Duration expiry, Runnable send) {
     if (permit.isHeld()) {
@@ -62,7 +63,7 @@ public final class CampaignQueue {
     permit.request(addresses, preferredMember().equals(self.get().id()), expiry);
   }
 
-  /** Drops the waiting request for a peer, because a newer request takes its place. */
+  /** Drops the request that is waiting for {@code peer}, because a newer request replaces it. */
   void discard(Peer peer) {
     waiting.remove(peer.id());
   }
@@ -75,7 +76,10 @@ public final class CampaignQueue {
     return !sends.isEmpty();
   }
 
-  /** The voter of the highest priority that may be elected next; this member if none is higher. */
+  /**
+   * Returns the id of the voter with the highest priority, ignoring the last leader and peers whose
+   * process has ended. This member wins a tie.
+   */
   private String preferredMember() {
     Member preferred = self.get();
     for (Peer peer : peers.current()) {
@@ -93,8 +97,8 @@ public final class CampaignQueue {
   }
 
   /**
-   * Takes the result of a pre-vote, before the machine does. A campaign that has got no grant and
-   * awaits no further reply needs its permit no longer.
+   * Called with the result of a pre-vote, before the state machine processes the result. Releases
+   * the permit if the pre-vote was not granted and no other call is in flight.
    */
   void onPreVoteResult(Input result) {
     boolean granted = result instanceof Input.ReplyReceived received && received.reply().granted();
@@ -104,8 +108,9 @@ public final class CampaignQueue {
   }
 
   /**
-   * Another leader makes the waiting requests needless, and a winner replaces them by heartbeats. A
-   * pre-candidate still names the leader that it suspects, so its pre-votes stay.
+   * Drops the waiting requests and releases the permit when another member has become the leader.
+   * If this member is the leader, its heartbeats replace the waiting requests instead. A
+   * pre-candidate keeps its pre-votes, because its view still contains the leader that it suspects.
    */
   public void onPublished(NodeView view) {
     if (view.leader().isPresent()) {
@@ -118,8 +123,9 @@ public final class CampaignQueue {
   }
 
   /**
-   * A peer has replied to a heartbeat, or a release has a result. A winner keeps its permit until
-   * then, because its first heartbeats make the followers write.
+   * Releases the permit when a peer has replied to a heartbeat, or when a {@code TimeoutNow} call
+   * has ended. A new leader keeps its permit until then, because its first heartbeats make the
+   * followers write to their disks.
    */
   void onLeaderCallEnded() {
     permit.onElectionOver();

@@ -22,37 +22,43 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The leader's side of repeated heartbeats (design, section 4 rule 16, Repetition): which
- * heartbeats the transport repeats, and the latest beat that each peer has confirmed.
+ * The leader's side of repeated heartbeats (design, section 4 rule 16, Repetition). This class
+ * tracks which heartbeats the transport repeats, and the latest repetition (<em>beat</em>) that
+ * each peer has confirmed.
  *
- * <p>A confirmation renews the published lease on the transport's thread, by the machine's {@link
- * LeaseRenewal}. The machine learns of it before its next input. So a beat costs no step, where one
- * step for each of 1,000 elections would take 17 ms.
+ * <p>A confirmation renews the published lease on the transport's thread, using {@link
+ * LeaseRenewal}. The state machine is told about the confirmation only before its next input. A
+ * beat therefore does not run the state machine, which would take 17 ms per beat for 1,000
+ * elections.
  *
- * <p><b>Liveness.</b> Only the requests that a beat names count, so the beats of other elections
- * keep no leader alive.
+ * <p><b>Liveness.</b> A beat counts only for the requests that it lists, so the beats of other
+ * elections cannot keep a leader alive.
  *
  * <ul>
  *   <li>The leader ends its repetitions when its lease ends. It sends plain heartbeats during a
- *       hand-over, so tasks get their whole grace period. It also sends them until a peer has
- *       confirmed a new configuration, so a follower's slow disk does not end the lease.
- *   <li>If the election has not run for {@link #STALL_LEASES} leases, the transport's thread ends
- *       the repetitions, because a stalled leader must not keep its followers.
+ *       hand-over, so that tasks get their whole grace period. It also sends plain heartbeats to a
+ *       peer until the peer has confirmed a new configuration, so that a follower's slow disk does
+ *       not end the lease.
+ *   <li>If the election's executor has not run for {@link #STALL_LEASES} leases, the transport's
+ *       thread ends the repetitions, so that the followers can replace the stalled leader.
  *   <li>While the heartbeats to all other peers are repeated, a peer that has been silent for the
  *       shortest election timeout gets one heartbeat per timeout. While there is evidence that the
- *       peer has ended, it gets one heartbeat per two longest election timeouts, until the
+ *       peer has ended, the peer gets one heartbeat per two longest election timeouts, until the
  *       transport reports a new connection.
  * </ul>
  *
- * <p>Confined to the executor, except for {@link #onConfirmed}, {@link #isStalled} and {@link
- * #leaseEndNanos}.
+ * <p>Confined to the driver's executor, except for {@link #onConfirmed}, {@link #isStalled} and
+ * {@link #leaseEndNanos}.
  */
 public final class HeartbeatRepeater {
 
-  /** An election is stalled when it has not run for this many leases. */
+  /** An election counts as stalled when its executor has not run for this many lease lengths. */
   public static final int STALL_LEASES = 5;
 
-  /** Stands for the send time of a beat while none was confirmed: older than any lease. */
+  /**
+   * Until a peer has confirmed a heartbeat, its last confirmation is taken to be this old, which is
+   * too old to support any lease.
+   */
   private static final long NEVER_AGE_NANOS = TimeUnit.DAYS.toNanos(36_500);
 
   private final PublishedView view;
@@ -65,7 +71,7 @@ public final class HeartbeatRepeater {
   /** Immutable and replaced as a whole, because the transport's thread reads it. */
   private volatile List<Repetition> repetitions = List.of();
 
-  /** When the election counts as stalled, unless it runs before. */
+  /** The time at which the election counts as stalled. {@link #markRunning} postpones this time. */
   private volatile long stalledNanos;
 
   /** The repeated heartbeat to one peer. */
@@ -78,12 +84,12 @@ public final class HeartbeatRepeater {
     private final Runnable end;
     private final long neverNanos;
 
-    /** When the latest beat was sent that the peer has confirmed. */
+    /** The send time of the latest repeated heartbeat that the peer has confirmed. */
     private volatile long confirmedNanos;
 
     private volatile long roundTripNanos;
 
-    /** The value of {@link #confirmedNanos} that the machine knows. */
+    /** The value of {@link #confirmedNanos} that was last reported to the state machine. */
     private long reportedNanos;
 
     private Repetition(
@@ -109,7 +115,10 @@ public final class HeartbeatRepeater {
     stalledNanos = clock.nanoTime() + STALL_LEASES * settings.leaseNanos();
   }
 
-  /** Counts the confirmations of a heartbeat from now on. {@code end} stops the transport. */
+  /**
+   * Begins to count the peer's confirmations of a repeated heartbeat. Running {@code end} makes the
+   * transport stop repeating the heartbeat.
+   */
   Repetition begin(String peer, Heartbeat heartbeat, Runnable end) {
     endTo(peer);
     long leaseNanos = settings.leaseNanos(heartbeat.promiseNanos());
@@ -141,7 +150,7 @@ public final class HeartbeatRepeater {
     repetitions = List.of();
   }
 
-  /** Forgets a repetition. Returns false if it had been ended or replaced before. */
+  /** Removes a repetition. Returns false if it had already been ended or replaced. */
   boolean remove(Repetition ended) {
     List<Repetition> before = repetitions;
     repetitions = before.stream().filter(each -> !each.equals(ended)).toList();
@@ -149,38 +158,46 @@ public final class HeartbeatRepeater {
   }
 
   /**
-   * Resets the stall detector: the election's executor runs. Its timer may sleep until the end of
-   * the lease, so a longer lease allows a longer silence.
+   * Records that the election's executor is running, which resets the stall detector. The
+   * election's timer may sleep until the lease ends, so the allowed idle time grows with the lease.
    */
   public void markRunning(long nowNanos) {
     stalledNanos = nowNanos + STALL_LEASES * view.leaseLeftNanos(settings, nowNanos);
   }
 
   /**
-   * Whether the election has stalled. Its repetitions must end then, or the followers would go on
-   * hearing a leader that does nothing.
+   * Whether the election's executor has stalled. The caller must then stop repeating heartbeats, or
+   * the followers would keep following a leader that does no work.
    */
   boolean isStalled(long nowNanos) {
     return nowNanos - stalledNanos > 0;
   }
 
-  /** A peer has confirmed a beat, which may renew the published lease. */
+  /**
+   * Records that a peer has confirmed a repeated heartbeat, and renews the published lease if
+   * possible.
+   */
   void onConfirmed(Repetition repetition, long sentNanos, long nowNanos) {
     repetition.roundTripNanos = nowNanos - sentNanos;
     repetition.confirmedNanos = sentNanos;
-    // Safety: read before the repetitions, which a change of members ends before it publishes.
+    // Safety: read the view before the repetitions. A membership change ends all repetitions before
+    // it publishes its view, so old confirmations are never counted for the new voters.
     NodeView current = view.current();
-    // One renewal for each beat is enough, so peers that confirm after the quorum cost no work.
+    // Renew only if the lease would grow by at least half a heartbeat interval. Confirmations that
+    // arrive after a quorum has already renewed the lease then cause no work.
     if (Lease.untilNanos(sentNanos, repetition.leaseNanos) - current.lease().untilNanos()
         >= intervalNanos / 2) {
       view.renew(current, renewal.renew(current, leaseEnds, nowNanos), nowNanos);
     }
   }
 
-  /** Until when the confirmed beats of a peer support the lease. */
+  /**
+   * Returns the time until which the peer's confirmations support the lease, or {@code neverNanos}
+   * if no heartbeat is being repeated to the peer.
+   */
   private long leaseEndNanos(String peer, long neverNanos) {
     List<Repetition> all = repetitions;
-    // By index: each beat of each election comes here, and an iterator would be garbage.
+    // An indexed loop avoids allocating an iterator on every heartbeat of every election.
     for (int i = 0; i < all.size(); i++) {
       if (all.get(i).peer.equals(peer)) {
         return Lease.untilNanos(all.get(i).confirmedNanos, all.get(i).leaseNanos);
@@ -189,7 +206,7 @@ public final class HeartbeatRepeater {
     return neverNanos;
   }
 
-  /** Whether a peer has confirmed a beat that the machine does not know of. */
+  /** Whether any peer's confirmation has not been reported to the state machine yet. */
   public boolean hasNewAcks() {
     for (Repetition each : repetitions) {
       if (each.confirmedNanos != each.reportedNanos) {
@@ -200,9 +217,9 @@ public final class HeartbeatRepeater {
   }
 
   /**
-   * The input that tells the machine of all confirmations, if there are new ones. Empty also when
-   * the published lease has expired: the machine would resume it by confirmations that came too
-   * late.
+   * Returns the input that reports each peer's latest confirmation to the state machine, or empty
+   * if there is no new confirmation. Also returns empty if the published lease has expired, because
+   * the state machine would otherwise revive the lease with confirmations that arrived too late.
    */
   public Optional<Input> drainAcks() {
     if (!hasNewAcks()) {

@@ -9,8 +9,9 @@ import io.github.election4j.core.driver.context.PeerListener;
 import java.util.OptionalLong;
 
 /**
- * What decides whether a request is sent to one peer. Confined to the executor, except for the
- * times of its latest confirmation.
+ * The state of the calls to one peer, which determines whether a request is sent and with which
+ * timeout. Confined to the driver's executor, except for the volatile fields that describe the
+ * peer's latest confirmed heartbeat.
  */
 public final class Peer {
 
@@ -19,30 +20,45 @@ public final class Peer {
   private final PeerListener listener;
   private Member member;
 
-  /** The round of the latest request, until it has a result. */
+  /**
+   * The round of the latest request while that request is in flight, otherwise {@code NO_ROUND}.
+   */
   private long roundInFlight = NO_ROUND;
 
-  /** When the latest call failed; empty if it got a reply. */
+  /** When the latest call to the peer failed, or empty if the call got a reply. */
   private OptionalLong failedNanos = OptionalLong.empty();
 
-  /** Whether the transport has evidence that its process is gone, and has not taken that back. */
+  /** Whether the transport currently has evidence that the peer's process has ended. */
   private boolean gone;
 
-  /** Whether its latest reply was late, and no call with a long timeout has failed since. */
+  /**
+   * Whether the peer's latest reply took at least half of the RPC timeout, and no call with a long
+   * timeout has failed since.
+   */
   private boolean repliesLate;
 
-  /** Whether its latest call has failed late, mostly by its timeout. */
+  /**
+   * Whether the latest call failed after at least half of the RPC timeout, usually by timing out.
+   */
   private boolean timedOut;
 
-  /** Until when the latest call may last that was to find out whether it is only slow. */
+  /**
+   * When the latest probe times out. A probe is a call with a long timeout, which tests whether a
+   * silent peer is merely slow.
+   */
   private OptionalLong probeUntilNanos = OptionalLong.empty();
 
-  /** When the heartbeat after its latest confirmed one is due, if {@link #hasConfirmed}. */
+  /**
+   * When the next heartbeat is due, counted from the latest heartbeat that the peer has confirmed.
+   * Valid only if {@link #hasConfirmed}.
+   */
   private volatile long dueNanos;
 
   private volatile boolean hasConfirmed;
 
-  /** The round trip of its latest confirmed heartbeat or beat. */
+  /**
+   * The round-trip time of the latest heartbeat, plain or repeated, that the peer has confirmed.
+   */
   private volatile long roundTripNanos;
 
   Peer(Member member, PeerListener listener) {
@@ -96,9 +112,13 @@ public final class Peer {
   }
 
   /**
-   * Whether the next call gets the timeout {@code longNanos}. A silent peer gets one such call at a
-   * time. Safety: the others must fail early, because the transport then replaces a dead connection
-   * within the wait of a member that has returned empty (design, section 5 rule 12, Bootstrap).
+   * Returns whether the next call gets the long timeout {@code longNanos}. A peer that replies late
+   * always gets the long timeout, and a silent peer gets it for only one call at a time.
+   *
+   * <p>Safety: the other calls to a silent peer must time out early, so that the transport replaces
+   * a dead connection quickly. A member that has restarted with an empty state directory is then
+   * called during its contact wait, before it can bootstrap a second cluster (design, section 5
+   * rule 12, Bootstrap).
    */
   boolean tryLongTimeout(long longNanos, long nowNanos) {
     boolean probing = probeUntilNanos.isPresent() && nowNanos - probeUntilNanos.getAsLong() < 0;
@@ -135,7 +155,10 @@ public final class Peer {
     gone = isGone;
   }
 
-  /** Whether it is gone, and a call after this time has failed. */
+  /**
+   * Whether there is evidence that the peer's process has ended, and the latest call to the peer
+   * failed after the time {@code nanos}.
+   */
   boolean wasGoneAfter(long nanos) {
     return gone && failedNanos.isPresent() && failedNanos.getAsLong() - nanos > 0;
   }

@@ -25,25 +25,28 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Sends the machine's requests, and turns their results into inputs. It leaves out requests that
- * would repeat one in flight, or a heartbeat that the transport repeats. A request that is not sent
- * can cost a leadership, but never safety.
+ * Sends the state machine's requests, and turns their results into inputs. A request is skipped if
+ * the same round is already in flight, or if it is a heartbeat that the transport is already
+ * repeating. Skipping a request can at worst cause a failover, and never violates safety.
  *
- * <p><b>Slow peers</b> (design, section 7 rule 8). A peer whose latest reply took half of the RPC
- * timeout gets the RPC timeout of the ceiling. So does one call at a time to a peer whose calls
- * time out: see {@link Peer#tryLongTimeout}. A late reply counts as contact and confirms the
- * configuration, so the peer can take over. Its promise still counts from the sending of the
- * request, and has usually ended by then. Heartbeats are repeated only to a peer whose round trip
- * the lease tolerates three times.
+ * <p><b>Slow peers</b> (design, section 7 rule 8). If a peer's latest reply took at least half of
+ * the RPC timeout, calls to the peer get the longest allowed RPC timeout. If calls to a peer time
+ * out, one call at a time gets that long timeout (see {@link Peer#tryLongTimeout}). A late reply
+ * counts as contact and confirms the configuration, so a slow peer can still take over the
+ * leadership. The promise in a late reply still counts from the time at which the request was sent,
+ * and has usually expired on arrival. Heartbeats are repeated to a peer only if the lease tolerates
+ * a delay of three round trips to that peer.
  *
- * <p>Confined to the executor. The transport calls {@link Rpc} on its own threads.
+ * <p>Confined to the driver's executor. The transport calls {@link Rpc} on the transport's threads.
  */
 public final class PeerClient {
 
   /**
-   * A peer whose process is gone is called once in so many longest election timeouts. By default
-   * that is within the contact wait, so a founder that has lost its disk is called in time even if
-   * the transport does not report the new connection.
+   * A peer whose process has ended is called at an interval of this many times {@code
+   * maxElectionTimeout}. With the default settings, this interval is shorter than the contact wait
+   * (design, section 5 rule 12, Bootstrap). An initial member that restarts without its state
+   * directory is therefore called before it can bootstrap a second cluster, even if the transport
+   * does not report the new connection.
    */
   private static final long GONE_RETRY_TIMEOUTS = 2;
 
@@ -78,7 +81,7 @@ public final class PeerClient {
     goneRetryNanos = GONE_RETRY_TIMEOUTS * maxElectionNanos;
   }
 
-  /** Executes {@link Effect.Call}. */
+  /** Sends the request of an {@link Effect.Call}, unless the request is redundant. */
   public void call(Effect.Call call) {
     PeerRequest request = call.request();
     Optional<Peer> found = peers.find(call.peer());
@@ -89,7 +92,8 @@ public final class PeerClient {
     }
     Peer peer = found.get();
     boolean repeatable = rules.mayRepeat(peer.id(), request);
-    // A round is sent again only after it has failed: a slow peer would get slower with each copy.
+    // Do not resend a round that is still in flight, because each copy would make a slow peer even
+    // slower.
     if (closed
         || peer.isInFlight(request.header().round())
         || (repeatable && repeater.isRepeatedTo(peer.id()))) {
@@ -111,7 +115,10 @@ public final class PeerClient {
     }
   }
 
-  /** Executes {@link Effect.CallNonMember}. The peer has no state here, and no statistics. */
+  /**
+   * Sends the request of an {@link Effect.CallNonMember}. No {@link Peer} state or statistics are
+   * kept for a non-member.
+   */
   public void callNonMember(Effect.CallNonMember call) {
     String peerId = call.peer().id();
     ReplyReceiver receiver =
@@ -138,9 +145,10 @@ public final class PeerClient {
   }
 
   /**
-   * A peer that is or may be slow gets the timeout of the ceiling, and so does each vote, which
-   * waits for a disk. A slow member would otherwise never be heard, and nobody would learn that the
-   * times must stretch.
+   * Returns the timeout for a call, which is normally the current RPC timeout. The longest allowed
+   * RPC timeout applies to a peer that is or may be slow, and to vote requests, which wait for a
+   * disk write. Otherwise the replies of a slow member would never arrive in time, and no member
+   * would learn that the timeouts must be lengthened.
    */
   private Duration timeoutOf(Effect.Call call, Peer peer) {
     Timing inForce = stretcher.inForce().timing();
@@ -149,7 +157,8 @@ public final class PeerClient {
       return Duration.ofNanos(Math.max(call.timeoutNanos(), longest.toNanos()));
     }
     if (call.request() instanceof PeerRequest.TimeoutNow) {
-      // A hand-over must try its successors within the close timeout, which does not stretch.
+      // Keep this timeout short: a hand-over must try its successors within the close timeout,
+      // which is not lengthened with the other timeouts.
       Duration usual = context.settings().timing().rpcTimeout().plus(stretchOf(inForce));
       return usual.plusNanos(peer.roundTripNanos());
     }
@@ -158,12 +167,15 @@ public final class PeerClient {
         : inForce.rpcTimeout();
   }
 
-  /** By how much the heartbeat interval in force exceeds the configured one. */
+  /** Returns by how much the current heartbeat interval exceeds the configured interval. */
   private Duration stretchOf(Timing inForce) {
     return inForce.heartbeatInterval().minus(context.settings().timing().heartbeatInterval());
   }
 
-  /** Whether the heartbeat to each member is repeated, or has lately failed because it is gone. */
+  /**
+   * Whether no peer needs a plain heartbeat now. A peer needs none if the transport is repeating
+   * its heartbeat, or if its process has ended and a call to it has recently failed.
+   */
   public boolean needsNoHeartbeat() {
     List<Peer> members = peers.current();
     if (repeater.size() == members.size()) {
@@ -174,14 +186,17 @@ public final class PeerClient {
         .allMatch(peer -> repeater.isRepeatedTo(peer.id()) || peer.wasGoneAfter(lately));
   }
 
-  /** Sends nothing more. */
+  /** Stops all repeated heartbeats, drops the waiting requests and ignores later calls. */
   public void close() {
     closed = true;
     repeater.endAll();
     campaigns.close();
   }
 
-  /** One request to a peer, and its repetition. */
+  /**
+   * One request to a peer. Receives the reply and, if the transport repeats the request, the later
+   * confirmations.
+   */
   private final class Rpc implements ReplyReceiver {
 
     private final Peer peer;
@@ -191,19 +206,28 @@ public final class PeerClient {
     private final Duration timeout;
     private final boolean repeatable;
 
-    /** For a heartbeat, the time until the next one. */
+    /** The heartbeat interval if the request is a heartbeat, otherwise 0. */
     private final long intervalNanos;
 
-    /** Written before the transport gets this object. */
+    /**
+     * When the request was sent. Not volatile, because it is written before this object is passed
+     * to the transport.
+     */
     private long sentNanos;
 
-    /** Stops the transport, if it repeats the request. */
+    /** Makes the transport stop repeating the request. Does nothing if it is not being repeated. */
     private volatile Runnable endRepetition = () -> {};
 
-    /** Present once the machine has accepted the reply. Confirmations before that do not count. */
+    /**
+     * Present once the state machine has accepted the peer's first reply. Confirmations that arrive
+     * earlier do not renew the lease.
+     */
     private volatile Optional<HeartbeatRepeater.Repetition> repetition = Optional.empty();
 
-    /** Another thread of the transport may report the end before the repetition has begun here. */
+    /**
+     * Whether the transport has stopped repeating the request. Another transport thread may report
+     * this before {@link #beginRepetition} has run.
+     */
     private boolean repetitionEnded;
 
     Rpc(Peer peer, PeerRequest request, Duration timeout, boolean repeatable) {
@@ -285,7 +309,10 @@ public final class PeerClient {
       context.executor().execute(this::beginRepetition);
     }
 
-    /** Runs after the step of the reply, so the machine can say whether it has accepted it. */
+    /**
+     * Begins to count confirmations if the state machine has accepted the reply, and otherwise ends
+     * the repetition. Must run after the state machine has processed the reply.
+     */
     private void beginRepetition() {
       if (!closed && !repetitionEnded && rules.countsConfirmations(peerId, request)) {
         repetition = Optional.of(repeater.begin(peerId, (Heartbeat) request, endRepetition));
@@ -299,8 +326,9 @@ public final class PeerClient {
       long now = clock.nanoTime();
       if (repeater.isStalled(now)) {
         endRepetition.run();
-        // The transport does not report an end by this side. A sole voter keeps its lease through
-        // the stall, and would otherwise never send this peer another heartbeat.
+        // The transport does not call repliesNoMore() when the leader itself ends the repetition,
+        // so call it here. A sole voter keeps its lease during the stall, and would otherwise never
+        // send this peer another heartbeat.
         repliesNoMore();
       } else if (repetition.isPresent()) {
         repeater.onConfirmed(repetition.get(), beatSentNanos, now);
@@ -313,7 +341,10 @@ public final class PeerClient {
       listener.onBeatConfirmed(beatSentNanos, now);
     }
 
-    /** Returns the result of {@link Stretcher#onConfirmed}. */
+    /**
+     * Records a confirmed heartbeat that was sent at {@code askedNanos}. Returns whether the
+     * promise length must change (see {@link Stretcher#onConfirmed}).
+     */
     private boolean onConfirmed(long askedNanos, long nowNanos) {
       boolean outdated = stretcher.onConfirmed(peer.confirmationDueNanos(nowNanos), nowNanos);
       peer.onConfirmed(askedNanos + intervalNanos, nowNanos - askedNanos);
@@ -330,9 +361,11 @@ public final class PeerClient {
       if (repetition.isEmpty()) {
         return;
       }
-      // Before the repetition is removed: the machine's lease may rest on its last confirmation.
+      // Report the confirmations before removing the repetition, because the state machine's lease
+      // may depend on the last confirmation.
       repeater.drainAcks().ifPresent(context.inputs());
-      // No heartbeat is needed while one is in flight: its reply may begin the next repetition.
+      // Request a new heartbeat only if no call is in flight, because the reply to that call may
+      // begin the next repetition.
       if (repeater.remove(repetition.get()) && !peer.hasCallInFlight()) {
         context.inputs().accept(new Input.RepetitionEnded());
       }

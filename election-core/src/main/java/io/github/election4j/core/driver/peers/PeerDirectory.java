@@ -21,13 +21,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The other members and their addresses, by the newest configuration that the driver has seen. That
- * may be one that is still being written, so that connections to new members are ready in time. It
- * must never decide who votes. Confined to the executor.
+ * The other members and their addresses, according to the latest configuration that the driver has
+ * seen. This includes a configuration that is still being written, so that connections to new
+ * members are ready in time. The directory must therefore never be used to decide who votes.
+ * Confined to the driver's executor.
  */
 public final class PeerDirectory {
 
-  /** Removed members still get heartbeats. This is enough for the replacement of all members. */
+  /**
+   * How many removed members are remembered, because they still receive heartbeats. The limit is
+   * high enough for all members of a cluster to be replaced.
+   */
   private static final int MAX_REMOVED = WireLimits.MAX_MEMBERS;
 
   private final Supplier<String> self;
@@ -38,16 +42,19 @@ public final class PeerDirectory {
 
   private Configuration configuration = Configuration.NONE;
 
-  /** Never changed once it is assigned, because {@link #confirmationDueNanos} is for any thread. */
+  /**
+   * The peers by id. The map is replaced but never modified, because {@link #confirmationDueNanos}
+   * may read it on any thread.
+   */
   private volatile Map<String, Peer> peers = Map.of();
 
-  /** The peers of {@link #configuration}, without the removed ones. */
+  /** The peers in {@link #configuration}. Unlike {@link #peers}, this excludes removed members. */
   private List<Peer> current = List.of();
 
-  /** The id of the published leader; empty if there is none. */
+  /** The id of the leader in the published view, or an empty string if there is no leader. */
   private String leader = "";
 
-  /** The members that the transport was told of; empty before the first time. */
+  /** The list that was last passed to {@link Transport#peersChanged}, or empty before that. */
   private Optional<List<Member>> announced = Optional.empty();
 
   public PeerDirectory(
@@ -63,7 +70,7 @@ public final class PeerDirectory {
     this.log = log;
   }
 
-  /** Takes the members and the leader of a view. */
+  /** Updates the peers and the leader from {@code view}. */
   public void update(NodeView view) {
     String before = leader;
     leader = view.leader().isPresent() ? view.leader().get().id() : "";
@@ -73,7 +80,7 @@ public final class PeerDirectory {
     }
   }
 
-  /** Takes the members of a configuration. Peers that stay keep their state. */
+  /** Updates the peers from a configuration. Peers that are already known keep their state. */
   public void update(Configuration newer) {
     if (configuration.equals(newer)) {
       return;
@@ -102,8 +109,10 @@ public final class PeerDirectory {
   }
 
   /**
-   * Whether the transport is to stay connected to a peer. Replicas may be many, and connections
-   * between all of them would make each one's idle cost grow with their number.
+   * Whether the transport should stay connected to {@code peer}. Ordinary members connect to all
+   * peers. A replica normally connects only to the leader and, if it is a voter, to the other
+   * voters. The leader connects to all replicas. With a full mesh, the idle cost of each replica
+   * would grow with the number of replicas.
    */
   private boolean needsConnection(Member peer) {
     boolean votes = configuration.isVoter(self.get());
@@ -135,7 +144,7 @@ public final class PeerDirectory {
     return find(id).map(peer -> peer.confirmationDueNanos(neverNanos)).orElse(neverNanos);
   }
 
-  /** The other members, without the removed ones. */
+  /** Returns the other members of the current configuration, excluding removed members. */
   List<Peer> current() {
     return current;
   }

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The requests of peers that have no reply yet. Most get it in the step that takes them; a vote
- * gets it when it is durable. Confined to the executor.
+ * The requests from peers that have not been answered yet. Most requests are answered as soon as
+ * the state machine has processed them, but a vote is sent only when it is durable. Confined to the
+ * driver's executor.
  */
 public final class PendingRequests {
 
@@ -41,7 +42,10 @@ public final class PendingRequests {
     this.listener = listener;
   }
 
-  /** Keeps a request until its reply, and returns the input that gives it to the machine. */
+  /**
+   * Stores a request until it is answered, and returns the input that passes the request to the
+   * state machine.
+   */
   public Input add(
       PeerRequest request, Input.Caller caller, RequestHandler.Answer answer, long receivedNanos) {
     lastNumber++;
@@ -49,7 +53,7 @@ public final class PendingRequests {
     return new Input.RequestReceived(lastNumber, request, caller);
   }
 
-  /** Sends a reply that the machine has emitted in the step of {@code input}. */
+  /** Sends a reply that the state machine has emitted while processing {@code input}. */
   public void respond(Input input, Effect.Respond respond) {
     Pending pending = byNumber.remove(respond.number());
     if (pending == null) {

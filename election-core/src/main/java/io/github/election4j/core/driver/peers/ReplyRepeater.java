@@ -14,12 +14,15 @@ import io.github.election4j.wire.PeerRequest.Heartbeat;
 import java.util.Optional;
 
 /**
- * The follower's side of repeated heartbeats (design, section 4 rule 16, Repetition): the reply
- * that the transport repeats, and when the latest beat came.
+ * The follower's side of repeated heartbeats (design, section 4 rule 16, Repetition). This class
+ * tracks the reply that the transport repeats, and when the latest repeated heartbeat
+ * (<em>beat</em>) arrived.
  *
- * <p>Each beat that the transport confirms is a promise that the machine has not made yet. {@link
- * #drainBefore} makes it catch up before every input, and first ends the repetition if that input
- * could make the member vote for another leader. Confined to the executor, except for the beats.
+ * <p>Each beat that the transport confirms is a new promise, of which the state machine does not
+ * know yet. Before every input, {@link #drainBefore} therefore reports the latest beat to the state
+ * machine. If the input could make the member vote for another leader, {@code drainBefore} first
+ * ends the repetition. Confined to the driver's executor, except that the transport's thread
+ * records the beats.
  */
 public final class ReplyRepeater {
 
@@ -28,7 +31,8 @@ public final class ReplyRepeater {
   private Optional<Repetition> repetition = Optional.empty();
 
   /**
-   * Each has its own times, because the transport may still report a beat of one that has ended.
+   * One repeated reply. Each repetition has its own timestamps, because the transport may still
+   * report a heartbeat for a repetition that has ended.
    */
   private static final class Repetition {
 
@@ -37,10 +41,13 @@ public final class ReplyRepeater {
     private final PeerListener leader;
     private Runnable end = () -> {};
 
-    /** When the latest beat came. Volatile: the guarantee of {@code replyAgain} depends on that. */
+    /**
+     * When the latest repeated heartbeat arrived. Must be volatile for the guarantee of {@link
+     * RequestHandler.Answer#replyAgain} to hold.
+     */
     private volatile long heardNanos;
 
-    /** The value of {@link #heardNanos} that the machine knows. */
+    /** The value of {@link #heardNanos} that was last reported to the state machine. */
     private long reportedNanos;
 
     Repetition(Clock clock, Heartbeat heartbeat, PeerListener leader) {
@@ -51,7 +58,10 @@ public final class ReplyRepeater {
       heardNanos = reportedNanos;
     }
 
-    /** Runs on the transport's thread, before it decides whether to confirm the beat. */
+    /**
+     * Records the arrival of a repeated heartbeat. Runs on the transport's thread, before the
+     * transport decides whether to confirm the heartbeat.
+     */
     private void onBeat() {
       long now = clock.nanoTime();
       heardNanos = now;
@@ -64,7 +74,10 @@ public final class ReplyRepeater {
     this.rules = rules;
   }
 
-  /** Sends the reply to a heartbeat, and lets the transport repeat it. */
+  /**
+   * Sends the reply to a heartbeat, and lets the transport repeat the reply whenever the leader
+   * repeats the heartbeat.
+   */
   void begin(
       RequestHandler.Answer answer, Heartbeat heartbeat, PeerReply reply, PeerListener leader) {
     Repetition begun = new Repetition(clock, heartbeat, leader);
@@ -76,27 +89,35 @@ public final class ReplyRepeater {
     return repetition.isPresent();
   }
 
-  /** The time from the latest beat that the machine knows of to the latest one that has come. */
+  /**
+   * Returns the time between the last repeated heartbeat that was reported to the state machine and
+   * the latest repeated heartbeat that has arrived.
+   */
   public long unreportedNanos() {
     Repetition current = repetition.orElseThrow();
     return current.heardNanos - current.reportedNanos;
   }
 
   /**
-   * The input that tells the machine of the latest beat, if it does not know of it. Ends the
-   * repetition first if {@code next} may change the reply. A timer cannot do so when there is a new
-   * beat, because the driver then drops the timer's input.
+   * Returns the input that reports the latest repeated heartbeat to the state machine, or empty if
+   * that heartbeat was already reported. First ends the repetition if {@code next} may change the
+   * reply. {@code TimerFired} cannot change the reply if there is an unreported heartbeat, because
+   * the driver then drops {@code TimerFired}.
    */
   public Optional<Input> drainBefore(Input next) {
     Repetition current = repetition.orElseThrow();
     if (next instanceof Input.TimerFired ? unreportedNanos() == 0 : rules.endsRepeatedReply(next)) {
       end();
     }
-    // Safety: read after the end, or the leader could count a beat that our promise omits.
+    // Safety: read heardNanos only after end(). Otherwise the leader could count a confirmed
+    // heartbeat that this member's state machine does not include in its promise.
     return drain(current);
   }
 
-  /** The same input while the repetition goes on. The machine must get it before any other. */
+  /**
+   * Like {@link #drainBefore}, but never ends the repetition. The state machine must process the
+   * returned input before any other input.
+   */
   public Optional<Input> drain() {
     return drain(repetition.orElseThrow());
   }

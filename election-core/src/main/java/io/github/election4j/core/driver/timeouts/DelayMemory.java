@@ -9,17 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The delays that count for the length of a lease (design, section 7 rule 3, Shrinking). Each
- * counts until its deadline, and the longest that counts wins. Immutable and pure.
+ * The recent delays that determine the length of a lease (design, section 7 rule 3, Shrinking).
+ * Each delay counts until its deadline, and the longest delay that still counts determines the
+ * lease. Immutable and free of side effects.
  *
  * <table>
- *   <caption>For how long a delay counts, with the default {@code periodNanos} of five minutes</caption>
- *   <tr><td>30 s<td>a near miss, so the start of another JVM soon stops slowing failovers
- *   <tr><td>2 min<td>a delay that has cost a leadership
- *   <tr><td>5 min<td>a delay as far as it has <em>recurred</em>: one as long was measured between 30 s and five minutes earlier
+ *   <caption>How long a delay counts, with the default period of five minutes</caption>
+ *   <tr><td>30 s<td>a single delay, so that a one-off event such as the start of another JVM
+ *       slows down failovers only briefly
+ *   <tr><td>2 min<td>a delay that has caused a loss of leadership
+ *   <tr><td>5 min<td>a <em>recurring</em> delay: if another delay was measured between 30 s and
+ *       five minutes earlier, the shorter of the two delays counts for this long
  * </table>
  *
- * @param entries the delays of the last period that may still count, or show a recurrence
+ * @param entries the delays of the last period that still count, or that are needed to detect a
+ *     recurring delay
  */
 record DelayMemory(long periodNanos, List<Entry> entries) {
 
@@ -27,13 +31,18 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
   private static final int BRIEF_TIMES_AFTER_A_LOSS = 4;
 
   /**
-   * Deadlines that are closer than this fraction of the period are equal, which bounds the list.
+   * Deadlines that differ by less than {@code periodNanos / DEADLINES_PER_PERIOD} are treated as
+   * equal, which bounds the number of entries.
    */
   private static final int DEADLINES_PER_PERIOD = 300;
 
   record Entry(Delay delay, long measuredNanos, long deadlineNanos) {
 
-    /** An estimate covers no measured delay, because it cannot show a recurrence in its place. */
+    /**
+     * Whether this entry makes {@code other} redundant, by being at least as long and counting at
+     * least until {@code untilNanos}. An estimate never makes a measured delay redundant, because
+     * only measured delays can be used to detect a recurrence.
+     */
     boolean covers(Delay other, long untilNanos) {
       return (!isEstimate(delay) || isEstimate(other))
           && delay.nanos() >= other.nanos()
@@ -45,12 +54,12 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
     return new DelayMemory(periodNanos, List.of());
   }
 
-  /** For how long a single near miss counts. */
+  /** Returns how long a delay counts if it has neither recurred nor caused a loss of leadership. */
   private long briefNanos() {
     return periodNanos / BRIEF_TIMES_PER_PERIOD;
   }
 
-  /** The memory with one more delay; the same instance if that changes nothing. */
+  /** Returns a copy that includes {@code delay}, or this instance if the delay changes nothing. */
   DelayMemory with(Delay delay, long nowNanos) {
     long countsNanos = (delay.kind().isLoss ? BRIEF_TIMES_AFTER_A_LOSS : 1) * briefNanos();
     Entry single = new Entry(delay, nowNanos, nowNanos + countsNanos);
@@ -82,7 +91,8 @@ record DelayMemory(long periodNanos, List<Entry> entries) {
         return this;
       }
       long ageNanos = added.measuredNanos() - entry.measuredNanos();
-      // A superseded entry stays until it is old enough to show that its delay has recurred.
+      // Keep a recent entry even if the added entry supersedes it. Once it is briefNanos() old, the
+      // entry is needed to detect that its delay has recurred.
       boolean mayRecur = ageNanos >= resolutionNanos && ageNanos < briefNanos();
       if (ageNanos < periodNanos
           && (mayRecur || !added.covers(entry.delay(), entry.deadlineNanos()))) {

@@ -17,28 +17,30 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The recent delays of one process. All its elections report here, and all stretch their times by
- * the longest delay (design, section 7, Stretching). For any thread.
+ * The recent delays of one process. All elections of the process report their delays here, and all
+ * lengthen their timeouts according to the longest delay (design, section 7, Stretching).
+ * Thread-safe.
  */
 public final class DelayTracker {
 
   /**
-   * The delay that is expected at all times for each running election. When a process closes, they
-   * all have work sooner than a lease can stretch: with a lease of 150 ms that cost 26 of 45
-   * leaderships.
+   * The delay that the process always expects for each running election. When a process closes, all
+   * elections become busy before their leases can be lengthened. Without this allowance and with a
+   * lease of 150 ms, one such close ended 26 of 45 leaderships.
    */
   private static final long NANOS_PER_ELECTION = TimeUnit.MILLISECONDS.toNanos(2);
 
-  /** How long a delay counts that has recurred: see {@link DelayMemory}. */
+  /** How long a recurring delay keeps the timeouts lengthened. See {@link DelayMemory}. */
   public static final Duration DEFAULT_PERIOD = Duration.ofMinutes(5);
 
   private final AtomicReference<DelayMemory> memory;
   private final AtomicInteger running = new AtomicInteger();
 
   /**
-   * The promise that was reported last for the elections with one floor and ceiling. The key is no
-   * record, whose first hash would initialise slow classes just when the process is short of time
-   * or memory.
+   * The promise length that was last reported to a listener, keyed by the configured and the
+   * maximum promise length. The key is a list rather than a record, because the first {@code
+   * hashCode()} of a record initialises slow classes, just when the process is short of time or
+   * memory.
    */
   private final Map<List<Long>, Long> reported = new ConcurrentHashMap<>();
 
@@ -58,7 +60,7 @@ public final class DelayTracker {
     running.decrementAndGet();
   }
 
-  /** The delay that the number of elections lets this process expect. */
+  /** Returns the delay that this process expects from the number of its running elections. */
   Delay expected() {
     return new Delay(Delay.Kind.ELECTIONS, running.get() * NANOS_PER_ELECTION);
   }
@@ -67,7 +69,10 @@ public final class DelayTracker {
     return requireNonNull(memory.get()).longest(nowNanos).longer(expected());
   }
 
-  /** Whether no other election with these settings has reported the change to this promise. */
+  /**
+   * Records that {@code promiseNanos} is being reported, and returns true unless another election
+   * with the same promise settings has already reported this length.
+   */
   boolean isFirstToReport(MachineSettings settings, long promiseNanos) {
     List<Long> range = List.of(settings.promiseNanos(), settings.maxPromiseNanos());
     Long before = reported.put(range, promiseNanos);

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Measures a pause that has cost this member's leader its leadership (design, section 7 rule 2,
- * Near misses). Confined to the executor.
+ * Lets a follower measure a pause of its leader that has caused the leader to lose the leadership
+ * (design, section 7 rule 2, Near misses). Confined to the driver's executor.
  */
 final class FollowedLeader {
 
@@ -23,10 +23,15 @@ final class FollowedLeader {
 
   private final ElectionMachine machine;
 
-  /** The leader that this member follows, or that has fallen silent and has not answered since. */
+  /**
+   * The leader that this member follows. A leader that falls silent is kept here until it answers
+   * again.
+   */
   private Optional<Sender> leader = Optional.empty();
 
-  /** When the first call to that leader began that has failed since it fell silent. */
+  /**
+   * The send time of the first call to {@link #leader} that failed after the leader fell silent.
+   */
   private OptionalLong unansweredSinceNanos = OptionalLong.empty();
 
   private long followedTerm = NO_TERM;
@@ -46,7 +51,8 @@ final class FollowedLeader {
     } else if (term != followedTerm) {
       givenUpNanos = nowNanos;
       unansweredSinceNanos = OptionalLong.empty();
-      // A leader that was followed until another term began has not fallen silent.
+      // If this member stopped following because a new term began, the leader has not fallen
+      // silent, so there is no pause to measure.
       leader = leader.filter(former -> machine.term() == followedTerm);
     }
     if (term != NO_TERM) {
@@ -55,7 +61,7 @@ final class FollowedLeader {
     followedTerm = term;
   }
 
-  /** A call to a peer that began at {@code sentNanos} has failed. */
+  /** Records that a call to {@code peer}, sent at {@code sentNanos}, has failed. */
   void onCallFailed(String peer, long sentNanos) {
     if (isGivenUp(peer) && unansweredSinceNanos.isEmpty() && sentNanos - givenUpNanos >= 0) {
       unansweredSinceNanos = OptionalLong.of(sentNanos);
@@ -63,13 +69,15 @@ final class FollowedLeader {
   }
 
   /**
-   * A leader that fell silent and answers again from the same process was only paused, for the
-   * election timeout and the time since. Its successor learns of that here, and would otherwise
-   * lose its own leadership to the next pause.
+   * Returns the length of the leader's pause if {@code sender} is the leader that fell silent, and
+   * is still the same process. The pause is the election timeout plus the time since this member
+   * stopped following the leader. The next leader needs this measurement, or it would lose its own
+   * leadership in a similar pause.
    *
-   * <p>A leader that answers at once has stepped down by itself. Its lease has probably expired, so
-   * the delay was at least what that lease tolerated. Counting the election timeout instead would
-   * double the promise whenever a leader steps down for another reason.
+   * <p>If the former leader answered promptly, it was not paused but stepped down by itself. Its
+   * lease has probably expired, so the result is the longest delay that the lease tolerated. Using
+   * the election timeout instead would double the promise whenever a leader steps down for another
+   * reason.
    */
   Optional<Delay> onReply(Sender sender, long sentNanos, long nowNanos) {
     if (!isGivenUp(sender.id())) {

@@ -8,35 +8,42 @@ import io.github.election4j.core.machine.MachineSettings;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Chooses the length of the promise that fits a delay (design, section 7 rule 2, Near misses).
- * Immutable and pure. Safety does not depend on the choice.
+ * Chooses the promise length that suits a delay (design, section 7 rule 2, Near misses). Immutable
+ * and free of side effects. Safety does not depend on the choice.
  *
- * <p>The result is the shortest promise that tolerates the delay plus a margin. It grows in steps
- * of a third of the configured promise, or of 100 ms if that is less. The margin is four steps, and
- * at most three times the delay.
+ * <p>The result is the shortest promise whose lease tolerates the delay plus a margin. The promise
+ * grows in steps of a third of the configured promise, or of 100 ms if that is less. The margin is
+ * four steps, but at most three times the delay.
  *
- * <p>Each process chooses the promise from its own delays, so a successor that has seen no delay
+ * <p>Each process chooses the promise from its own delays, so a new leader that has seen no delay
  * begins with the configured promise. A member whose round trip exceeds half of the configured
- * lease can therefore lose its first term. With the timing {@code LOCAL}, so can a JVM that is
- * still loading classes.
+ * lease can therefore lose the leadership in its first term. With the timing {@code LOCAL}, the
+ * same can happen to a JVM that is still loading classes.
  */
 final class StretchRule {
 
-  /** A promise grows by whole steps, because each change interrupts the repeated heartbeats. */
+  /**
+   * The promise grows in steps of a third of its configured length, rather than continuously,
+   * because each change interrupts the repeated heartbeats.
+   */
   private static final int STEPS_PER_PROMISE = 3;
 
-  /** Without this limit, any near miss would stretch a lease of 1 s to the default ceiling. */
+  /**
+   * The largest step by which the promise grows. Without this limit, even the shortest delay that
+   * counts would lengthen a lease of 1 s to the default maximum.
+   */
   private static final long MAX_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /**
-   * A stretched lease tolerates so much more than the longest delay, because the next one may be
-   * longer. A margin in proportion to the delay scores worse: it is too small after the first short
-   * delays of a load, and larger than needed after its long ones.
+   * A lengthened lease tolerates the longest recent delay plus this many steps, because the next
+   * delay may be longer. A margin proportional to the delay performs worse: it is too small after
+   * the first short delays of a period of load, and needlessly large after the long delays.
    */
   private static final int MARGIN_STEPS = 4;
 
   /**
-   * The margin is at most so many times the delay, so the least near miss slows a failover little.
+   * The margin is at most this multiple of the delay, so that a short delay slows down failovers
+   * only slightly.
    */
   private static final int MAX_MARGIN_FACTOR = 3;
 
@@ -50,7 +57,7 @@ final class StretchRule {
     normalDelayNanos = settings.leastToleratedNanos() / 2;
   }
 
-  /** Whether a delay takes more than half of what the configured lease tolerates. */
+  /** Whether a delay exceeds half of the longest delay that the configured lease tolerates. */
   boolean isNearMiss(long delayNanos) {
     return delayNanos > normalDelayNanos;
   }
@@ -59,7 +66,10 @@ final class StretchRule {
     return delayNanos > settings.toleratedNanos(settings.maxPromiseNanos());
   }
 
-  /** The shortest promise that tolerates a delay with the margin, or else the ceiling. */
+  /**
+   * Returns the shortest promise whose lease tolerates {@code delayNanos} plus the margin, but at
+   * most the maximum promise.
+   */
   long promiseFor(long delayNanos) {
     long marginNanos = Math.min(MARGIN_STEPS * stepNanos, MAX_MARGIN_FACTOR * delayNanos);
     long promise = settings.promiseNanos();

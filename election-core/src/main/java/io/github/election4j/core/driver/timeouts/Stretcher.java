@@ -24,32 +24,39 @@ import java.util.Optional;
 
 /**
  * Connects one election with the {@link DelayTracker} of its process (design, section 7,
- * Stretching). It reports the near misses that the election sees, and makes the input that tells
- * the machine which promise the delays of the whole process call for. The machine is safe with any
- * promise, so a mistake here costs only time or a leadership.
+ * Stretching). This class reports the delays that the election observes. It also creates the input
+ * that tells the state machine which promise length the delays of the whole process require. The
+ * state machine is safe with any promise length, so a mistake here can at worst cause or slow down
+ * a failover.
  *
  * <p>These events count as delays:
  *
  * <ul>
- *   <li>A timer fires late, or a leader's quorum confirms late: the lateness counts.
- *   <li>Without a leader, the reply to a pre-vote or vote takes longer than the RPC timeout, or a
- *       vote request gets no reply: that time counts. So elections that keep timing out back off,
- *       even if the cause is a slow disk.
- *   <li>A leader that fell silent answers again from the same process: its silence counts, so its
- *       successor learns of a pause in another process. A leader that answers at once has stepped
- *       down without a release, which counts as the delay that its lease tolerated.
- *   <li>A lease expires: the delay of its quorum so far counts.
- *   <li>The process runs many elections: it always expects a delay of 2 ms per election. When this
- *       process or a peer starts, closes, dies, hands over or returns, all elections have work at
+ *   <li>A timer fires late, or a leader's quorum confirms a heartbeat late. The delay is the time
+ *       by which it was late.
+ *   <li>While there is no leader, the reply to a pre-vote or vote takes longer than the RPC
+ *       timeout, or a vote request times out. The delay is the duration of the call. Elections that
+ *       keep timing out therefore back off, even if the cause is a slow disk.
+ *   <li>A leader that fell silent answers again from the same process. The delay is the length of
+ *       the silence, so the next leader learns of a pause in another process. If the former leader
+ *       answers promptly, it has stepped down without a release, and the delay is the longest delay
+ *       that its lease tolerated.
+ *   <li>A lease expires. The delay is the time by which the quorum is overdue, but at least the
+ *       longest delay that the configured lease tolerates.
+ *   <li>The process runs many elections. It always expects a delay of 2 ms per election. When this
+ *       process or a peer starts, closes, dies, hands over or returns, all elections are busy at
  *       once. The process then expects 10 ms per election, if the configured lease does not
- *       tolerate that total. These estimates never count as recurring.
+ *       tolerate that total. These estimates never count as recurring delays.
  * </ul>
  *
- * <p>Confined to the executor, except where it says otherwise.
+ * <p>Confined to the driver's executor, unless a method states otherwise.
  */
 public final class Stretcher {
 
-  /** A JVM that starts beside 100 elections delays them by about a second. */
+  /**
+   * While all elections are busy, the expected delay is multiplied by this factor. For example, a
+   * JVM that starts next to 100 running elections delays them by about a second.
+   */
   private static final int BUSY_FACTOR = 5;
 
   private final DelayTracker delays;
@@ -64,7 +71,7 @@ public final class Stretcher {
   private final Timing ceiling;
   private final FollowedLeader leader;
 
-  /** The promise of the latest {@link Input.PromiseWanted}. */
+  /** The promise length in the latest {@link Input.PromiseWanted}. */
   private volatile long wantedNanos;
 
   private boolean running;
@@ -93,9 +100,12 @@ public final class Stretcher {
     inForce = new TimesInForce(settings.promiseNanos(), configured);
   }
 
-  // ---- signs of delay
+  // ---- observing delays
 
-  /** For any thread. */
+  /**
+   * Reports a delay, which lengthens the timeouts if it is long enough to threaten the lease. May
+   * be called on any thread.
+   */
   public void onDelay(Delay.Kind kind, long nanos, long nowNanos) {
     onDelay(new Delay(kind, nanos), nowNanos);
   }
@@ -108,12 +118,14 @@ public final class Stretcher {
   }
 
   /**
-   * A peer has confirmed a heartbeat or a beat. That confirmation was due at {@code dueNanos}.
-   * Measures by how much the quorum is overdue, so a peer that is not needed may be as slow as it
-   * likes. Returns whether the machine should now get {@link #nextInput}. For any thread.
+   * Called when a peer has confirmed a heartbeat whose confirmation was due at {@code dueNanos}.
+   * Only the delay of the quorum is recorded, so a slow peer that the quorum does not need has no
+   * effect. Returns whether the caller should now pass {@link #nextInput} to the state machine. May
+   * be called on any thread.
    */
   public boolean onConfirmed(long dueNanos, long nowNanos) {
-    // A peer that is on time makes no quorum late, so nearly every beat ends with this comparison.
+    // A confirmation that is on time cannot make the quorum late, so nearly all calls skip the
+    // computation of the quorum's delay.
     boolean late = rule.isNearMiss(nowNanos - dueNanos);
     if (late) {
       onDelay(Delay.Kind.QUORUM, quorumDelayNanos(nowNanos), nowNanos);
@@ -121,18 +133,25 @@ public final class Stretcher {
     return late && isOutdated(nowNanos);
   }
 
-  /** 0 unless a quorum has confirmed a heartbeat of the present leadership. */
+  /**
+   * Returns how long the quorum's next confirmation is overdue, or 0 if no quorum has confirmed a
+   * heartbeat during the current leadership.
+   */
   private long quorumDelayNanos(long nowNanos) {
     NodeView current = view.current();
     long delay = renewal.quorumDelayNanos(current, dueTimes, nowNanos).orElse(0);
     return current.lease().held() && delay < nowNanos - current.lease().fromNanos() ? delay : 0;
   }
 
-  /** Takes the reply or failure of any call, before the machine gets it. */
+  /**
+   * Looks for delays in the reply or failure of a call. Called before the state machine processes
+   * {@code result}.
+   */
   public void onCallEnded(Input result, Duration timeout, long tookNanos, long nowNanos) {
     if (result instanceof Input.ReplyReceived received) {
       if (received.reply().header().verdict() == Verdict.LEADER_ALIVE) {
-        // Others hear a leader, so this member may be the only one that was cut off.
+        // The peer still has a live leader, so this member may be the only one that was cut off.
+        // Record no delay.
         return;
       }
       leader
@@ -141,8 +160,9 @@ public final class Stretcher {
     } else if (result instanceof Input.CallFailed failed) {
       leader.onCallFailed(failed.peer(), nowNanos - tookNanos);
     }
-    // Without a leader, a late result of a candidacy shows that no quorum has been quicker. A
-    // pre-vote that times out shows nothing, because its peer may be down.
+    // While there is no leader, a late reply to a pre-vote or vote, or a vote that times out, means
+    // that no quorum has answered sooner. A pre-vote that times out is not counted, because the
+    // peer may simply be down.
     boolean ofCandidacy =
         switch (result) {
           case Input.ReplyReceived received ->
@@ -159,7 +179,10 @@ public final class Stretcher {
     }
   }
 
-  /** Called while the view still shows the lease. */
+  /**
+   * Reports the expiry of the lease as a delay. Must be called while the published view still
+   * contains the expired lease.
+   */
   public void onLeaseExpired(long nowNanos) {
     long least = settings.leastToleratedNanos();
     onDelay(Delay.Kind.EXPIRY, Math.max(least, quorumDelayNanos(nowNanos)), nowNanos);
@@ -172,8 +195,9 @@ public final class Stretcher {
   }
 
   /**
-   * A process starts, closes, dies or returns, which gives work to all elections that it shares
-   * with this one. That is ignored while the configured lease tolerates it. For any thread.
+   * Anticipates the load when a process starts, closes, dies or returns, which makes all elections
+   * that involve that process busy at once. Reports the estimated delay only if the configured
+   * lease would not tolerate it. May be called on any thread.
    */
   public void onBusy(long nowNanos) {
     long busyNanos = BUSY_FACTOR * delays.expected().nanos();
@@ -189,14 +213,20 @@ public final class Stretcher {
     }
   }
 
-  // ---- the times
+  // ---- promise length and timeouts
 
-  /** Whether {@link #nextInput} has one. For any thread. */
+  /**
+   * Whether the promise length must change, so that {@link #nextInput} would return an input. May
+   * be called on any thread.
+   */
   public boolean isOutdated(long nowNanos) {
     return rule.promiseFor(delays.longest(nowNanos).nanos()) != wantedNanos;
   }
 
-  /** The input for the machine, if the delays call for another promise than it knows. */
+  /**
+   * Returns the input that gives the state machine a new promise length, or empty if the recent
+   * delays require no change.
+   */
   public Optional<Input> nextInput(long nowNanos) {
     Delay longest = delays.longest(nowNanos);
     long before = wantedNanos;
@@ -211,7 +241,10 @@ public final class Stretcher {
     return Optional.of(new Input.PromiseWanted(wanted));
   }
 
-  /** Reads the machine after a step, before the effects of that step are executed. */
+  /**
+   * Updates the current timeouts from the state machine. Called after each step, before the effects
+   * of the step are executed.
+   */
   public void onStep(Input input, long nowNanos) {
     long promiseInForceNanos = machine.promiseInForceNanos();
     if (input instanceof Input.PeerReconnected
@@ -234,7 +267,7 @@ public final class Stretcher {
     return settings.isDistant(roundTripNanos, inForce.promiseNanos());
   }
 
-  /** For any thread. */
+  /** Returns the current promise length and timeouts. May be called on any thread. */
   public TimesInForce inForce() {
     return inForce;
   }
