@@ -31,9 +31,9 @@ public interface EnvelopeTransport extends Transport {
    * @param request the envelope; not null
    * @param timeout how long to wait for the reply in total, including the time to connect; positive
    * @return the reply, on any thread. The result fails with {@link UnsupportedOperationException}
-   *     if the other member is known not to accept envelopes, because it runs an older release or
-   *     its handler has said so. In all cases in which {@link #call} throws, the result fails with
-   *     another exception
+   *     if the other member is known not to accept envelopes, because it runs one of previews 1 to
+   *     6 or its handler has said so. In all cases in which {@link #call} throws, the result fails
+   *     with another exception
    */
   CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout);
 }

@@ -36,7 +36,7 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
    *     connectivity learns of it
    * @param configuration the answering node's configuration, if it is newer than the configuration
    *     of the request, or if the two nodes have different initial members ({@link
-   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, earlier releases pass on the
+   *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, previews 1 to 3 pass on the
    *     member list of a third node, which is ignored
    * @param incarnation the latest known incarnation of the asking member, if the request was
    *     refused because it comes from an earlier incarnation

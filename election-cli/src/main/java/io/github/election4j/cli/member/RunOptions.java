@@ -157,7 +157,8 @@ public final class RunOptions {
   }
 
   /**
-   * Earlier releases took a refused value literally, so the corrected path would lack the votes.
+   * Previews 1 and 2 used some values that are now refused as literal paths. The votes may
+   * therefore be in such a directory, and the corrected path would lack them.
    */
   private static void nameExistingState(Arguments arguments) {
     for (String value : arguments.values("state")) {

@@ -225,7 +225,7 @@ record MemberAnswer(
     return peers.isEmpty() && status.filter(reply -> !reply.active()).isPresent();
   }
 
-  /** Also true for an older member, whose report has no eligibility. */
+  /** Also true for a member of preview 1 or 2, whose report has no eligibility. */
   boolean isEligible() {
     return status.isPresent() && !hidesEligibility() && !isIneligible();
   }

@@ -19,9 +19,9 @@ import java.util.Set;
  * The rules for a list of bare addresses, which may be stale. They judge a process by how long it
  * has been at its address (design, section 8 rule 7, Applications).
  *
- * <p>Replicas of earlier builds do not all follow these rules. A replica of 50ad2068 reports no
- * uptime, so its incarnation, which is its wall clock at its start, is used instead. A replica of
- * 3664293d may join without its list. It says so in its report, and is then never judged to be
+ * <p>Replicas of previews 4 and 5 do not follow all of these rules. A replica of preview 4 reports
+ * no uptime, so its incarnation, which is its wall clock at its start, is used instead. A replica
+ * of preview 5 may join without its list. It says so in its report, and is then never judged to be
  * ours.
  */
 final class ByAge implements ListRules {

@@ -33,7 +33,7 @@ public record Inquiry(
 
   /**
    * The code is the proposed term on the wire. An unknown one counts as {@code NONE}. Never use 2,
-   * which invites a process of an earlier release to join without its list.
+   * which invites a replica of preview 5 to join without its list.
    */
   public enum Notice {
     NONE(0),

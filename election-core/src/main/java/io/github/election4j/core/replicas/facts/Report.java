@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * @param origin that of its cluster; {@link Configuration#UNKNOWN_ORIGIN} if it has none
  * @param leader the leader that it hears, or itself if it leads
- * @param details empty from a replica of the first release that had replicas
+ * @param details empty from a replica of preview 4
  */
 public record Report(
     long identity,

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  * @param identityNanos how long it has had its present identity
  * @param wallMillis its wall clock
  * @param listsBoth whether its latest lookup names both it and the caller
- * @param unconfirmed whether it has joined without its list, as only an earlier release does, so
- *     that its cluster proves nothing
+ * @param unconfirmed whether it has joined without its list, as only preview 5 does, so that its
+ *     cluster proves nothing
  * @param zone as {@link ReplicaSettings#zoneHash}
  * @param podUid the UID of its pod, if its list is one of pods
  */

@@ -27,8 +27,8 @@ import java.util.function.Consumer;
  * The connection from this port to another process, shared by all local members that have a peer
  * there. Each member has a stream, whose number is the upper part of its correlation ids.
  *
- * <p>The first stream sends its hello alone, because an older peer cannot multiplex. If the answer
- * agrees to share the connection, the other streams send theirs; otherwise each dials again.
+ * <p>The first stream sends its hello alone, because a peer of preview 1 cannot multiplex. If the
+ * answer agrees to share the connection, the other streams send theirs; otherwise each dials again.
  * Confined to the event loop, unless a method says otherwise.
  */
 final class OutboundConnection extends Connection {

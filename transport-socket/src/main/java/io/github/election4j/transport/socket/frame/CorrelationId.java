@@ -70,8 +70,8 @@ public final class CorrelationId {
   }
 
   /**
-   * Whether a hello is meant for another member. Operators and older members expect nobody. If two
-   * ids have the same checksum, the caller still notices the wrong id in the answer.
+   * Whether a hello is meant for another member. Operators and members of previews 1 and 2 expect
+   * nobody. If two ids have the same checksum, the caller still notices the wrong id in the answer.
    */
   public static boolean expectsAnother(long hello, String memberId) {
     return expectsMember(hello) && hello != ofHello(stream(hello), memberId);
@@ -82,8 +82,9 @@ public final class CorrelationId {
   }
 
   /**
-   * The id of the answer to a hello. A caller that expects no member is of an earlier release. It
-   * gets its id back unchanged, and no repetition, because it would count every echo for all calls.
+   * The id of the answer to a hello. A calling member that expects no particular member runs
+   * preview 1 or 2. Such a caller gets its id back unchanged, and no repetition, because it would
+   * count every echo for all calls.
    */
   public static long ofAnswerTo(long hello) {
     return expectsMember(hello) ? hello | ECHOES | ENVELOPES : hello;
