@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Builds what the tests of single parts of the driver need, and reaches them for other packages.
+ * Builds fixtures for tests of individual driver parts, and exposes those parts to other packages.
  */
 public final class DriverParts {
 

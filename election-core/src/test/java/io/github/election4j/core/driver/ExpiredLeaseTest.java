@@ -36,7 +36,7 @@ class ExpiredLeaseTest {
   private final PublishedView view = new PublishedView(first, clock, (before, after, now) -> {});
   private final Leadership leadership = view.leadership(1);
 
-  /** Runs {@link #pause} once, between a reader's reading of the view and that of the time. */
+  /** Runs {@link #pause} once, after a reader has read the view and before it reads the time. */
   private static final class PausingClock implements Clock {
 
     private long nowNanos;

@@ -20,7 +20,7 @@ public abstract class FakeTaskThread implements TaskLauncher.OwnThread {
     this.onEnd = onEnd;
   }
 
-  /** May run within a step of the driver, so it must schedule the end instead of calling it. */
+  /** May run within a step of the driver, so it must schedule {@link #end} for later. */
   protected abstract void onInterrupt();
 
   /** Runs the last action of the task and tells the driver, unless the run has ended already. */

@@ -41,7 +41,7 @@ public final class HandOverRace implements IntFunction<Optional<String>> {
   private volatile boolean over;
   private volatile Optional<String> violation = Optional.empty();
 
-  /** Returns the first violation in so many hand-overs. */
+  /** Runs this many hand-overs, and returns the first violation, if any. */
   @Override
   public Optional<String> apply(int handOvers) {
     Thread caller = Thread.ofPlatform().daemon().start(this::call);

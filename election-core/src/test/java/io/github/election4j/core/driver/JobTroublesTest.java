@@ -120,7 +120,7 @@ class JobTroublesTest {
     assertTrue(member.log.getFirst().text().startsWith("Job 'bill' failed"));
   }
 
-  /** The function is called once for the registration, and then by the leader. */
+  /** A schedule that runs {@code trouble} when the leader calls it, but not during registration. */
   private Schedule troubledBy(Runnable trouble) {
     Thread registering = Thread.currentThread();
     return Schedule.of(

@@ -95,15 +95,15 @@ class LeaderWorkTest {
     };
   }
 
-  /** Runs until it is released, whatever happens. */
+  /** A task that keeps running after its interrupt, until {@link #release} is counted down. */
   private LeadershipTask stubborn() {
     return leadership -> {
       log.add("begins %d".formatted(leadership.term()));
       boolean interrupted = false;
-      // On a busy machine the grace may be over before the interrupt comes.
+      // On a busy machine the grace period may end before the interrupt arrives.
       while (release.getCount() > 0 || !interrupted) {
         LockSupport.parkNanos(1_000_000);
-        // Left as it is, the interrupt would make this a loop that keeps a carrier busy.
+        // Clears the interrupt, or the loop would spin and keep a carrier thread busy.
         interrupted |= Thread.interrupted();
       }
       log.add("ends %d, interrupted: %s".formatted(leadership.term(), interrupted));
@@ -331,7 +331,7 @@ class LeaderWorkTest {
     platform.elapse(SHORT);
   }
 
-  /** Waits until everything that was handed over before has been done. */
+  /** Waits until the executor has run everything that was submitted so far. */
   private void settle() {
     CountDownLatch done = new CountDownLatch(1);
     made.orElseThrow().executor.executeAsync(done::countDown);

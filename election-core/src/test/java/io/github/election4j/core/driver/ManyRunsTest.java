@@ -97,7 +97,7 @@ class ManyRunsTest {
     Await.until("the second task is interrupted", () -> interrupted.getCount() == 0);
   }
 
-  /** Its close waits, as that of a file does when the disk hangs. */
+  /** A channel whose close blocks, like the close of a file on a disk that hangs. */
   private final class HangingChannel extends AbstractInterruptibleChannel {
 
     void read(Semaphore waiting) throws Exception {

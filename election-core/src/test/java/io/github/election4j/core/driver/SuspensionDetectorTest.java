@@ -17,7 +17,7 @@ class SuspensionDetectorTest {
 
   private static final long MILLI = 1_000_000;
 
-  /** Clocks that stand still until they are moved. */
+  /** Clocks that only the test advances. */
   private static final class HandClocks implements Clock {
 
     private long nanos;

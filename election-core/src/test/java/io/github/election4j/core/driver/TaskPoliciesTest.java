@@ -38,7 +38,7 @@ class TaskPoliciesTest {
 
   private VirtualCluster cluster;
 
-  /** The priorities fall from the first member, {@code m0}, to the last. */
+  /** Starts members whose priorities decrease from the first, {@code m0}, to the last. */
   private void start(int size) {
     List<Member> all =
         IntStream.range(0, size)

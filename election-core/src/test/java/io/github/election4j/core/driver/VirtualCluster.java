@@ -47,7 +47,7 @@ import java.util.random.RandomGenerator;
  */
 public final class VirtualCluster {
 
-  /** Hears what happens, in order. */
+  /** Is notified of effects and messages, in order. */
   public interface Observer {
 
     Observer NONE = new Observer() {};
@@ -165,15 +165,15 @@ public final class VirtualCluster {
     members().forEach(member -> member.start(true));
   }
 
-  /** Starts founders that hear of each other at once. */
+  /** Starts founders that reach each other at once. */
   public void meet(List<Member> founders) {
     add(founders);
     startAll();
   }
 
   /**
-   * Starts founders whose first requests get lost, and whose wait for replies is over at time 0. So
-   * the timeouts choose the first leader.
+   * Starts founders whose first requests are lost, and whose contact wait ends at time 0. The
+   * election timeouts therefore decide the first leader.
    */
   public void bootstrap(List<Member> founders) {
     originNanos = -setup.machine().contactWaitNanos();
@@ -239,7 +239,7 @@ public final class VirtualCluster {
     return List.copyOf(underWay);
   }
 
-  /** A message for a paused member stays under way. */
+  /** Delivers a message. A message for a paused member stays in flight. */
   public void deliver(Message message) {
     VirtualMember receiver = member(message.to());
     if (cuts.contains(message.link()) || !receiver.isRunning()) {
@@ -257,7 +257,7 @@ public final class VirtualCluster {
     }
   }
 
-  /** No member poses as another here, so each learns all that only members may know. */
+  /** No member impersonates another here, so every caller counts as a proven member. */
   private static RequestHandler.Origin originOf(Call call) {
     return new RequestHandler.Origin(
         "where it is", false, new Speaker.Proved(Set.of(call.caller()), false));
@@ -398,7 +398,7 @@ public final class VirtualCluster {
     }
   }
 
-  /** Through the timeline, because the driver would catch an exception and only fail the member. */
+  /** Uses the timeline, because the driver would catch an exception and only fail the member. */
   private void report(String violation) {
     timeline.fail(
         new IllegalStateException("at %d ms: %s".formatted(nowNanos() / 1_000_000, violation)));

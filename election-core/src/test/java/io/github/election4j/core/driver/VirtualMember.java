@@ -56,12 +56,12 @@ public final class VirtualMember {
   private long disks = 1;
   private boolean diskFull;
 
-  /** The process exists, but takes no part before {@link #start}. */
+  /** Creates the process, which takes no part before {@link #start}. */
   VirtualMember(VirtualCluster cluster, Member self, Configuration founders) {
     this(cluster, self, founders, false);
   }
 
-  /** Likewise. Each process of a replica has a new identity and no record. */
+  /** Creates an unstarted replica. Each of its processes has a new identity and no record. */
   static VirtualMember replica(VirtualCluster cluster, Member self) {
     return new VirtualMember(cluster, self, Configuration.NONE, true);
   }
@@ -117,7 +117,7 @@ public final class VirtualMember {
     return 100 * disks + id().hashCode();
   }
 
-  /** A listener that passes all calls on, and also shows each effect and step to the cluster. */
+  /** A listener that forwards all calls, and also reports each effect and step to the cluster. */
   private GroupListener reportingToCluster(GroupListener listener) {
     return (GroupListener)
         Proxy.newProxyInstance(
@@ -153,7 +153,7 @@ public final class VirtualMember {
     cluster.settle();
   }
 
-  /** Starts another process on the disk. Messages of the earlier one stay under way. */
+  /** Starts a new process on the same disk. Messages of the old process stay in flight. */
   public void restart() {
     platform.kill();
     if (replica) {
@@ -163,13 +163,13 @@ public final class VirtualMember {
     start(true);
   }
 
-  /** The process of a replica leaves its cluster, and goes on with a new identity. */
+  /** Makes a replica's process leave its cluster and continue with a new identity. */
   public void startAgain() {
     disks++;
     submit(new Input.Restarted(NodeIdentity.identityOf(secret())));
   }
 
-  /** Takes an input now, and all that it causes without a delay. */
+  /** Submits an input, and runs everything that is due at once as a result. */
   public void submit(Input input) {
     platform.run(() -> driver.submit(input));
     cluster.settle();
@@ -204,7 +204,7 @@ public final class VirtualMember {
     return view.current();
   }
 
-  /** Also while it is paused, because it may act on its lease as soon as it goes on. */
+  /** A paused member can be active, because it may act on its lease as soon as it resumes. */
   public boolean isActive() {
     return isRunning() && view().isActive(cluster.nowNanos());
   }
@@ -215,7 +215,7 @@ public final class VirtualMember {
     return tasks.register(driver, job, policy);
   }
 
-  /** Runs a task in each leadership that ignores its interrupt. */
+  /** Registers a task that runs in each leadership and ignores its interrupt. */
   public void holdTasks() {
     Job job = new Job();
     job.endsAfterInterrupt = Duration.ofHours(1);

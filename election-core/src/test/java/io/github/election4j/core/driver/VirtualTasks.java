@@ -19,13 +19,13 @@ import java.util.Optional;
 /** The tasks of a {@link VirtualMember}. They have no threads, and follow a script. */
 final class VirtualTasks {
 
-  /** A task that fails or hangs as long as the test says. */
+  /** A task that fails or hangs as the test configures it. */
   static final class Job {
 
     /** When each run began, in milliseconds. */
     final List<Long> starts = new ArrayList<>();
 
-    /** After how long a run throws; empty for one that works until its interrupt. */
+    /** The time after which a run throws, or empty if the run works until it is interrupted. */
     Optional<Duration> failsAfter = Optional.empty();
 
     Duration endsAfterInterrupt = Duration.ZERO;

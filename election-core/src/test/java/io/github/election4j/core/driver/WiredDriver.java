@@ -21,8 +21,8 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * The real driver of one member with its view, log and monitor, for all tests in virtual time. They
- * cannot use the runtime's {@code Components}, which gives tasks and listeners real threads.
+ * The real driver of one member with its view, log and monitor, for all tests in virtual time.
+ * Those tests cannot use {@code Components}, which gives tasks and listeners real threads.
  */
 public record WiredDriver(
     Environment environment,
@@ -36,7 +36,7 @@ public record WiredDriver(
   /**
    * Wires a driver that has not started.
    *
-   * @param newOutputs makes the outputs. The monitor learns only what their listener passes to it
+   * @param newOutputs creates the outputs. The monitor sees only what their listener forwards to it
    */
   public static WiredDriver wire(
       Environment environment,

@@ -43,7 +43,7 @@ class CaretakerTest {
     return replica(ids).propose().electByAllFounders().untilConfirmed();
   }
 
-  /** An ineligible winner, to which no founder is bound yet. */
+  /** An ineligible replica that has won the first election. No founder is bound yet. */
   private static MachineDriver elected(String... ids) {
     return wanted(eligible(replica(ids), false), true).propose().electByAllFounders();
   }
@@ -62,7 +62,7 @@ class CaretakerTest {
     return a;
   }
 
-  /** Lets twice the longest election timeout pass, in which all peers answer each heartbeat. */
+  /** Passes twice the longest election timeout, while all peers acknowledge each heartbeat. */
   private static MachineDriver keepLeading(MachineDriver a) {
     for (long passed = 0; passed < 2 * MAX_ELECTION; passed += HEARTBEAT) {
       a.pass(HEARTBEAT).untilConfirmed();

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * All 64 ways in which three nodes can be connected, each direction of each link by itself:
- * wherever a node is connected with a quorum both ways, there is a leader, and it stays.
+ * Tries all 64 network graphs of three nodes, in which each direction of each link is open or cut.
+ * If any node is connected to a quorum in both directions, a leader is elected and keeps leading.
  */
 class ConnectivityTest {
 
@@ -43,7 +43,7 @@ class ConnectivityTest {
   private static final int SEEDS_OF_EACH_LEADER = (SEEDS + 2) / 3;
   private static final long BOUND = 3 * MachineDriver.MAX_ELECTION;
 
-  /** Whoever is going to miss the leader has missed it by then. */
+  /** Long enough for every follower that gets no heartbeats to time out. */
   private static final long STAYS = 3 * MachineDriver.MAX_ELECTION;
 
   @Test
@@ -154,7 +154,7 @@ class ConnectivityTest {
     VirtualCluster cluster = cluster(seed);
     List<String> others = new ArrayList<>(IDS);
     others.remove(leader);
-    // Only the wanted leader is connected with both others until it leads.
+    // Until the wanted leader leads, it is the only node that is connected to both others.
     cluster.cut(others.getFirst(), others.getLast());
     cluster.cut(others.getLast(), others.getFirst());
     cluster.bootstrap(MachineDriver.membersOf("a", "b", "c"));

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Counts, where a benchmark has times: what costs more than it did is seen at once. */
+/** Counts operations instead of timing them, so any increase in cost fails a test at once. */
 @DisplayName("To three voters and their disks,")
 class CostTest {
 
@@ -64,7 +64,7 @@ class CostTest {
     cluster.pass(Duration.ofSeconds(1));
   }
 
-  /** What was done meanwhile, of these kinds. */
+  /** Runs an action, and returns the counts whose names start with one of the given kinds. */
   private Map<String, Integer> during(Runnable what, String... kinds) {
     counts.clear();
     what.run();

@@ -54,7 +54,7 @@ class DuplicateProcessTest {
   @Test
   @DisplayName("A member that ended and started again at once is no twin of its own")
   void startedAgainAtOnce() {
-    // Seed 1795634956030618: its own times were shorter than the voter's, and it ended as a copy.
+    // Otherwise a member with shorter timeouts than the voter's would fail as a supposed copy.
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     a.heartbeat("b", 1);
     a.pass(1);
@@ -102,8 +102,8 @@ class DuplicateProcessTest {
   @Test
   @DisplayName("What was said once ends nobody, however late it is heard again")
   void answersThatComeAgain() {
-    // Seed 1797573174792334: a voter had been paused, took what two starts of a member had sent in
-    // turns, said so once, and the later start took that answer twice, four seconds apart.
+    // A voter that resumes from a pause may process the requests of two incarnations alternately,
+    // and report a duplicate once. The network may deliver that reply again seconds later.
     MachineDriver a = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     a.untilPreCandidate();
     PeerRequest toB = a.lastCall("b", PeerRequest.PreVoteRequest.class);

@@ -42,7 +42,7 @@ class ExistingClusterTest {
 
   private static ReplyHeader anonymous(
       String from, PeerRequest request, Verdict verdict, long term, Hints hints) {
-    // A member shows its incarnation until its bootstrap is over.
+    // A member includes its incarnation in a refusal only until its bootstrap is over.
     Sender sender = new Sender(from, term == 0 ? 1 : 0, ConfigurationMember.UNKNOWN_IDENTITY);
     return new ReplyHeader(sender, term, request.header().round(), verdict, hints);
   }

@@ -7,7 +7,7 @@ package io.github.election4j.core.machine;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/** Draws the election timeouts that a script asks for, so that it can say who goes first. */
+/** Returns the election timeouts that a script sets, so the script decides who campaigns first. */
 final class FixedTimeout implements RandomGenerator {
 
   private final LongSupplier timeoutMillis;

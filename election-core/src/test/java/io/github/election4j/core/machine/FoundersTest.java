@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("While a cluster is bootstrapped")
 class FoundersTest {
 
-  /** What b was given, who is one of ours: c is missing, and d is there. */
+  /** The list that our member b was given. It has d in place of c. */
   private static final Configuration OTHERS = listOf("a", "b", "d");
 
   static final MachineSettings SETTINGS = MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1);
@@ -169,7 +169,7 @@ class FoundersTest {
     assertEquals(Role.CANDIDATE, a.role());
   }
 
-  // ---- who differs
+  // ---- different lists
 
   @Test
   @DisplayName("who asks with another list is told of ours, and both take no part")
@@ -343,9 +343,9 @@ class FoundersTest {
     assertEquals(won, other.configuration());
   }
 
-  // ---- who comes late
+  // ---- founders that start late
 
-  /** What runs already: it was bootstrapped with another address of c. */
+  /** The configuration of a running cluster that was bootstrapped with another address for c. */
   private static Configuration running(Configuration list) {
     Configuration bootstrapped =
         Configurations.bootstrap(List.of(Member.of("a", "a:1"), Member.of("c", "c:7")));
@@ -380,7 +380,7 @@ class FoundersTest {
     assertTrue(warnings(d).getFirst().contains("as a joining member"), warnings(d).getFirst());
   }
 
-  // ---- how it is settled
+  // ---- resolving a disagreement
 
   @Test
   @DisplayName("it is settled when the other shows our list")
@@ -435,7 +435,7 @@ class FoundersTest {
     assertEquals(confirmed, a.configuration());
   }
 
-  // ---- afterwards
+  // ---- after the bootstrap
 
   @Test
   @DisplayName("it is over when a quorum has confirmed: another list then disturbs nobody")
@@ -477,7 +477,7 @@ class FoundersTest {
 
   // ---- a founder whose disk was lost
 
-  /** What became of the cluster of this founder, which is on record there with another disk. */
+  /** A later configuration of this founder's cluster, which records another identity for it. */
   static Configuration grown(MachineDriver founder, long term, String... ids) {
     return founder
         .changed(term, 8, ids)
@@ -496,7 +496,7 @@ class FoundersTest {
     assertTrue(heartbeat(a, "d", a.changed(6, 8, "a", "d", "e")).granted());
   }
 
-  // ---- listening
+  // ---- the contact wait
 
   @Test
   @DisplayName("a founder that misses an answer waits before it votes for the first time")
@@ -509,7 +509,7 @@ class FoundersTest {
     assertEquals(Verdict.GRANTED, preVote(a, "b", a.configuration()));
   }
 
-  /** The last word of a start of b, after a later one of it has asked. */
+  /** A founder that gets a request from incarnation 5 of b, and then a refusal from the sender. */
   private static MachineDriver toldAfterALaterStart(Sender sender, long term, Configuration shown) {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
     PreVoteRequest asked = a.lastCall("b", PreVoteRequest.class);

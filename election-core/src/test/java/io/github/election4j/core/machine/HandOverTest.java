@@ -122,7 +122,7 @@ class HandOverTest {
       a.restartPeer(restarted);
       beat(a, 4, "b", "c", "d");
     }
-    // The reply of the latest to this heartbeat is still under way.
+    // The member that restarted last has not yet replied to this heartbeat.
     beat(a, 1, earlier);
 
     assertEquals(List.of(latest), successorsOf(a));

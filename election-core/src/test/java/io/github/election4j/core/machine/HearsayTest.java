@@ -25,7 +25,7 @@ class HearsayTest {
 
   private static final long TERM = 3;
 
-  /** A pre-candidate that has been told once that "d" leads. "d" is never heard again. */
+  /** A pre-candidate that has been told once that "d" leads. "d" sends no further message. */
   private static MachineDriver toldOfLeader(String self, String other) {
     MachineDriver node = MachineDriver.following(TERM, self, "d", other).untilPreCandidate();
     Hints hints =

@@ -17,14 +17,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** A cluster at rest does nothing but this, so that its garbage is what a member grows by. */
+/** An idle cluster only sends heartbeats, so their garbage determines a member's heap growth. */
 @DisplayName("In the machine, a steady heartbeat allocates no more than so many bytes")
 class HeartbeatAllocationTest {
 
   private static final int BEATS = 40;
 
-  // What it was, and at most a tenth: whoever makes it less lowers them. 500 is the aim. It is
-  // reached by all of them when the optimising compiler has had its turn, which is not waited for.
+  // The measured values plus at most 10%; lower them when you reduce the allocation. All four meet
+  // the goal of 500 bytes after the optimising compiler has run, but the test does not wait for it.
   private static final long ROUND = 740;
   private static final long RENEWAL = 810;
   private static final long ANSWER = 570;

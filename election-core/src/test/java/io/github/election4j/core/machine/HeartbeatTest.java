@@ -188,7 +188,7 @@ class HeartbeatTest {
     assertTrue(a.isActive());
   }
 
-  /** Peers answer the latest heartbeat again, which is sent again now. */
+  /** Confirmations by these peers of a repetition, sent now, of the latest heartbeat. */
   private static Input.HeartbeatsAcked answeredAgain(MachineDriver a, String... peers) {
     return new Input.HeartbeatsAcked(
         Stream.of(peers)
@@ -256,7 +256,7 @@ class HeartbeatTest {
     long sentNanos = a.nowNanos() - 9 * MachineDriver.MILLISECOND;
     long lease = MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).leaseNanos();
     assertEquals(sentNanos + lease, a.view().lease().untilNanos());
-    // Of a heartbeat whose answer was not accepted, as that of another disk.
+    // This confirms a heartbeat whose reply was not accepted, such as a reply from a wiped disk.
     a.pass(1);
     a.step(
         new Input.HeartbeatsAcked(

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every state with every input: nothing throws, and no role follows another that may not. */
+/** Tries every input in every state: nothing throws, and every change of role is allowed. */
 class IllegalEdgesTest {
 
   private static final Set<Role> ENDS = EnumSet.of(Role.CLOSED, Role.FAILED);
@@ -104,7 +104,7 @@ class IllegalEdgesTest {
     checkAnswers(effects, input, where);
   }
 
-  /** A second start and a lost disk are all that may fail a node: no message does. */
+  /** Only a second {@code Started} or a disk failure may fail a node. A message never does. */
   private static boolean mayFail(Input input, Role before) {
     return before != Role.CLOSED
         && (input instanceof Input.Started || input instanceof Input.Failed);
@@ -309,7 +309,7 @@ class IllegalEdgesTest {
       }
     }
 
-    /** Those that it has really sent, and some that it has not. */
+    /** The requests that the machine has sent, and some that it has not. */
     private List<PeerRequest> ownRequests() {
       Sender self = machine.machine().sender();
       List<PeerRequest> all =

@@ -52,7 +52,7 @@ class LoneFounderTest {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
 
-    // Its own last configuration: without its vote nobody leads a later term.
+    // The last configuration that the founder wrote: no later term can be won without its vote.
     Configuration last = grown(a, 1, "a", "b");
     assertFalse(a.request(new PreVoteRequest(a.header("b", 1), 2, last)).granted());
     assertEquals(Role.OBSERVER, a.role());

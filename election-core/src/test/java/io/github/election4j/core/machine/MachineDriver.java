@@ -77,7 +77,7 @@ final class MachineDriver {
     step(new Input.Started());
   }
 
-  /** A started replica without a configuration, named by the first id. The others are its peers. */
+  /** A started replica with the first id and no configuration. The other ids are its peers. */
   static MachineDriver replica(String... ids) {
     List<Member> members = membersOf(ids);
     return new MachineDriver(
@@ -88,7 +88,7 @@ final class MachineDriver {
         Optional.empty());
   }
 
-  /** A started machine named by the first id, in a cluster of all ids, on its first start. */
+  /** A machine with the first id, on its first start, in a cluster of all ids. */
   static MachineDriver of(String... ids) {
     return of(membersOf(ids), settings(Activation.WHEN_EXCLUSIVE, 1), Optional.empty());
   }
@@ -98,7 +98,7 @@ final class MachineDriver {
     return new MachineDriver(members, bootstrapped(members), settings, loaded);
   }
 
-  /** A first configuration that was confirmed long ago, which is what most rules are about. */
+  /** A confirmed first configuration, because most rules apply only after the bootstrap. */
   static Configuration bootstrapped(List<Member> members) {
     return Configurations.bootstrap(members).withId(BOOTSTRAPPED);
   }
@@ -107,7 +107,7 @@ final class MachineDriver {
     return of(members, settings(Activation.WHEN_EXCLUSIVE, 1), Optional.empty());
   }
 
-  /** A machine that is started again on what it had written, of term and vote as given. */
+  /** A machine that has restarted from a vote record with the given term and vote. */
   static MachineDriver restarted(long term, Optional<String> vote, String... ids) {
     return restarted(new VoteRecord.Ballot(term, vote), PROMISE, ids);
   }
@@ -119,32 +119,32 @@ final class MachineDriver {
     return of(members, settings(Activation.WHEN_EXCLUSIVE, 1), Optional.of(record));
   }
 
-  /** The machine of the first id, elected by as many of the others as it needs, and active. */
+  /** An active leader with the first id, elected by as many of the others as it needs. */
   static MachineDriver leading(String... ids) {
     MachineDriver driver = of(ids);
     return driver.elect(driver.others().toArray(String[]::new));
   }
 
-  /** Likewise, once all others have confirmed the configuration. */
+  /** An active leader whose configuration all other members have confirmed. */
   static MachineDriver confirmed(String... ids) {
     return leading(ids).untilConfirmed();
   }
 
-  /** Likewise, and it has been asked to hand over. */
+  /** A {@link #confirmed} leader that has been asked to hand over. */
   static MachineDriver resigning(String... ids) {
     MachineDriver driver = confirmed(ids);
     driver.step(new Input.ResignRequested(Optional.empty()));
     return driver;
   }
 
-  /** Likewise, and it asks a successor, since its tasks have ended. */
+  /** A {@link #resigning} leader whose tasks have ended, so it has sent its release. */
   static MachineDriver released(String... ids) {
     MachineDriver driver = resigning(ids);
     driver.step(new Input.TasksEnded(driver.term()));
     return driver;
   }
 
-  /** The machine of the first id, once the second one would vote for it. */
+  /** A candidate with the first id, which has just won its pre-vote. */
   static MachineDriver campaigning(String... ids) {
     MachineDriver driver = of(ids).untilPreCandidate();
     for (int i = 0; driver.role() == Role.PRE_CANDIDATE; i++) {
@@ -153,14 +153,14 @@ final class MachineDriver {
     return driver;
   }
 
-  /** The machine of the first id, that has just heard the second one lead that term. */
+  /** A machine with the first id, which has just received a heartbeat from the second id. */
   static MachineDriver following(long term, String... ids) {
     MachineDriver driver = of(ids);
     driver.heartbeat(driver.others().getFirst(), term);
     return driver;
   }
 
-  /** Members in words: {@code b} is a voter, {@code b:2} has priority 2, {@code b:observer}. */
+  /** Parses members such as {@code b} (a voter), {@code b:2} (priority 2) or {@code b:observer}. */
   static List<Member> membersOf(String... words) {
     return Stream.of(words).map(MachineDriver::member).toList();
   }
@@ -182,7 +182,7 @@ final class MachineDriver {
     return settings(activation, minimumQuorum, 0);
   }
 
-  /** Likewise, of leaders that yield to a member of higher priority after so long. */
+  /** Settings with which a leader yields to a higher priority after {@code yieldMillis}. */
   static MachineSettings settings(Activation activation, int minimumQuorum, long yieldMillis) {
     return new MachineSettings(
         new MachineSettings.Timing(
@@ -197,7 +197,7 @@ final class MachineDriver {
         activation);
   }
 
-  /** For real drivers with these settings, whose messages take a millisecond. */
+  /** The setup for real drivers with these settings. Each message takes a millisecond. */
   static VirtualCluster.Setup setup(
       MachineSettings settings, Function<String, RandomGenerator> randoms) {
     return new VirtualCluster.Setup(
@@ -223,7 +223,7 @@ final class MachineDriver {
     return last;
   }
 
-  /** A disk without a delay: what was begun is durable, and what follows comes. */
+  /** Completes each write at once, and collects the effects that follow from it. */
   private void answerForTheDisk() {
     for (int i = 0; i < last.size(); i++) {
       if (last.get(i) instanceof Effect.Persist) {
@@ -232,13 +232,13 @@ final class MachineDriver {
     }
   }
 
-  /** From now on a write is done when {@link #diskAnswers()} is called. */
+  /** From now on, a write completes only when {@link #diskAnswers()} is called. */
   MachineDriver withSlowDisk() {
     diskAnswers = false;
     return this;
   }
 
-  /** The write under way is done; returns what follows. */
+  /** Completes the pending write, and returns the resulting effects. */
   List<Effect> diskAnswers() {
     return step(new Input.RecordDurable());
   }
@@ -259,7 +259,7 @@ final class MachineDriver {
     return this;
   }
 
-  /** Lets time pass without the machine noticing: the process stands still. */
+  /** Lets time pass without firing the timer, as in a pause of the process. */
   MachineDriver standStill(long millis) {
     nowNanos += millis * MILLISECOND;
     return this;
@@ -278,7 +278,7 @@ final class MachineDriver {
     step(new Input.ReplyReceived(reply.header().sender().id(), request, reply));
   }
 
-  // ---- what peers say
+  // ---- messages from peers
 
   Sender peer(String id) {
     int priority =
@@ -314,7 +314,7 @@ final class MachineDriver {
     return (id.equals(machine.sender().id()) ? machine.sender() : peer(id)).identity();
   }
 
-  /** A member of the cluster passes on which identities the members are known by. */
+  /** Makes a peer send a newer configuration that records the identities of these members. */
   MachineDriver identified(String... ids) {
     Configuration known =
         configuration()
@@ -487,7 +487,7 @@ final class MachineDriver {
     return this;
   }
 
-  // ---- looking
+  // ---- inspection
 
   long nowNanos() {
     return nowNanos;
@@ -523,7 +523,7 @@ final class MachineDriver {
     return configuration().id();
   }
 
-  /** Lets time pass, with every heartbeat answered by one peer, until it is active; says when. */
+  /** Lets one peer acknowledge heartbeats until this leader is active, and returns that time. */
   long untilActive(String acknowledging) {
     for (int heartbeats = 0; !isActive() && heartbeats < 1_000; heartbeats++) {
       acknowledge(acknowledging);
@@ -571,7 +571,7 @@ final class MachineDriver {
         .reduce((earlier, later) -> later);
   }
 
-  /** Where an effect stands among those of the last step; for what must come before what. */
+  /** The index of the first such effect in the last step, for assertions about order. */
   int position(Class<? extends Effect> type) {
     for (int i = 0; i < last.size(); i++) {
       if (type.isInstance(last.get(i))) {

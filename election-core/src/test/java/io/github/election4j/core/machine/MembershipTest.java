@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Design, section 5: members come and go, one voter at a step, each step confirmed by a quorum. */
+/** Design, section 5: voters change one at a time, and a quorum confirms each step. */
 class MembershipTest {
 
   private static MachineDriver activeLeader() {
@@ -252,7 +252,7 @@ class MembershipTest {
   @Test
   @DisplayName("Section 5: what an earlier disk says late takes nothing back")
   void earlierDiskSpeaksLate() {
-    // Seed 1795636405160156: a leader forgot what a voter had answered, and lost its lease.
+    // A leader that discarded the voter's newer replies could lose its lease.
     MachineDriver a = activeLeader();
     settle(a, 2, "b", "c");
     a.pass(MachineDriver.HEARTBEAT);

@@ -27,7 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What no member says that keeps the rules: design, section 3 rule 8. */
+/** Messages that no correct member sends: design, section 3 rule 8. */
 class MessageValidatorTest {
 
   private static final long ERA = 1L << 40;

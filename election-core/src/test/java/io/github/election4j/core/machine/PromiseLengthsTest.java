@@ -11,7 +11,7 @@ import io.github.election4j.ElectionSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The lengths of promise that a member stores, and asks for after a refusal. */
+/** The promise lengths that a member stores, and those that it asks for after a refusal. */
 class PromiseLengthsTest {
 
   private static final long MILLISECOND = MachineDriver.MILLISECOND;

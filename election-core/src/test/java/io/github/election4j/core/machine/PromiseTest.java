@@ -27,7 +27,7 @@ class PromiseTest {
 
   private static final long LONG = 600;
 
-  /** A promise to b, another one so long after it, and somebody who asks so long after that. */
+  /** Two promises to b, {@code between} ms apart, then a vote request after {@code later} ms. */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "what is left of the promise to another one, 600,   0, 600, 200, c, 400",
@@ -223,7 +223,7 @@ class PromiseTest {
     assertEquals(LONG * MachineDriver.MILLISECOND, a.durable().orElseThrow().longestPromiseNanos());
   }
 
-  /** Granting the repeated vote would make c the holder of the promise that b's lease rests on. */
+  /** Granting the repeated vote would transfer to c the promise that b's lease depends on. */
   @Test
   @DisplayName("Design 4: a vote that the loser repeats does not take over the winner's promise")
   void repeatedVoteAfterTheWinner() {

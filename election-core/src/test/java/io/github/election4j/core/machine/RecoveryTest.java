@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Design, section 5: a cluster that has lost its majority goes on with other members. */
+/** Design, section 5: a cluster that has lost its majority continues with a new member list. */
 class RecoveryTest {
 
   private static final long ERA = 1L << 40;

@@ -32,7 +32,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** How replicas get a cluster and leave it: design, section 8 rules 1, 4, 5 and 6. */
+/** How replicas bootstrap, join and leave a cluster: design, section 8 rules 1, 4, 5 and 6. */
 class ReplicaRulesTest {
 
   private static final long OTHER_IDENTITY = NodeIdentity.identityOf(1234);

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** After a crash, and after standing still: Raft figure 2; design, sections 1, 3 and 4. */
+/** Behaviour after a crash or a pause: Raft figure 2; design, sections 1, 3 and 4. */
 class RestartTest {
 
   @Test

@@ -24,19 +24,19 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * The commands of the golden scenarios, each a line of words.
+ * The commands of the golden scenarios, one per line.
  *
  * <ul>
  *   <li>{@code cluster a b:2 w:0 o:observer} starts the founders (a number is a priority), which
- *       hear of each other after a timeout; after {@code meet a b c} they do at once. Before it:
- *       {@code minimum-quorum 3}, {@code active-when-elected}. Later: {@code join d}. At any time:
- *       {@code timeouts a=160 b=200}, the election timeouts that are drawn from now on.
- *   <li>{@code lead a} lets the cluster elect a, whose timeout is the shortest, and tells nothing.
+ *       first reach each other after a timeout. With {@code meet a b c} they do so at once.
+ *       Earlier: {@code minimum-quorum 3}, {@code active-when-elected}. Later: {@code join d}. At
+ *       any time, {@code timeouts a=160 b=200} sets the election timeouts.
+ *   <li>{@code lead a} lets the cluster elect a, whose timeout is the shortest, and prints nothing.
  *   <li>{@code timeout a} lets time pass, without messages, until a campaigns. {@code tick 50} lets
  *       50 ms pass without messages. {@code run 500} lets 500 ms pass with a network that delivers
- *       after 1 ms, and tells events only.
+ *       after 1 ms, and prints only events.
  *   <li>{@code deliver}, {@code deliver a->b}, {@code deliver-reversed a->b}, {@code drop}, {@code
- *       drop a->b}, {@code duplicate a->b}: what is under way.
+ *       drop a->b} and {@code duplicate a->b} act on the messages in flight.
  *   <li>{@code cut a->b}, {@code cut a-b}, {@code isolate a}, {@code heal a-b}, {@code heal}.
  *   <li>{@code crash a}, {@code restart a}, {@code wipe a} (its disk), {@code pause a}, {@code
  *       resume a}, {@code close a}, {@code fill-disk a}, {@code clock-jump a 5000}.
@@ -45,7 +45,7 @@ import java.util.function.BiConsumer;
  *   <li>{@code replicas a b c} starts replicas instead of a cluster. The script then decides in
  *       place of {@code core.replicas}: {@code founders a = a b c:observer}, {@code ineligible a},
  *       {@code caretaker a} (is wanted), {@code start-again a}, {@code members} and {@code resign}.
- *   <li>{@code status} shows how each node sees itself.
+ *   <li>{@code status} prints each node's view.
  * </ul>
  */
 final class ScenarioCommands {
@@ -62,7 +62,7 @@ final class ScenarioCommands {
   private long yieldMillis;
   private Optional<VirtualCluster> started = Optional.empty();
 
-  /** Carries out a command, and gives what it caused. */
+  /** Runs a command, and returns its lines of output. */
   List<String> run(String line) {
     List<String> words = Arrays.asList(line.trim().split("\\s+"));
     List<String> rest = words.subList(1, words.size());
@@ -345,7 +345,7 @@ final class ScenarioCommands {
     return cluster().member(id).view().term();
   }
 
-  /** Writes down what the machines do, one line each; the same question to several is one line. */
+  /** Records each action of the machines as a line. A request to several peers is one line. */
   static final class ScenarioNarrator implements VirtualCluster.Observer {
 
     private final List<String> lines = new ArrayList<>();
@@ -353,7 +353,7 @@ final class ScenarioCommands {
     private final Map<String, List<Member>> members = new HashMap<>();
     private boolean brief;
 
-    /** A question that is being put to one peer after another. */
+    /** A request that is being sent to one peer after another. */
     private record Question(long nowNanos, String asking, String words, List<String> asked) {
 
       boolean isAlso(long otherNanos, String other, String otherWords) {
@@ -361,7 +361,7 @@ final class ScenarioCommands {
       }
     }
 
-    /** Leaves out messages, writes, and configurations that only record state directories. */
+    /** Omits messages, writes, and configurations that only record identities. */
     void beBrief(boolean wanted) {
       brief = wanted;
     }

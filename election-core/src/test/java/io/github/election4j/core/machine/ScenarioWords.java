@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What machines say and do, in the words of the golden scenarios. */
+/** Formats messages, events and writes for the golden scenarios. */
 public final class ScenarioWords {
 
   private ScenarioWords() {}

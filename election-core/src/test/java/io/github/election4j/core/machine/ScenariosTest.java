@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Golden scenarios: commands in words, and beneath each, indented, what real drivers do. {@code
- * -Dgolden.update} writes the files anew; keep a change only if the design explains every line of
- * its diff. {@link ScenarioCommands} lists the commands.
+ * Golden scenarios. Each file holds commands, and indented beneath each command is what real
+ * drivers do. {@code -Dgolden.update} rewrites the files; keep a change only if the design explains
+ * every line of its diff. {@link ScenarioCommands} lists the commands.
  *
  * <p>The scenarios script the cases in which Raft elections fail in practice. They run on {@code
  * VirtualCluster}, as does {@code ConnectivityTest}. Single rules have their own tests, such as

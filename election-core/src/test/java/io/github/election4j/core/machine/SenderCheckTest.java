@@ -27,7 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Who may speak at all: design, section 3 rule 1 and section 5. */
+/** Which senders a node accepts messages from: design, section 3 rule 1 and section 5. */
 class SenderCheckTest {
 
   private static PeerRequest.VoteRequest voteOf(
@@ -304,7 +304,7 @@ class SenderCheckTest {
 
       a.refuse("b", request, Verdict.STALE_INCARNATION, 0, hints);
 
-      // One that has a record does not outbid whoever uses its id.
+      // A node with a vote record never raises its incarnation above another process with its id.
       long next = a == fresh ? own + 6 : own;
       assertEquals(next, a.durable().orElseThrow().incarnation());
       a.pass(MachineDriver.MAX_ELECTION);

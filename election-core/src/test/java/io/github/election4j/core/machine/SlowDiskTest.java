@@ -25,8 +25,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The disk is a peer that answers (design, section 3): what waits for it, what does not, and what
- * happens while it does not answer.
+ * A write completes asynchronously, like a call to a peer (design, section 3). These tests check
+ * what waits for the write, what does not, and what happens while the disk hangs.
  */
 @DisplayName("A disk that takes its time")
 class SlowDiskTest {
@@ -144,7 +144,7 @@ class SlowDiskTest {
     ReplyHeader.Hints hints = new ReplyHeader.Hints(Optional.empty(), Optional.empty(), later);
     a.refuse("c", asked, Verdict.STALE_INCARNATION, 1, hints);
 
-    // Seed 1795641984782750: all that was asked again till then left at once.
+    // Retries must not queue up during the write, or they would all be sent at once afterwards.
     for (int again = 0; again < 3; again++) {
       a.pass(MachineDriver.HEARTBEAT);
       assertEquals(List.of(), a.every(Effect.Call.class));
@@ -263,7 +263,7 @@ class SlowDiskTest {
     assertEquals(1, a.every(Effect.EndTasks.class).size());
   }
 
-  // ---- what comes meanwhile
+  // ---- inputs during a write
 
   @Test
   @DisplayName("has one write under way, and what comes meanwhile goes into the next")
@@ -328,7 +328,7 @@ class SlowDiskTest {
     assertEquals(Role.LEADER, a.role());
   }
 
-  // ---- one that does not answer any more
+  // ---- a disk that hangs
 
   @Test
   @DisplayName("does not keep a leader from losing its lease, nor from saying so")

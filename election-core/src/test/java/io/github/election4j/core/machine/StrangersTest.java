@@ -29,7 +29,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** What somebody who only says to be a member can do: design, section 3 rule 1. */
+/** What a sender that only claims to be a member can do: design, section 3 rule 1. */
 class StrangersTest {
 
   private static final Input.Caller STRANGER = new Input.Caller("192.0.2.66:7", false);
@@ -110,7 +110,7 @@ class StrangersTest {
     };
   }
 
-  /** An election that is won, a leadership, and all that is told meanwhile. */
+  /** Makes the node win an election and lead, and returns its replies and its resulting state. */
   private static List<Object> afterwards(MachineDriver a) {
     List<Object> seen = new ArrayList<>();
     seen.add(a.heartbeat("b", 1));

@@ -50,7 +50,7 @@ class StretchTest {
     return a;
   }
 
-  /** A leader of a, b and c that wants the ceiling, which only b has granted. */
+  /** A leader of a, b and c that asks for a promise at the ceiling, which only b has granted. */
   private static MachineDriver stretchedByB() {
     MachineDriver a = leading("a", "b", "c");
     want(a, CEILING);
@@ -257,7 +257,7 @@ class StretchTest {
     reset.step(new Input.ResetRequested());
     assertEquals(CEILING, reported(reset));
 
-    // Beats may have renewed the published lease while the thread of a step was stopped.
+    // Beats may have renewed the published lease while the thread that runs the steps was paused.
     MachineDriver stopped = stretchedByB().standStill(CEILING).pass(0);
     assertEquals(Role.FOLLOWER, stopped.role());
     assertEquals(CEILING, reported(stopped));

@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** The one that a leader hands over to, and its voters: thesis 3.10 and 4.2.3; design 4. */
+/** The successor in a hand-over, and its voters: thesis 3.10 and 4.2.3; design 4. */
 class SuccessorTest {
 
   @Test

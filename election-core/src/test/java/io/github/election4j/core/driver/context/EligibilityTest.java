@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the reasons not to lead reach the machine. */
+/** How the reasons for ineligibility become inputs of the state machine. */
 class EligibilityTest {
 
   private final List<Input> inputs = new ArrayList<>();

@@ -108,7 +108,7 @@ class CampaignLimiterTest {
   @DisplayName("begin with first attempts, and among those where this member is preferred")
   void order() {
     List<String> order = new ArrayList<>();
-    // Each has no pre-vote left, so it ends at once.
+    // No campaign here has a pre-vote left to send, so each ends at once.
     Permit retry = newPermit(() -> !order.add("retry"));
     Permit ledSince = newPermit(() -> !order.add("preferred"));
     retry.request(PEERS, true, EXPIRY);

@@ -95,7 +95,7 @@ class HeartbeatRepeaterTest {
     }
   }
 
-  /** The beats of different connections leave a moment apart. */
+  /** The beats of different connections are sent a moment apart. */
   private long sentNanos(String peer, long beat) {
     return start + beat * INTERVAL + peer.charAt(0);
   }
