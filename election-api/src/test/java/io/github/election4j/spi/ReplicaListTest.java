@@ -102,7 +102,7 @@ class ReplicaListTest {
   }
 
   @Test
-  @DisplayName("keeps the spelling of a fixed list in its ids, which older replicas expect")
+  @DisplayName("keeps the spelling of a fixed list in its ids, which previews 4 to 6 expect")
   void releasedIds() {
     assertEquals(
         List.of("1-:17501-5cf2d03d", "app3.:1"),

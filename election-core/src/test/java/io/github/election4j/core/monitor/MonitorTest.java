@@ -268,7 +268,7 @@ class MonitorTest {
   }
 
   @Test
-  @DisplayName("is not late if it keeps the interval of an earlier version")
+  @DisplayName("is not late if it keeps the interval of previews 3 and 4")
   void intervalOfAnEarlierVersion() {
     PeerListener peer = peer();
     monitor.onTimesChanged(TimesInForce.of(1_200_000_000, Timing.LOCAL, SETTINGS));

@@ -205,7 +205,7 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("waits for its list, even if a leader of an earlier release invites it")
+  @DisplayName("waits for its list, even if a leader of preview 5 invites it")
   void waitsForList() {
     reports('b', Report.State.IN_CLUSTER, Optional.of(member('b')));
     PreVoteRequest plain =
@@ -220,7 +220,7 @@ class OutagesTest extends PlayedReplicas {
   }
 
   @Test
-  @DisplayName("takes no unconfirmed member of an earlier release as evidence for its cluster")
+  @DisplayName("takes no unconfirmed member of preview 5 as evidence for its cluster")
   void ignoresUnconfirmedMember() {
     listed = "ab";
     reports(

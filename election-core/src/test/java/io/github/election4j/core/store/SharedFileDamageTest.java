@@ -183,7 +183,7 @@ final class SharedFileDamageTest {
   }
 
   @Test
-  @DisplayName("gets filler with the first save, if an earlier release has written it")
+  @DisplayName("gets filler with the first save, if preview 2 has written it")
   void upgrade() throws Exception {
     Disk disk = fileWithoutFiller();
     VoteSlots slots = open(disk);

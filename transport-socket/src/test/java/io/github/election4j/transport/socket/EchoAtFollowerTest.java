@@ -160,7 +160,7 @@ class EchoAtFollowerTest {
   }
 
   @Test
-  @DisplayName("gives an earlier release plain replies, and answers none of its beats")
+  @DisplayName("gives preview 2 plain replies, and answers none of its beats")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     assertEquals(Frames.SHARES, leader.send(LEADER.toFrame(Frames.SHARES)).read().correlation());
 

@@ -144,7 +144,7 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("counts no beat that comes back in place of an echo, as earlier releases send it")
+  @DisplayName("counts no beat that comes back in place of an echo, as preview 2 sends it")
   void beatIsNoEcho() throws Exception {
     connect(CorrelationId::ofAnswerTo);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
@@ -168,7 +168,7 @@ class EchoAtLeaderTest {
   }
 
   @Test
-  @DisplayName("sends plain requests to an earlier release, and refuses a repeated reply of it")
+  @DisplayName("sends plain requests to preview 2, and refuses a repeated reply of it")
   void repeatsNothingForAnEarlierRelease() throws Exception {
     connect(hello -> hello);
     RepeatingReceiver receiver = new RepeatingReceiver(INTERVAL);
