@@ -78,7 +78,7 @@ class CloseSequenceTest {
   }
 
   @Test
-  @DisplayName("gives the task its grace, then ends the machine, then closes the port")
+  @DisplayName("waits for the task to end, then stops the state machine, and then closes the port")
   void order() {
     close();
 
@@ -87,7 +87,7 @@ class CloseSequenceTest {
   }
 
   @Test
-  @DisplayName("gives the task its grace also if a transfer is under way, and is then refused")
+  @DisplayName("waits for the task to end even if a transfer is in progress and is then refused")
   void refusedTransfer() {
     // The transfer waits for the write of a new configuration, which c then does not confirm.
     VirtualMember a = member("a");
@@ -107,7 +107,7 @@ class CloseSequenceTest {
   }
 
   @Test
-  @DisplayName("does not wait for ever for a task that ignores its interrupt")
+  @DisplayName("does not wait forever for a task that ignores its interrupt")
   void hangingTask() {
     job.endsAfterInterrupt = Duration.ofHours(1);
 

@@ -70,7 +70,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("yields once to other work when it is late, and reports by how much")
+  @DisplayName("yields once to other work when it is late, and reports how late it is")
   void late() {
     timer.set(0);
     platform.pause(Duration.ofSeconds(1));
@@ -84,7 +84,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("is not late when it was set to a deadline that had passed")
+  @DisplayName("does not count as late if its deadline had already passed when it was set")
   void passed() {
     timer.set(-1_000 * MILLI);
     platform.elapse(Duration.ZERO);
@@ -102,7 +102,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("fires again, whatever its listener has thrown")
+  @DisplayName("fires again even after its listener has thrown an error")
   void survives() {
     onDeadline =
         () -> {
@@ -116,7 +116,7 @@ class ElectionTimerTest {
   }
 
   @Test
-  @DisplayName("brings all leaders of a process to one beat, from whatever moment they begin")
+  @DisplayName("aligns the heartbeats of all leaders in a process, whenever each leader began")
   void oneBeat() {
     long interval = 50 * MILLI;
     long early = interval - interval / ElectionTimer.EARLY_DIVISOR;
@@ -134,7 +134,7 @@ class ElectionTimerTest {
 
   @Test
   @DisplayName(
-      "brings all that wait for a leader to the answers before their moments, and then to them")
+      "checks a distant deadline just after the last beat before it, and then at the deadline")
   void checkTime() {
     long interval = 50 * MILLI;
     assertEquals(160 * MILLI, ElectionTimer.checkTime(199 * MILLI, 0, interval));

@@ -86,7 +86,8 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("that a reader has seen expired is not renewed by a confirmation that came in time")
+  @DisplayName(
+      "that a reader has seen expire is not renewed, even by a confirmation that came in time")
   void lateConfirmation(Reader reader) {
     expireFor(reader);
     view.renew(first, leading(1, 200), 99);
@@ -95,7 +96,7 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("that a reader has seen expired is not renewed by steps that began in time")
+  @DisplayName("that a reader has seen expire is not renewed, even by steps that began in time")
   void lateSteps(Reader reader) {
     expireFor(reader);
     view.publish(leading(1, 150));
@@ -105,7 +106,7 @@ class ExpiredLeaseTest {
 
   @ParameterizedTest
   @EnumSource
-  @DisplayName("that a reader has seen expired does not affect the next term")
+  @DisplayName("that a reader has seen expire does not affect the next term")
   void nextTerm(Reader reader) {
     expireFor(reader);
     view.publish(leading(2, 150));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The first term of a cluster with disks")
+@DisplayName("The first term of a cluster of persistent members")
 class FirstTermTest {
 
   private static final List<Member> MEMBERS =
@@ -38,7 +38,7 @@ class FirstTermTest {
   }
 
   @Test
-  @DisplayName("is higher for a cluster that is created again, if it comes from the clock")
+  @DisplayName("is higher for a cluster that is created later, if the term is taken from the clock")
   void rises() {
     long first = bootstrap(true, Duration.ZERO);
 

@@ -79,7 +79,8 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("is reported once with its stack if it is stuck, and in health until its run ends")
+  @DisplayName(
+      "is logged once with its stack if it is stuck, and appears in health until its run ends")
   void stuck() {
     work.schedule("sync", OFTEN, run -> waitForPartner());
     member.lead(1);
@@ -104,7 +105,7 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("is logged as an error, and named in health, if its run fails")
+  @DisplayName("is logged as an error, and appears in health, if its run fails")
   void fails() {
     work.schedule(
         "bill",
@@ -134,7 +135,8 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("is failing while the function of its schedule throws, and then runs again")
+  @DisplayName(
+      "counts as failing while the function of its schedule throws, and runs once that stops")
   void functionThrows() {
     AtomicBoolean broken = new AtomicBoolean(true);
     work.schedule(
@@ -153,7 +155,7 @@ class JobTroublesTest {
   }
 
   @Test
-  @DisplayName("shows in health if the function of its schedule never returns")
+  @DisplayName("is reported in health if the function of its schedule never returns")
   void functionBlocks() {
     work.schedule("sync", troubledBy(this::waitForPartner), run -> {});
     member.lead(1);

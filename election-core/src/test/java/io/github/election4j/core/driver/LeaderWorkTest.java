@@ -122,7 +122,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("begins with each leadership and is interrupted at its end")
+  @DisplayName("starts with each leadership, and is interrupted when that leadership ends")
   void eachTerm() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -136,7 +136,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("runs in one term only when it is to run once")
+  @DisplayName("that is registered to run once runs in only one term")
   void once() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeaderOnce(patient("once"));
@@ -153,7 +153,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that is to run once is not used up by a lease that had expired before its start")
+  @DisplayName(
+      "that is registered to run once still runs later if a lease expires before the task starts")
   void onceAfterExpiry() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeaderOnce(patient("once"));
@@ -189,7 +190,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("never runs twice at a time: the run of an earlier term delays the next one")
+  @DisplayName("never overlaps itself: a run from an earlier term delays the next run")
   void oneBodyAtATime() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(stubborn());
@@ -207,7 +208,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("is interrupted when somebody else takes it back, and does not run again")
+  @DisplayName("is interrupted when another thread closes its registration, and does not run again")
   void takenBack() {
     TestWork tasks = tasks(LONG);
     Registration registration = tasks.work.whileLeader(patient("it"));
@@ -223,7 +224,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that takes itself back goes on until it returns")
+  @DisplayName("that closes its own registration is not interrupted")
   void takesItselfBack() {
     TestWork tasks = tasks(LONG);
     AtomicReference<Registration> self = new AtomicReference<>();
@@ -241,7 +242,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that is awaited is reported when the last run of its term has ended")
+  @DisplayName(
+      "is awaited by a hand-over, which is notified when the last run of the term has ended")
   void reportsEnd() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -258,7 +260,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that is awaited is reported at once when none runs")
+  @DisplayName("does not delay a hand-over if it is not running")
   void reportsEndAtOnce() {
     TestWork tasks = tasks(LONG);
     tasks.reportEndOf(1);
@@ -266,7 +268,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("of an earlier term is awaited too: no lease is released beside it")
+  @DisplayName("that still runs from an earlier term is also awaited before a lease is released")
   void earlierTermIsAwaited() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(stubborn());
@@ -286,7 +288,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("of an earlier term whose grace is over keeps a later lease from being released")
+  @DisplayName(
+      "that has overrun its grace period in an earlier term prevents the release of a later lease")
   void earlierTermOverran() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -303,7 +306,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("has its whole grace, although a run of an earlier term has overrun")
+  @DisplayName("gets its whole grace period, even if a run from an earlier term has overrun")
   void graceBesideAnOverrun() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeaderOnce(stubborn());
@@ -339,7 +342,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that was taken back is awaited all the same: it may still act for its term")
+  @DisplayName(
+      "is awaited even after its registration was closed, because it may still act for its term")
   void takenBackIsAwaited() {
     TestWork tasks = tasks(LONG);
     Registration registration = tasks.work.whileLeader(stubborn());
@@ -355,7 +359,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that goes on after its grace is reported, once, whether it is awaited or not")
+  @DisplayName("that overruns its grace period is reported once, even if no hand-over waits for it")
   void overruns() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -370,7 +374,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("that is awaited and goes on after its grace is awaited no longer")
+  @DisplayName("that overruns its grace period is no longer awaited by the hand-over")
   void overrunsAwaited() {
     TestWork tasks = tasks(SHORT);
     tasks.work.whileLeader(stubborn());
@@ -387,7 +391,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("whose end is asked for when its grace is over already is not awaited at all")
+  @DisplayName("that has already overrun its grace period is not awaited at all")
   void overranBefore() {
     TestWork tasks = tasks(Duration.ZERO);
     tasks.work.whileLeader(stubborn());
@@ -402,7 +406,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("is interrupted at the end of the node, after which none begins")
+  @DisplayName("is interrupted when the member closes, and no task starts afterwards")
   void close() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));
@@ -418,7 +422,7 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("is known by its thread")
+  @DisplayName("can detect that it runs on the thread of a task")
   void knowsItsThread() {
     TestWork tasks = tasks(LONG);
     assertFalse(tasks.work.isCurrentThreadInRun());
@@ -428,7 +432,8 @@ class LeaderWorkTest {
   }
 
   @Test
-  @DisplayName("does not start if the member was ended while the step of the gain was stalled")
+  @DisplayName(
+      "does not start if the member closed while the step that gained the leadership was stalled")
   void endedDuringGain() {
     TestWork tasks = tasks(LONG);
     tasks.work.whileLeader(patient("it"));

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What a node announces")
+@DisplayName("In the lifecycle of a leadership,")
 class LeadershipLifecycleTest {
 
   private static final long FAR = Duration.ofHours(1).toNanos();
@@ -83,7 +83,9 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("is one loss for each gain, also when the machine could not say so any more")
+  @DisplayName(
+      "each gain is followed by a loss, even if the state machine stopped"
+          + " without announcing the loss")
   void lossIsNeverDropped() {
     publish(leading(1));
     announce(new LeadershipGained(1));
@@ -95,7 +97,7 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("is no loss without a gain, and none twice")
+  @DisplayName("no loss is announced without a gain, and no loss is announced twice")
   void noLossWithoutGain() {
     announce(new LeadershipLost(1, "never gained"));
     announce(new LeadershipGained(2));
@@ -111,7 +113,7 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("says of a leadership that it is valid only in its own term and lease")
+  @DisplayName("a Leadership is valid only during its own term and lease")
   void leadershipIsOfOneTerm() {
     Leadership first = views.leadership(1);
     assertFalse(first.isValid());
@@ -128,7 +130,7 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("need not include a gain for a loss to interrupt a call of runIfLeader")
+  @DisplayName("a loss interrupts a call of runIfLeader, even if the gain was never announced")
   void callWithoutGain() throws Exception {
     publish(leading(1));
     assertTrue(
@@ -144,7 +146,8 @@ class LeadershipLifecycleTest {
   }
 
   @Test
-  @DisplayName("as a loss keeps a call from running that the release could not yet find")
+  @DisplayName(
+      "a call does not run if the leadership is lost and released before the call has registered")
   void releaseBeforeCallIsRegistered() throws Exception {
     publish(leading(1));
     assertEquals(

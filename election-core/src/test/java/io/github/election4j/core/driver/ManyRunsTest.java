@@ -75,7 +75,7 @@ class ManyRunsTest {
   }
 
   @Test
-  @DisplayName("an interrupt that blocks does not keep the other runs from theirs")
+  @DisplayName("an interrupt that blocks does not delay the interrupts of the other runs")
   void blockedInterrupt() {
     Semaphore waiting = new Semaphore(0);
     CountDownLatch interrupted = new CountDownLatch(1);

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Three members with disks")
+@DisplayName("Three persistent members")
 class StaggeredStartTest {
 
   private static final List<String> IDS = List.of("a", "b", "c");
@@ -37,7 +37,7 @@ class StaggeredStartTest {
   }
 
   @Test
-  @DisplayName("start, restart and stop one after another, and warn only of a silence that lasts")
+  @DisplayName("that start, restart and stop one after another warn only when a silence lasts long")
   void warnOnlyIfItLasts() {
     IDS.forEach(cluster::crash);
     IDS.forEach(this::start);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@DisplayName("The times of a leader with the preset LOCAL and a ceiling")
+@DisplayName("The timeouts of a leader with the preset LOCAL and a ceiling")
 class StretcherTest {
 
   private static final Duration CALM = Duration.ofNanos(500_000);
@@ -71,7 +71,8 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("stretch when the quorum is late, before the lease ends, and shrink after calm")
+  @DisplayName(
+      "stretch before the lease expires if the quorum is late, and shrink after the delays stop")
   void lateQuorum() {
     followers.forEach(follower -> follower.latency = Duration.ofMillis(55));
     pass(Duration.ofSeconds(1));
@@ -116,7 +117,8 @@ class StretcherTest {
   }
 
   @Test
-  @DisplayName("stretch for many elections when a peer dies, before it can return")
+  @DisplayName(
+      "stretch as soon as a peer dies if the process runs many elections, and shrink again later")
   void peerDies() {
     for (int election = 1; election < 100; election++) {
       leader.environment.delays().onElectionStarted();

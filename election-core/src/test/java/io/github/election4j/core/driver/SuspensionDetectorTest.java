@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("With the clocks of the machine")
+@DisplayName("Comparing the wall clock with the monotonic clock")
 class SuspensionDetectorTest {
 
   private static final long MILLI = 1_000_000;
@@ -50,7 +50,7 @@ class SuspensionDetectorTest {
   private final SuspensionDetector watch = new SuspensionDetector(clocks, 60 * MILLI);
 
   @Test
-  @DisplayName("no suspension is seen while both advance together, however far")
+  @DisplayName("detects no suspension while both clocks advance together, however far")
   void steady() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(3_600_000);
@@ -58,7 +58,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("a suspension is seen when the wall clock has run ahead, and only once")
+  @DisplayName("detects a suspension, once, when the wall clock has jumped ahead")
   void suspended() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.pass(10);
@@ -68,7 +68,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("one tick of a coarse wall clock is no suspension, however short the lease")
+  @DisplayName("ignores one tick of a coarse wall clock, however short the lease is")
   void coarseTick() {
     SuspensionDetector ofShortLease = new SuspensionDetector(clocks, 5 * MILLI);
     assertEquals(OptionalLong.empty(), ofShortLease.jump());
@@ -79,7 +79,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("small corrections do not add up to a suspension")
+  @DisplayName("does not add up small corrections to a suspension")
   void slewed() {
     assertEquals(OptionalLong.empty(), watch.jump());
     for (int i = 0; i < 100; i++) {
@@ -90,7 +90,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("a wall clock that is set back is no suspension")
+  @DisplayName("ignores a wall clock that is set back")
   void setBack() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.wallMillis -= 3_600_000;
@@ -98,7 +98,7 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("a thread that is preempted between two readings is no suspension, now or later")
+  @DisplayName("ignores a preemption between two readings, both at once and at the next check")
   void preempted() {
     assertEquals(OptionalLong.empty(), watch.jump());
     clocks.nanosPerReading = 200 * MILLI;
@@ -109,7 +109,8 @@ class SuspensionDetectorTest {
   }
 
   @Test
-  @DisplayName("moments keep their order on the wall clock, though a thread is preempted meanwhile")
+  @DisplayName(
+      "converts a monotonic time to the right wall time, even if the thread is preempted meanwhile")
   void order() {
     long gain = clocks.nanos;
     clocks.pass(100);

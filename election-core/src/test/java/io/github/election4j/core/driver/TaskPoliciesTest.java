@@ -90,7 +90,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("fails without a policy goes on leading, stays ready, and shows the failure")
+  @DisplayName("fails without a policy keeps leading, stays ready, and reports the failure")
   void noPolicy() {
     VirtualMember leader = startAndElect(3);
     assertEquals(TaskStatus.NONE, leader.driver.work().status());
@@ -113,7 +113,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("is retried doubles the delay, and resets it after a long run")
+  @DisplayName("is retried doubles the retry delay, and resets the delay after a long run")
   void retries() {
     VirtualMember leader = startAndElect(3);
     Job job = failing();
@@ -133,7 +133,8 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("waits for its retry does not run it after the leadership or the registration")
+  @DisplayName(
+      "is waiting for a retry cancels the retry when the leadership or the registration ends")
   void noLateRetry() {
     VirtualMember leader = startAndElect(3);
     Job closed = failing();
@@ -150,7 +151,8 @@ class TaskPoliciesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
-  @DisplayName("fails everywhere leads twice in the first minute, and again later; members:")
+  @DisplayName(
+      "fails on all members leads twice in the first minute and once in the second; members:")
   void failsEverywhere(int size) {
     start(size);
     cluster.members().forEach(member -> member.register(failing(), RESIGN));
@@ -166,7 +168,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("fails on the two preferred members leaves the leadership to the third")
+  @DisplayName("fails on the two preferred members lets the third member lead")
   void reachesTheThird() {
     start(3);
     Job healthy = new Job();
@@ -180,7 +182,9 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("fails stays out for doubling times, also as the sole member, until it is closed")
+  @DisplayName(
+      "fails is ineligible for doubling periods, even as the sole member,"
+          + " until the registration is closed")
   void soleMemberBacksOff() {
     VirtualMember sole = startAndElect(1);
     Job job = failing();
@@ -196,7 +200,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("throws at its interrupt counts no failure, and stays eligible")
+  @DisplayName("throws when it is interrupted counts no failure, and stays eligible")
   void failureAfterTheEnd() {
     VirtualMember leader = startAndElect(3);
     Job job = new Job();
@@ -210,7 +214,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("hangs is passed by until the run has ended")
+  @DisplayName("hangs is ineligible until the run has ended")
   void hangs() {
     VirtualMember first = startAndElect(3);
     first.register(hanging(100), NO_POLICY);
@@ -230,7 +234,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("hangs goes on leading for its other task if it is the sole member")
+  @DisplayName("hangs keeps leading if it is the sole member, so that its other task runs")
   void soleMemberHangs() {
     VirtualMember sole = startAndElect(1);
     Job healthy = new Job();
@@ -245,7 +249,8 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("hangs leads as the last resort, and offers the leadership again with back-off")
+  @DisplayName(
+      "hangs leads if no other member is eligible, and retries the hand-over with back-off")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void lastResort() {
     VirtualMember first = startAndElect(3);
@@ -266,7 +271,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("hangs as a follower leads when the last member that could has left")
+  @DisplayName("still hangs after a hand-over leads again when the last eligible member has left")
   @SuppressWarnings("FutureReturnValueIgnored") // The test lets time pass instead.
   void followerIsLastResort() {
     VirtualMember first = startAndElect(3);
@@ -286,7 +291,7 @@ class TaskPoliciesTest {
   }
 
   @Test
-  @DisplayName("has a policy gets only delays that are positive, ordered and bounded")
+  @DisplayName("has a failure policy accepts only delays that are positive, ordered and bounded")
   void refusedDelays() {
     Duration second = Duration.ofSeconds(1);
     assertThrows(IllegalArgumentException.class, () -> OnFailure.retry(Duration.ZERO, second));

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("What is said to founders that were given different members")
+@DisplayName("The warning for founders that were given different member lists")
 class BootstrapMessagesTest {
 
   private static final Configuration ONE = bootstrap("a", "b", "c");
@@ -26,14 +26,14 @@ class BootstrapMessagesTest {
   }
 
   @Test
-  @DisplayName("is to give all the same, as long as there is no cluster")
+  @DisplayName("says to give all founders the same list, if no cluster exists yet")
   void founders() {
     assertSays(ONE, OTHER, "member 'c': voter at c here, absent there");
     assertSays(ONE, OTHER, "Give all initial members the same list.");
   }
 
   @Test
-  @DisplayName("is to join, where the cluster runs already, on either side")
+  @DisplayName("says to join, if either side already has a running cluster")
   void replacedMember() {
     Configuration running = ONE.withId(new ConfigurationId(3, 2));
     assertSays(running, OTHER, "as a joining member");

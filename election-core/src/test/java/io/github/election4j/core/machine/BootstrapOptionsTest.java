@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The options of founder a allow a bootstrap without a majority of the voters")
+@DisplayName("The options of founder a")
 class BootstrapOptionsTest {
 
   private static final String IDS = "abcdef";
@@ -46,7 +46,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("not while the voters are the founders, whatever the observers")
+  @DisplayName("allow no minority bootstrap while the voters are the founders, with any observers")
   void unchanged() {
     for (String founders : List.of("a", "ab", "abc", "abcd", "abcde")) {
       assertFalse(allows(founders, founders), founders);
@@ -55,7 +55,8 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("once a quorum of the founders is no majority of the grown cluster")
+  @DisplayName(
+      "allow a minority bootstrap once a quorum of founders is no majority of the grown cluster")
   void grown() {
     assertTrue(allows("a", "ab"));
     assertTrue(allows("a", "abc"));
@@ -65,7 +66,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("if a founder that no longer votes completes a quorum")
+  @DisplayName("allow a minority bootstrap if a founder that no longer votes can complete a quorum")
   void replaced() {
     assertTrue(allows("abc", "acd"));
     assertTrue(allows("abc", "aBcd"));
@@ -74,7 +75,9 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("if another founder has moved, but not if only the spelling or a itself has")
+  @DisplayName(
+      "allow a minority bootstrap if another founder has moved, but not if founder"
+          + " a has moved or an address is only spelled differently")
   void moved() {
     assertTrue(listed("abc").allowMinorityBootstrap(at("a", "elsewhere")));
     assertFalse(listed("abc").allowMinorityBootstrap(at("elsewhere", "b")));
@@ -88,14 +91,17 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("not if a is listed as an observer, or knows no cluster")
+  @DisplayName(
+      "allow no minority bootstrap if founder a is listed as an observer, or has no cluster")
   void takesNoPart() {
     assertFalse(allows("Ab", "abcde"));
     assertFalse(allows("a", ""));
   }
 
   @Test
-  @DisplayName("exactly if some quorum with a is no majority, for any lists and minimum quorum")
+  @DisplayName(
+      "allow a minority bootstrap exactly if some quorum of founders that includes founder a"
+          + " is no majority of the voters, for all lists and minimum quorums")
   void allQuorums() {
     List<String> subsets = IntStream.range(1, 1 << IDS.length()).mapToObj(this::subset).toList();
     List<Set<String>> withA =
@@ -127,7 +133,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("if a expects fewer members than a majority")
+  @DisplayName("allow a minority bootstrap if discovery expects fewer members than a majority")
   void discovered() {
     BootstrapOptions three = new BootstrapOptions.Discovered(3);
     assertFalse(three.allowMinorityBootstrap(Configuration.NONE));
@@ -137,7 +143,7 @@ class BootstrapOptionsTest {
   }
 
   @Test
-  @DisplayName("perhaps only for a moment, if just one founder is missing")
+  @DisplayName("treat a cluster that lacks just one founder as a possible replacement in progress")
   void replacing() {
     assertTrue(listed("abc").mayBeReplacingFounder(of("ab")));
     assertTrue(listed("abc").mayBeReplacingFounder(of("abC")));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class CandidacyTest {
 
   @Test
-  @DisplayName("Raft 5.2: a follower that hears nobody for an election timeout campaigns")
+  @DisplayName("Raft 5.2: a follower that gets no heartbeat for an election timeout campaigns")
   void silenceStartsACampaign() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -82,7 +82,8 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Whoever wins says whose votes it won with, and no other role has votes")
+  @DisplayName(
+      "A role change to leader lists the winning votes, and no other role change lists votes")
   void saysWhoseVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
     a.grantVote("e", 0);
@@ -99,7 +100,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 3: votes are counted \"from members only\", and of voters")
+  @DisplayName("Design 3 rule 3: a candidate counts no vote from an observer or a non-member")
   void countedFromVotersOnly() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "o:observer");
     PeerRequest.VoteRequest request = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -111,7 +112,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 3: votes are counted \"of this term only\"")
+  @DisplayName("Design 3 rule 3: a candidate counts no vote from an earlier term")
   void countedOfThisTermOnly() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest old = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -138,7 +139,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.1: a candidate that too many refuse gives the term up")
+  @DisplayName("Raft 5.1: a candidate becomes a follower when refusals make a majority impossible")
   void lostElectionIsGivenUp() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -151,7 +152,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a voter that refused and then grants is counted")
+  @DisplayName("Raft 5.2: a voter that has refused is asked again, and its vote then counts")
   void refusalIsNotForEver() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.refuseVote("b", Verdict.UNAVAILABLE);
@@ -177,7 +178,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: each election has a timeout of its own")
+  @DisplayName("Raft 5.2: a new random timeout is drawn for each election")
   void timeoutIsDrawnAnew() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Set<Long> lengths = new HashSet<>();
@@ -193,7 +194,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("Design 3: settings that leave no room between the timeouts still give a deadline")
+  @DisplayName("Design 3: a follower times out even if the minimum and maximum timeouts are equal")
   void noSpread() {
     MachineSettings normal = MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1);
     MachineSettings fixed =
@@ -234,7 +235,7 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("A voter gets as long to answer as the candidate waits")
+  @DisplayName("The timeout of a vote request is as long as an election timeout")
   void patience() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -251,7 +252,8 @@ class CandidacyTest {
   }
 
   @Test
-  @DisplayName("An observer that hears nobody for long names no leader, and asks the members")
+  @DisplayName(
+      "An observer that gets no heartbeat for a long time forgets its leader and polls the members")
   void observerForgets() {
     MachineDriver o = MachineDriver.following(1, "o:observer", "a", "b");
     assertTrue(o.view().leader().isPresent());

@@ -105,7 +105,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A member with a disk is never wanted as a caretaker")
+  @DisplayName("A persistent member ignores the request to become a caretaker")
   void onlyReplicasAreCaretakers() {
     MachineDriver a = wanted(eligible(MachineDriver.of("a", "b", "c"), false), true);
     assertEquals(Role.FOLLOWER, a.pass(10 * MAX_ELECTION).role());
@@ -113,7 +113,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A replica that becomes ineligible ends a pre-vote, but wins a term that it began")
+  @DisplayName(
+      "A replica that becomes ineligible abandons a pre-vote, but can still win as a candidate")
   void candidateGoesOn() {
     MachineDriver a = replica("a", "b").propose().untilPreCandidate();
     assertEquals(Role.FOLLOWER, eligible(a, false).role());
@@ -154,7 +155,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker that was active and finds no successor says so when it resigns")
+  @DisplayName("A caretaker that was active reports that it has no successor when it resigns")
   void resignsWithoutSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(RESIGN);
@@ -168,7 +169,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker that was active says so when it cannot hand over to a named member")
+  @DisplayName(
+      "A caretaker that was active reports that it cannot hand over to a requested successor")
   void refusesNamedSuccessor() {
     MachineDriver a = leftWithoutSuccessor();
     a.step(new Input.ResignRequested(Optional.of("b")));
@@ -195,7 +197,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker makes an observer a voter, and hands over to it when it is asked")
+  @DisplayName(
+      "A caretaker promotes an observer to a voter, and hands over to that voter on request")
   void promotesAndHandsOver() {
     MachineDriver a = caretaker("a", "b:observer");
     assertFalse(leading(a).canHandOver());
@@ -215,7 +218,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A caretaker changes the members while its tasks end, and releases to a new voter")
+  @DisplayName(
+      "A caretaker changes the members while its tasks end, and sends its release to a new voter")
   void changesMembersWhileTasksEnd() {
     MachineDriver a = eligible(active("a", "b", "c:observer"), false);
     a.step(RESIGN);
@@ -231,7 +235,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("The status tells when the next configuration is being written")
+  @DisplayName("The status reports whether the next configuration is being written")
   void reportsStaging() {
     MachineDriver a = caretaker("a", "b:observer").withSlowDisk();
     a.step(new Input.MembersChosen(a.withIdentities("a", "b")));
@@ -241,7 +245,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("A leader can hand over only to a voter that is eligible and has answered lately")
+  @DisplayName("A leader can hand over only to a voter that is eligible and has replied recently")
   void canHandOverToAReadyVoter() {
     MachineDriver a = active("a", "b", "c");
     a.pass(HEARTBEAT).decline("b");
@@ -283,7 +287,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("If its tasks end without a successor, it stays as a caretaker and makes one")
+  @DisplayName(
+      "An ineligible leader whose tasks end without a successor stays as a"
+          + " caretaker, and promotes an observer to succeed it")
   void becomesACaretaker() {
     MachineDriver a = leftWithoutSuccessor();
     assertEquals(List.of(), a.asked(TimeoutNow.class));
@@ -311,7 +317,9 @@ class CaretakerTest {
   // ---- successors that refuse
 
   @Test
-  @DisplayName("If all successors refuse as ineligible, it stays, and asks one again that recovers")
+  @DisplayName(
+      "If all successors refuse as ineligible, the caretaker keeps leading, and"
+          + " asks a successor again once that successor is eligible")
   void successorsAreIneligible() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);
@@ -330,7 +338,7 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("If a successor may have used its release, the caretaker steps down")
+  @DisplayName("A caretaker steps down if a successor that did not reply may have used the release")
   void successorMayCampaign() {
     MachineDriver a = caretaker("a", "b", "c");
     a.step(RESIGN);
@@ -342,7 +350,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("So it does if its successor refuses for another reason than eligibility")
+  @DisplayName(
+      "A caretaker steps down if its successor refuses for a reason other than ineligibility")
   void successorIsUnavailable() {
     MachineDriver a = caretaker("a", "b");
     a.step(RESIGN);
@@ -365,7 +374,8 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("One that has begun to hand over finishes that, and does not become active")
+  @DisplayName(
+      "A caretaker that becomes eligible during a hand-over finishes it, and is never active")
   void finishesItsHandOver() {
     MachineDriver a = caretaker("a", "b");
     a.step(RESIGN);
@@ -375,7 +385,9 @@ class CaretakerTest {
   }
 
   @Test
-  @DisplayName("One that has given up its lease steps down, and is active only in a later term")
+  @DisplayName(
+      "A caretaker that has given up its lease steps down when it becomes"
+          + " eligible, and is active only in a later term")
   void needsANewTerm() {
     MachineDriver a = leftWithoutSuccessor();
     long term = a.term();

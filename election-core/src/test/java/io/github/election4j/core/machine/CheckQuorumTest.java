@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class CheckQuorumTest {
 
   @Test
-  @DisplayName("Thesis 6.2: a leader that no quorum answers steps down when its lease ends")
+  @DisplayName("Thesis 6.2: a leader without replies from a quorum steps down when its lease ends")
   void stepsDown() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -32,7 +32,7 @@ class CheckQuorumTest {
   }
 
   @Test
-  @DisplayName("Thesis 6.2: a majority is enough: a minority of silent followers changes nothing")
+  @DisplayName("Thesis 6.2: a leader stays active while a minority of followers is silent")
   void minorityMayBeSilent() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "d", "e");
 
@@ -47,7 +47,7 @@ class CheckQuorumTest {
   }
 
   @Test
-  @DisplayName("Thesis 6.2: one lost round costs no leadership")
+  @DisplayName("Thesis 6.2: a leader stays active if every second round of heartbeats is lost")
   void oneLostRound() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 

@@ -47,7 +47,9 @@ class ConnectivityTest {
   private static final long STAYS = 3 * MachineDriver.MAX_ELECTION;
 
   @Test
-  @DisplayName("From a start in each of the 64 graphs: a leader within three election timeouts")
+  @DisplayName(
+      "A cluster that starts in any of the 64 graphs has a leader within three"
+          + " election timeouts, exactly if a quorum is connected")
   void fromTheStart() {
     int graphsWithLeader = 0;
     for (int graph = 0; graph < GRAPHS; graph++) {
@@ -64,7 +66,9 @@ class ConnectivityTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("From each leader into each graph: likewise; one that a quorum hears leads on")
+  @DisplayName(
+      "When the network changes to any graph, a leader that is connected to a quorum keeps"
+          + " leading, and otherwise a connected quorum elects a new leader")
   void fromALeader() {
     for (int graph = 0; graph < GRAPHS; graph++) {
       for (String leader : IDS) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Counts operations instead of timing them, so any increase in cost fails a test at once. */
-@DisplayName("To three voters and their disks,")
+@DisplayName("With three persistent voters,")
 class CostTest {
 
   private static final Map<String, Long> TIMEOUTS = Map.of("a", 160L, "b", 220L, "c", 290L);
@@ -74,7 +74,7 @@ class CostTest {
   }
 
   @Test
-  @DisplayName("an election after a kill costs a pre-vote, a vote, and two forced writes each")
+  @DisplayName("a failover costs one round of pre-votes, one of votes, and two writes per survivor")
   void afterAKill() {
     bootstrap();
     assertEquals(
@@ -91,7 +91,9 @@ class CostTest {
   }
 
   @Test
-  @DisplayName("a hand-over costs a consent, a vote and a round of heartbeats, and no pre-vote")
+  @DisplayName(
+      "a hand-over costs a TimeoutNow, a round of votes, a round of"
+          + " heartbeats and two writes per voter, but no pre-vote")
   void handOver() {
     bootstrap();
     assertEquals(
@@ -125,7 +127,7 @@ class CostTest {
   }
 
   @Test
-  @DisplayName("a second at rest costs twenty rounds of heartbeats, and nothing is written")
+  @DisplayName("an idle second costs twenty rounds of heartbeats, and no write")
   void atRest() {
     bootstrap();
     assertEquals(

@@ -34,7 +34,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A later start wins nothing while the earlier one is heard, and both are named")
+  @DisplayName(
+      "A later incarnation is refused while the earlier one sends heartbeats,"
+          + " and a warning gives both addresses")
   void laterStartOfALivingLeader() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     a.heartbeat("b", 1);
@@ -52,7 +54,8 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A member that ended and started again at once is no twin of its own")
+  @DisplayName(
+      "A member that restarts immediately is not reported as a duplicate of its old process")
   void startedAgainAtOnce() {
     // Otherwise a member with shorter timeouts than the voter's would fail as a supposed copy.
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
@@ -66,7 +69,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A process that was started again is heard: the earlier one is silent by then")
+  @DisplayName(
+      "A restarted process is granted a pre-vote once its old process has"
+          + " been silent for the shortest election timeout")
   void startedAgain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     a.heartbeat("b", 1);
@@ -76,7 +81,9 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A copy ends when a quorum has told it for longer than a start takes, and says why")
+  @DisplayName(
+      "A copy fails, with the reason, when a quorum has reported it for longer than a restart"
+          + " takes")
   void copyEnds() {
     MachineDriver copy = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(copy, 5 * MachineDriver.MAX_ELECTION, "b", "c");
@@ -88,7 +95,8 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("One member alone ends nobody by saying so, nor do several for a moment")
+  @DisplayName(
+      "A process does not fail if only one peer reports it as a copy, or several do so briefly")
   void notByOne() {
     MachineDriver byOne = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(byOne, 9 * MachineDriver.MAX_ELECTION, "b");
@@ -100,7 +108,8 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("What was said once ends nobody, however late it is heard again")
+  @DisplayName(
+      "A process does not fail if the same reports of a copy are delivered again much later")
   void answersThatComeAgain() {
     // A voter that resumes from a pause may process the requests of two incarnations alternately,
     // and report a duplicate once. The network may deliver that reply again seconds later.
@@ -118,7 +127,8 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A copy of a follower ends when the leader says so, and as many as a quorum hear it")
+  @DisplayName(
+      "A copy of a follower fails if the leader reports it and a quorum follows that leader")
   void copyOfFollowerEnds() {
     MachineDriver copy = MachineDriver.restarted(1, Optional.empty(), "a", "b", "c");
     tellFor(copy, 5 * MachineDriver.MAX_ELECTION, member -> member.equals("b"), "b", "c");
@@ -130,7 +140,8 @@ class DuplicateProcessTest {
   }
 
   @Test
-  @DisplayName("A later start that asks in vain outdates nobody, and leaves no trace")
+  @DisplayName(
+      "A refused request from a later incarnation does not make the earlier incarnation stale")
   void askedInVain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b", "c");
     a.heartbeat("b", 1);

@@ -41,7 +41,9 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("It tells its leader in each reply, and refuses to take over")
+  @DisplayName(
+      "An ineligible follower reports its ineligibility in heartbeat replies,"
+          + " and refuses to take over")
   void tellsItsLeader() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     assertEquals(Hints.NONE, a.heartbeat("b", 1).header().hints());
@@ -53,7 +55,7 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A candidate gives up, and a leader hands over")
+  @DisplayName("On becoming ineligible, a candidate gives up and a leader hands over")
   void stopsLeading() {
     assertEquals(Role.FOLLOWER, eligible(MachineDriver.campaigning("a", "b", "c"), false).role());
 
@@ -64,7 +66,7 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A hand-over passes a preferred member by that is not eligible")
+  @DisplayName("A hand-over skips a preferred member that is not eligible")
   void handOverPassesItBy() {
     MachineDriver a = MachineDriver.confirmed("a", "b:5", "c").pass(HEARTBEAT);
     a.decline("b");
@@ -76,7 +78,7 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A leader yields only to a member that has been eligible for the whole time")
+  @DisplayName("A leader yields only to a member that has been eligible for the whole yield delay")
   void yieldWaitsForEligibility() {
     MachineDriver a =
         MachineDriver.of(
@@ -96,7 +98,7 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("Without a successor, the tasks have their grace before the leader steps down")
+  @DisplayName("An ineligible leader without a successor lets its tasks end before it steps down")
   void graceWithoutSuccessor() {
     MachineDriver a = MachineDriver.of("a").pass(3 * MAX_ELECTION);
     assertTrue(a.isActive());

@@ -22,11 +22,11 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A member that has ended")
+@DisplayName("A member")
 class EndedTest {
 
   @Test
-  @DisplayName("tells operators that it does not lead")
+  @DisplayName("that has closed answers NOT_LEADER to a request to resign or to change the members")
   void orders() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(new Input.CloseRequested());
@@ -38,7 +38,7 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("has failed if its disk has, and says why")
+  @DisplayName("fails if its disk fails, and reports the reason")
   void disk() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(new Input.Failed("the disk is full"));
@@ -48,7 +48,8 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("by a fault tells of all that had happened in that step, and asks nobody")
+  @DisplayName(
+      "that fails in the middle of a step still publishes that step's events, but sends no request")
   void faultInStep() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.standStill(10_000);
@@ -67,7 +68,7 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("by a broken invariant refuses the request that broke it")
+  @DisplayName("that fails on a broken invariant refuses the request that it was processing")
   void brokenInvariant() {
     MachineDriver asking = MachineDriver.of("b", "a", "c").untilPreCandidate();
     PreVoteRequest request = asking.lastCall("a", PreVoteRequest.class);
@@ -93,7 +94,7 @@ class EndedTest {
   }
 
   @Test
-  @DisplayName("was started with the times that its program has set")
+  @DisplayName("gets the yield delay and the heartbeat interval that its program has set")
   void settings() {
     MachineSettings settings =
         MachineSettings.of(ElectionSettings.DEFAULTS, Duration.ofNanos(7), Duration.ZERO);

@@ -20,7 +20,7 @@ class EvidenceTest {
   private static final long STAGGER = 20;
 
   @Test
-  @DisplayName("Design 6: evidence \"starts a pre-vote at once instead of after the timeout\"")
+  @DisplayName("Design 6: evidence that the leader has ended starts a pre-vote before the timeout")
   void startsAtOnce() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -32,7 +32,8 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: \"Ranks, staggered by a few round trips, decide who goes first.\"")
+  @DisplayName(
+      "Design 6: after evidence, a follower of lower rank waits a few round trips to campaign")
   void higherRankGoesFirst() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -44,7 +45,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a witness or an observer does not start one")
+  @DisplayName("Design 6: a witness or an observer starts no pre-vote on evidence")
   void witnessDoesNot() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
     MachineDriver o = MachineDriver.following(1, "o:observer", "a", "b");
@@ -57,7 +58,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: \"a voter grants it if it has evidence of its own\"")
+  @DisplayName("Design 6: a voter grants an early pre-vote only if it has evidence of its own")
   void ownEvidenceGrants() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -86,7 +87,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: one broken link costs a healthy leader nothing")
+  @DisplayName("Design 6: a leader stays active despite evidence about its followers")
   void leaderIgnoresEvidence() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -98,7 +99,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: evidence about anybody but the leader starts nothing")
+  @DisplayName("Design 6: evidence about a node other than the leader starts no pre-vote")
   void evidenceAboutOthers() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -110,7 +111,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a heartbeat after the evidence refutes it")
+  @DisplayName("Design 6: a later heartbeat refutes the evidence")
   void heartbeatRefutes() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(new Input.PeerSuspected("a"));
@@ -139,7 +140,7 @@ class EvidenceTest {
   }
 
   @Test
-  @DisplayName("Design 6: a resigned leader does not start one, it has just let others go first")
+  @DisplayName("Design 6: a leader that has just resigned starts no pre-vote on evidence")
   void notWhileBackingOff() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 5 rule 12. {@code EmptyStartRun} has the same cases with random faults. */
-@DisplayName("Beside an existing cluster")
+@DisplayName("When a cluster may already exist,")
 class ExistingClusterTest {
 
   private static final Hints LED_BY_X =
@@ -61,7 +61,8 @@ class ExistingClusterTest {
   // ---- listed founders
 
   @Test
-  @DisplayName("one refusal of its identity, or of its membership, ends a founder's bootstrap")
+  @DisplayName(
+      "a founder ends its bootstrap at the first refusal of its identity or its membership")
   void refusedFounder() {
     for (Verdict verdict : List.of(Verdict.WRONG_IDENTITY, Verdict.NOT_A_MEMBER)) {
       MachineDriver b = founder("b", "a", "c");
@@ -77,7 +78,8 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a lone founder waits for a leader whose times are stretched to the ceiling")
+  @DisplayName(
+      "a lone founder waits long enough for a leader whose timeouts are stretched to the ceiling")
   void loneFounderWaitsForTheCeiling() {
     List<Member> alone = membersOf("a");
     MachineSettings stretching = SETTINGS.stretchingUpTo(2_000 * MILLISECOND);
@@ -89,7 +91,8 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a joining member waits like a founder before it helps to elect a first leader")
+  @DisplayName(
+      "a joining member waits as long as a founder before it helps to elect a first leader")
   void joinerWaits() {
     MachineDriver b = new MachineDriver(membersOf("b"), Configuration.NONE, SETTINGS, NO_RECORD);
     Configuration list = Configurations.bootstrap(membersOf("a", "b", "c"));
@@ -100,7 +103,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a refused vote request of the cluster is no agreement, and ends the bootstrap")
+  @DisplayName(
+      "a vote request from that cluster ends a founder's bootstrap, and does not count as"
+          + " agreement")
   void askedForAVote() {
     MachineDriver a = founder("a", "b", "c");
     a.request(new PreVoteRequest(a.header("b", 0), 1, a.configuration()));
@@ -113,7 +118,7 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a pause of the founder's process is no part of its wait")
+  @DisplayName("a pause of the founder's process does not count towards the contact wait")
   void pausedFounder() {
     MachineDriver a = founder("a").pass(200).standStill(10_000);
 
@@ -122,7 +127,7 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a founder that has dropped its list takes none after a restart either")
+  @DisplayName("a founder that has dropped its list refuses that list even after a restart")
   void yieldedAndRestarted() {
     MachineDriver b = founder("b", "a", "c");
     Configuration list = b.configuration();
@@ -136,7 +141,7 @@ class ExistingClusterTest {
   // ---- members of the cluster
 
   @Test
-  @DisplayName("the leader sends the configuration at once to a peer that does not know it")
+  @DisplayName("the leader sends the configuration at once to a peer that does not have it")
   void answeredByAnEmptyMember() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").pass(MachineDriver.HEARTBEAT);
     Heartbeat plain = a.lastCall("b", Heartbeat.class);
@@ -196,7 +201,8 @@ class ExistingClusterTest {
 
   @Test
   @DisplayName(
-      "a discovered list is taken only while all other members have said that they have none")
+      "a founder holds a discovered list only while all discovered members"
+          + " outside the list have replied that they have no list")
   void asksTheOthers() {
     MachineDriver a = discovering();
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -223,7 +229,8 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("a discovered member that does not answer is waited for without an end, and named")
+  @DisplayName(
+      "a founder waits indefinitely for a silent discovered member, and warns about that member")
   void otherIsSilent() {
     MachineDriver a = discovering();
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -236,7 +243,7 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("an answer counts for a few lookups, and not after a restart")
+  @DisplayName("a discovered member's reply counts for only a few lookups, and not after a restart")
   void consentAges() {
     MachineDriver a = lookUp(discovering(), "x");
     answer(a, "x", Verdict.NOT_A_VOTER, 0, Hints.NONE);
@@ -249,7 +256,9 @@ class ExistingClusterTest {
   }
 
   @Test
-  @DisplayName("an earlier release that has voted and has no list is waited for, not joined")
+  @DisplayName(
+      "a founder waits for a member of previews 1 to 3 that has voted but has"
+          + " no list, and does not mistake it for a cluster")
   void earlierReleaseWithoutAList() {
     MachineDriver a = lookUp(discovering(), "x");
 

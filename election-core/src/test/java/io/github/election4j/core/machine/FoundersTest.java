@@ -31,7 +31,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** The first election of a cluster: design, section 5 rule 12. */
-@DisplayName("While a cluster is bootstrapped")
+@DisplayName("During the bootstrap of a cluster,")
 class FoundersTest {
 
   /** The list that our member b was given. It has d in place of c. */
@@ -77,7 +77,8 @@ class FoundersTest {
   // ---- answers
 
   @Test
-  @DisplayName("a quorum elects nobody before the last founder has shown the same list")
+  @DisplayName(
+      "a quorum elects no leader until the last founder has confirmed that it has the same list")
   void waitsForTheLastFounder() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -90,7 +91,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("two of three founders elect when the wait for the third is over")
+  @DisplayName("two of three founders elect a leader when the wait for the third is over")
   void twoOfThree() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     a.grantPreVote("b");
@@ -103,7 +104,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founder waits alike that would be active when it is elected")
+  @DisplayName("a founder waits for the other founders even with the activation WHEN_ELECTED")
   void waitsWhateverItsActivation() {
     MachineDriver a = founder(Activation.WHEN_ELECTED, NO_RECORD, "a", "b", "c");
 
@@ -113,7 +114,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a winner waits for nothing, and asks nothing more, where all answer")
+  @DisplayName("the election needs no wait and no extra request if all founders reply")
   void costsNothingWhereAllAnswer() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     List<String> preVotes = a.asked(PreVoteRequest.class);
@@ -130,7 +131,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("observers are asked for their list along with the voters")
+  @DisplayName(
+      "a pre-candidate also asks the observers for their list, and waits for their replies")
   void observersAreAsked() {
     MachineDriver a = founder("a", "b", "o:observer").untilPreCandidate();
     List<String> asked = a.asked(PreVoteRequest.class);
@@ -146,7 +148,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founder that does not take part yet, or has no list, has not shown ours")
+  @DisplayName(
+      "a refusal from a founder that is unavailable, or has no list, does not count as agreement")
   void unavailableIsNoAnswer() {
     for (Verdict verdict : List.of(Verdict.UNAVAILABLE, Verdict.NOT_A_MEMBER)) {
       MachineDriver a = founder("a", "b", "c").untilPreCandidate();
@@ -159,7 +162,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a request shows a list as an answer does")
+  @DisplayName("a peer's request with the same list counts as agreement, just as its reply does")
   void requestsShowTheList() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
 
@@ -172,7 +175,8 @@ class FoundersTest {
   // ---- different lists
 
   @Test
-  @DisplayName("who asks with another list is told of ours, and both take no part")
+  @DisplayName(
+      "a founder refuses a peer with a different list, returns its own list, and then abstains")
   void askedWithAnotherList() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -187,7 +191,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("what differs, and on whom, is said once, and shown by the view")
+  @DisplayName(
+      "a difference between the lists causes one warning, and appears in the"
+          + " view with the peer's id")
   void saysWhatDiffers() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -205,7 +211,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("an answer that shows another list counts as a request does")
+  @DisplayName("a reply with a different list makes a founder abstain, just as a request does")
   void toldByAnAnswer() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -218,7 +224,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a candidate stands down at a contradiction, and so does a leader")
+  @DisplayName("a candidate or a leader steps down when a peer presents a different list")
   void standsDown() {
     MachineDriver candidate = founder("a", "b", "c").pass(WAIT);
     candidate.grantPreVote("c");
@@ -235,7 +241,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a stranger that names us learns our list, by which it abstains and we need not")
+  @DisplayName(
+      "a non-member whose list includes this founder is sent the founder's list so"
+          + " that it can abstain, while the founder keeps voting")
   void strangerThatNamesUs() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -247,7 +255,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a list that has nothing to do with us disturbs nobody")
+  @DisplayName(
+      "a non-member whose list has no member in common is refused, and the founder keeps voting")
   void strangerThatDoesNot() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT);
 
@@ -259,7 +268,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a list that an earlier release passes on is no agreement, and changes nothing else")
+  @DisplayName(
+      "a reply in which a member of previews 1 to 3 forwards a third member's"
+          + " list counts as neither agreement nor disagreement")
   void passedOn() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
 
@@ -272,7 +283,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a stranger that asks seldom is told of once, too")
+  @DisplayName(
+      "a non-member with a different list causes only one warning, even if its requests are rare")
   void strangerIsSaidOnce() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -285,7 +297,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("what was settled and comes back is told of again")
+  @DisplayName("a disagreement that was resolved causes a new warning if it returns")
   void saidAgainWhenItWasSettled() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -297,7 +309,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a bootstrapped cluster tells no addresses, and nothing is said of them")
+  @DisplayName(
+      "a bootstrapped cluster withholds its addresses, so the reported differences omit them")
   void addressesThatAreNotTold() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     MachineDriver b = MachineDriver.of("b", "d");
@@ -317,7 +330,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("two ways to write an address are one list")
+  @DisplayName("two lists that differ only in the spelling of their addresses are the same list")
   void addressesInOtherWords() {
     List<Member> ours = List.of(Member.of("a", "[::1]:7400"), Member.of("b", "Host-b:7400"));
     List<Member> theirs =
@@ -353,7 +366,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founder that moved before it took part joins the cluster that runs with it")
+  @DisplayName(
+      "a founder that moved before it first took part joins the running cluster that lists it")
   void movedBeforeItTookPart() {
     MachineDriver c = founder("c", "a", "b").untilPreCandidate();
     Configuration running = running(c.configuration());
@@ -370,7 +384,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founder that the cluster does not name is told that it runs already")
+  @DisplayName("a founder that the running cluster does not list gets a warning that says to join")
   void notNamed() {
     MachineDriver d = founder("d", "a", "b").untilPreCandidate();
 
@@ -383,7 +397,7 @@ class FoundersTest {
   // ---- resolving a disagreement
 
   @Test
-  @DisplayName("it is settled when the other shows our list")
+  @DisplayName("a disagreement is resolved when the other founder replies with the same list")
   void settledByTheOther() {
     MachineDriver a = founder("a", "b", "c").untilPreCandidate();
     answer(a, "b", Verdict.FOUNDERS_DIFFER, OTHERS);
@@ -395,7 +409,9 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a member with another list is waited for without an end, a stranger is not")
+  @DisplayName(
+      "a founder abstains indefinitely for a member with a different list, but not for a"
+          + " non-member")
   void silence() {
     MachineDriver a = founder("a", "b", "c");
     preVote(a, "b", OTHERS);
@@ -410,7 +426,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("who is started again goes on with the list that it is given, and its ballot")
+  @DisplayName("a restarted founder adopts the list that it is now given, and keeps its ballot")
   void settledByThisOne() {
     VoteRecord.Ballot ballot = new VoteRecord.Ballot(3, Optional.of("d"));
     VoteRecord kept = new VoteRecord(ballot, OTHERS, MachineDriver.PROMISE, 7, 99);
@@ -425,7 +441,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a list on record that was confirmed is not given up")
+  @DisplayName("a restarted founder keeps a stored list that was confirmed")
   void confirmedListStays() {
     Configuration confirmed = OTHERS.withId(MachineDriver.BOOTSTRAPPED);
     VoteRecord kept = new VoteRecord(VoteRecord.Ballot.NONE, confirmed, 0, 7, 99);
@@ -438,7 +454,8 @@ class FoundersTest {
   // ---- after the bootstrap
 
   @Test
-  @DisplayName("it is over when a quorum has confirmed: another list then disturbs nobody")
+  @DisplayName(
+      "a different list no longer deposes the leader once a quorum has confirmed the leader's list")
   void disturbsNobodyAfterwards() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT).elect("c");
     a.acknowledge("c");
@@ -452,7 +469,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("it is over for a follower when it is told a later version")
+  @DisplayName("a follower drops its disagreements when it receives a confirmed configuration")
   void overForAFollower() {
     MachineDriver b = founder("b", "a", "c");
     preVote(b, "c", OTHERS);
@@ -467,7 +484,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a cluster of one writes the later version though there is nobody to record")
+  @DisplayName(
+      "a cluster of one writes the second configuration version, although it has no peer to record")
   void clusterOfOne() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
 
@@ -489,7 +507,8 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("a founder that comes when all others were replaced follows who leads now")
+  @DisplayName(
+      "a founder that starts after all other founders were replaced follows the current leader")
   void lateFounder() {
     MachineDriver a = founder("a", "b", "c");
 
@@ -499,7 +518,7 @@ class FoundersTest {
   // ---- the contact wait
 
   @Test
-  @DisplayName("a founder that misses an answer waits before it votes for the first time")
+  @DisplayName("a founder grants no pre-vote during the contact wait while a peer is silent")
   void listensFirst() {
     MachineDriver a = founder("a", "b", "c").pass(WAIT - 1);
     assertEquals(Verdict.UNAVAILABLE, preVote(a, "b", a.configuration()));
@@ -525,14 +544,15 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("the word of an earlier process does not count against its successor")
+  @DisplayName("a different list from a peer's earlier incarnation is ignored")
   void earlierProcess() {
     assertEquals(List.of(), warnings(toldAfterALaterStart(new Sender("b", 4, 1), 0, OTHERS)));
   }
 
   @Test
   @DisplayName(
-      "who belongs to a bootstrapped cluster is believed, though it does not tell its start")
+      "a different list from a bootstrapped cluster counts, although the"
+          + " sender hides its incarnation")
   void startUntold() {
     Configuration bootstrapped = listOf("b", "d").withId(new ConfigurationId(1, 2));
     MachineDriver a = toldAfterALaterStart(new Sender("b", 0, 0), 1, bootstrapped);
@@ -543,7 +563,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("the identities of state directories are told to nobody with another list")
+  @DisplayName("a peer with a different list is not sent the identities of the members")
   void tellsNoIdentity() {
     Configuration confirmed =
         listOf("a", "b", "c")
@@ -564,7 +584,7 @@ class FoundersTest {
   }
 
   @Test
-  @DisplayName("requests that show no list say nothing about one")
+  @DisplayName("a request that carries no list does not count as agreement")
   void requestsWithoutAList() {
     MachineDriver a = founder("a", "b", "c");
     PeerRequest beat =

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Founders that were given no list: design, section 5 rule 16. */
-@DisplayName("While founders find one another")
+@DisplayName("While founders discover each other,")
 class GatheringTest {
 
   private static final Configuration OURS = listOf("a", "b", "c");
@@ -65,7 +65,8 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a list that was gathered is another one than a list that was given")
+  @DisplayName(
+      "a discovered list has a different origin from a configured list of the same members")
   void anotherOrigin() {
     assertFalse(
         Configurations.bootstrap(MachineDriver.membersOf("a", "b", "c")).origin() == OURS.origin());
@@ -73,7 +74,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a list may be replaced until it is begun")
+  @DisplayName("a founder may replace its list until a leader has been elected with that list")
   void replaced() {
     MachineDriver a = found(found(looking(), "a", "b", "d"), "a", "b", "c");
     assertEquals(OURS, a.configuration());
@@ -85,7 +86,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("who is not on the list joins")
+  @DisplayName("a member that is not on the discovered list drops its list and becomes an observer")
   void joins() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -96,7 +97,8 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("nobody campaigns before all on the list have shown it")
+  @DisplayName(
+      "a founder becomes a candidate only after all listed members have confirmed the list")
   void noCandidateBefore() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
 
@@ -108,7 +110,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("who has shown the list must show it again when all are asked anew")
+  @DisplayName(
+      "a member that confirmed the list in one round of pre-votes must confirm it again in the"
+          + " next")
   void showItAgain() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
     a.grantPreVote("c");
@@ -122,7 +126,8 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a winner is active only when all on the list keep it, however long that takes")
+  @DisplayName(
+      "a winner becomes active only when all listed members are bound, however long that takes")
   void activeWhenAllKeepIt() {
     MachineDriver a = found(looking(), "a", "b", "c").untilPreCandidate();
     a.grantPreVote("b");
@@ -142,7 +147,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("two who have found others keep nobody aside")
+  @DisplayName("a founder keeps voting even if a peer has discovered a different list")
   void nobodyAside() {
     MachineDriver a = found(looking(), "a", "b", "c").pass(MachineDriver.MIN_ELECTION / 2 + 25);
 
@@ -152,7 +157,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a list that is not begun is given up for one that is, and for good for a cluster")
+  @DisplayName(
+      "an unbound founder adopts the list of an elected leader, and drops its"
+          + " list for good when it meets a running cluster")
   void yields() {
     MachineDriver a = found(looking(), "a", "b", "c");
 
@@ -166,7 +173,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a list that others have only gathered is taken from nobody")
+  @DisplayName("a member does not adopt a list that a peer has merely discovered")
   void noNews() {
     MachineDriver a = looking();
 
@@ -175,7 +182,9 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("a list that is begun is kept, after a restart too and beside a given one")
+  @DisplayName(
+      "a bound founder keeps its list after a restart, even if it discovers"
+          + " or is given another list")
   void keptForGood() {
     VoteRecord record =
         new VoteRecord(new VoteRecord.Ballot(1, Optional.empty()), begun(OURS, 1), 0, 7, 99);
@@ -191,7 +200,7 @@ class GatheringTest {
   }
 
   @Test
-  @DisplayName("who was given a list, or belongs to a cluster, looks for nobody")
+  @DisplayName("a founder with a configured list ignores discovered members")
   void others() {
     Configuration given = Configurations.bootstrap(MachineDriver.membersOf("a", "b", "d"));
     MachineDriver founder = found(looking(Optional.empty(), given), "a", "b", "c");

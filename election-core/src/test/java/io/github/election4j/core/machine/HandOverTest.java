@@ -27,7 +27,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HandOverTest {
 
   @Test
-  @DisplayName("Design 4: a leader that hands over stops being active, and only then asks")
+  @DisplayName(
+      "Design 4: a leader that hands over stops being active before it ends"
+          + " its tasks or asks a successor")
   void stopsBeingActiveFirst() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -40,7 +42,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Thesis 3.10: it sends a successor its release, when its own readers see that")
+  @DisplayName(
+      "Thesis 3.10: a leader publishes its release locally before it sends it to the successor")
   void asksTheSuccessor() {
     MachineDriver a = MachineDriver.released("a", "b", "c");
 
@@ -50,7 +53,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("a reply of the successor that overtakes its vote request does not cost it the vote")
+  @DisplayName("The old leader votes for its successor even if a reply overtakes the vote request")
   void replyOvertakesVoteRequest() {
     MachineDriver a = MachineDriver.released("a", "b");
 
@@ -61,7 +64,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: the end of the tasks of another term releases nothing")
+  @DisplayName("Design 4: a report about the tasks of another term does not affect a hand-over")
   void endOfOtherTasks() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -84,7 +87,7 @@ class HandOverTest {
 
   @ParameterizedTest
   @CsvSource({"b", "c"})
-  @DisplayName("Design 6: among those of one priority the successor is who answered last")
+  @DisplayName("Design 6: at equal priority, the successor is the voter that replied most recently")
   void latestContactChoosesTheSuccessor(String latest) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -98,7 +101,8 @@ class HandOverTest {
 
   @ParameterizedTest
   @CsvSource({"b, c", "c, b"})
-  @DisplayName("Design 6: among those who answered the same round it is who answered fastest")
+  @DisplayName(
+      "Design 6: among voters that replied to the same round, the fastest is the successor")
   void roundTripChoosesTheSuccessor(String fast, String slow) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -114,7 +118,8 @@ class HandOverTest {
 
   @ParameterizedTest
   @CsvSource({"b, c", "c, b", "c, d"})
-  @DisplayName("Design 6: among those of one priority the successor is who has restarted last")
+  @DisplayName(
+      "Design 6: at equal priority, the successor is the voter that restarted most recently")
   void latestRestartChoosesTheSuccessor(String earlier, String latest) {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c", "d");
     beat(a, 4, "b", "c", "d");
@@ -160,7 +165,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a successor has answered lately: within the shortest election timeout")
+  @DisplayName("Design 6: a successor must have replied within the shortest election timeout")
   void answeredLately() {
     for (long silentFor : List.of(MachineDriver.MIN_ELECTION - 1, MachineDriver.MIN_ELECTION)) {
       MachineDriver a = MachineDriver.confirmed("a", "b:2", "c", "d");
@@ -177,7 +182,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Thesis 3.10: it steps down when the successor campaigns, or says that it will")
+  @DisplayName(
+      "Thesis 3.10: a leader steps down when its successor asks for a vote or accepts TimeoutNow")
   void stepsDownWhenTheSuccessorCampaigns() {
     MachineDriver byVote = MachineDriver.released("a", "b", "c");
     MachineDriver byConsent = MachineDriver.released("a", "b", "c");
@@ -193,7 +199,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Thesis 3.10: where the successor fails, the next one is asked")
+  @DisplayName("Thesis 3.10: if the call to a successor fails, the leader asks the next successor")
   void nextSuccessor() {
     MachineDriver a = MachineDriver.released("a", "b:5", "c:1");
 
@@ -206,7 +212,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: a lease that was given up keeps others out until it is released")
+  @DisplayName(
+      "Design 4: a lease that was given up stays exclusive until it expires or is released")
   void givenUpAndNotReleased() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     assertFalse(a.view().lease().isGivenUp(a.nowNanos()));
@@ -223,7 +230,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: once released, it asks nobody for a promise any more")
+  @DisplayName("Design 4: a leader sends no heartbeats after its release")
   void noHeartbeatAfterTheRelease() {
     MachineDriver a = MachineDriver.released("a", "b", "c");
 
@@ -234,7 +241,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: \"A node that was never active releases nothing.\"")
+  @DisplayName("Design 4: a leader that was never active steps down without a release")
   void neverActiveReleasesNothing() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.grantVote("b", 100);
@@ -264,7 +271,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a leader that has resigned stands aside for a while")
+  @DisplayName("Design 6: a leader that has resigned waits longer than usual before it campaigns")
   void backsOff() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));
@@ -277,7 +284,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a resigned leader that hears the next one takes part in elections again")
+  @DisplayName(
+      "Design 6: a resigned leader's back-off ends at the first heartbeat of the next leader")
   void backOffEndsWithTheNextLeader() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
     a.step(new Input.TasksOverran(1));
@@ -289,7 +297,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a successor that is named and cannot take over costs the leader nothing")
+  @DisplayName("Design 6: a leader stays active if the requested successor cannot take over")
   void wantedSuccessorCannot() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
 
@@ -301,7 +309,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: a node that does not lead says so when it is to resign")
+  @DisplayName("Design 6: a follower that is asked to resign reports that it does not lead")
   void followersDoNotResign() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
 
@@ -312,7 +320,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: asked twice, a leader hands over once")
+  @DisplayName("Design 4: a leader that is asked twice to resign hands over once")
   void askedTwice() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -323,7 +331,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4: a leader that is voted out half-way reports that it does not lead")
+  @DisplayName(
+      "Design 4: a leader that is deposed during a hand-over reports that it does not lead")
   void votedOutHalfWay() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -350,7 +359,8 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: it waits for a successor that was asked for, though another is ready")
+  @DisplayName(
+      "Design 6: a new leader waits for the requested successor, even if another voter is ready")
   void justElectedAndWanted() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.of("b")));
@@ -364,7 +374,9 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: if nobody answers within a heartbeat, it says so and keeps to the lease")
+  @DisplayName(
+      "Design 6: a resigning new leader steps down without a release if no"
+          + " voter replies within a heartbeat interval")
   void nobodyCatchesUp() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -379,7 +391,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Thesis 3.10: the member that was named is asked, and no other")
+  @DisplayName("Thesis 3.10: a leader asks only the requested successor, even if that call fails")
   void wantedSuccessor() {
     MachineDriver a = MachineDriver.confirmed("a", "b:9", "c:1");
     a.step(new Input.ResignRequested(Optional.of("c")));
@@ -393,7 +405,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 6: where the member that was named does not answer, the leader leads on")
+  @DisplayName("Design 6: a leader stays active if the requested successor does not reply")
   void theWantedOneDoesNotCatchUp() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.of("b")));
@@ -408,7 +420,7 @@ class HandOverTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 8: a leader that waits for its tasks helps nobody else to lead")
+  @DisplayName("Design 4 rule 8: a leader refuses pre-votes and votes until its tasks have ended")
   void staysAliveDuringTheGrace() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 

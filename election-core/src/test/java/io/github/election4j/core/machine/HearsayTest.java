@@ -37,7 +37,9 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 11: a late node does not wait for a leader that it has not heard")
+  @DisplayName(
+      "Design 4 rule 11: after a pause, a node does not wait for a leader"
+          + " that it knows only from a hint")
   void lateNodeGrants() {
     MachineDriver a = toldOfLeader("a", "b");
     a.standStill(10_000);
@@ -46,7 +48,7 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: a refusal names only a leader that the node has heard itself")
+  @DisplayName("Design 3 rule 4: a refusal omits a leader that the node knows only from a hint")
   void isNotPassedOn() {
     MachineDriver a = toldOfLeader("a", "b");
 
@@ -58,7 +60,9 @@ class HearsayTest {
 
   /** In a process with many campaigns, timers are late while pre-votes wait for their turn. */
   @Test
-  @DisplayName("Two nodes whose timers are always late replace a leader that both were told of")
+  @DisplayName(
+      "Two nodes whose timers are always late start a new term if they know"
+          + " the leader only from hints")
   void lateNodesElect() {
     MachineDriver a = toldOfLeader("a", "b");
     MachineDriver b = toldOfLeader("b", "a");
@@ -88,7 +92,7 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("a member that has lost its leader does not name it to others")
+  @DisplayName("A member whose leader is silent or suspected sends no hint about that leader")
   void namesNoLostLeader() {
     MachineDriver silent =
         MachineDriver.following(3, "b", "a", "c").standStill(MachineDriver.MIN_ELECTION);
@@ -102,7 +106,7 @@ class HearsayTest {
   }
 
   @Test
-  @DisplayName("a leader is forgotten when the member that named it does so no more")
+  @DisplayName("A member forgets a hinted leader when the same peer replies without the hint")
   void hintIsWithdrawn() {
     MachineDriver b = MachineDriver.following(3, "b", "a", "c").untilPreCandidate();
     PeerRequest request = b.lastCall("c", PeerRequest.PreVoteRequest.class);

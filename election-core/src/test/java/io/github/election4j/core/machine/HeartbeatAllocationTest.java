@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** An idle cluster only sends heartbeats, so their garbage determines a member's heap growth. */
-@DisplayName("In the machine, a steady heartbeat allocates no more than so many bytes")
+@DisplayName("In the steady state, the state machine stays within its allocation limit")
 class HeartbeatAllocationTest {
 
   private static final int BEATS = 40;
@@ -31,7 +31,7 @@ class HeartbeatAllocationTest {
   private static final long HEARTBEAT = 500;
 
   @Test
-  @DisplayName("of its leader: to send a round to two peers, and to take each answer")
+  @DisplayName("when a leader sends a round of heartbeats to two peers, and processes each reply")
   void leader() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     long nowNanos = a.nowNanos();
@@ -74,7 +74,7 @@ class HeartbeatAllocationTest {
   }
 
   @Test
-  @DisplayName("of a follower: to take one, and to answer")
+  @DisplayName("when a follower processes a heartbeat and replies")
   void follower() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     long nowNanos = a.nowNanos();

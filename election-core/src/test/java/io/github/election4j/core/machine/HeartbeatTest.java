@@ -46,7 +46,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a server stays a follower for as long as it hears a leader")
+  @DisplayName("Raft 5.2: a server stays a follower for as long as it receives heartbeats")
   void followersStay() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -60,7 +60,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Raft 5.1: a heartbeat of a lower term is rejected and keeps nobody quiet")
+  @DisplayName("Raft 5.1: a heartbeat of a lower term is rejected and does not reset the timeout")
   void lowerTermKeepsNobodyQuiet() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
 
@@ -73,7 +73,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3: a follower says once who leads, and once that nobody is known any more")
+  @DisplayName("Design 3: a follower announces its leader once, and the loss of that leader once")
   void leaderIsAnnounced() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -107,7 +107,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 5: what a heartbeat's answer confirms is durable before the answer")
+  @DisplayName("Design 5: a follower writes a configuration before it confirms it in a reply")
   void confirmationIsDurable() {
     MachineDriver b = MachineDriver.of("b", "a", "c");
     MachineDriver a = MachineDriver.leading("a", "b", "c");
@@ -128,7 +128,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: the last heartbeat of a dead leader keeps it alive no longer")
+  @DisplayName("Design 3 rule 10: replays of a dead leader's last heartbeat are refused")
   void sentAgainForEver() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     PeerRequest.Heartbeat last = heartbeatOf(a, a.header("b", 1));
@@ -145,7 +145,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: one that was overtaken on its way changes nothing")
+  @DisplayName("Design 3 rule 10: a heartbeat that arrives after a newer heartbeat changes nothing")
   void overtaken() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     PeerRequest.Heartbeat earlier = heartbeatOf(a, a.header("b", 1));
@@ -162,7 +162,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: each leader, and each start of it, counts from its own first")
+  @DisplayName("Design 3 rule 10: round numbers start again for each leader and each incarnation")
   void countedFromTheFirst() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("a", "b", "c");
     a.request(heartbeatOf(a, new RequestHeader(a.peer("b"), 1, 900)));
@@ -174,7 +174,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 10: a leader makes nothing of it that one was heard before")
+  @DisplayName("Design 3 rule 10: a leader ignores the refusal of a duplicate heartbeat")
   void leaderMindsNoRepetition() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     for (int beat = 0; beat < 10; beat++) {
@@ -203,7 +203,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a follower that answers repetitions stays, and keeps its promise")
+  @DisplayName(
+      "Design 4 rule 16: a follower keeps its leader for as long as it confirms repetitions")
   void heardAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
 
@@ -233,7 +234,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: nothing is heard again without a leader that was heard")
+  @DisplayName(
+      "Design 4 rule 16: a repetition that is reported while the node has no leader fails the node")
   void nothingToHearAgain() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     a.askVote("c", 6, Optional.of(new PeerRequest.Release("b", 5)));
@@ -244,7 +246,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: answers to repetitions renew the lease from when those were sent")
+  @DisplayName(
+      "Design 4 rule 16: a confirmation renews the lease from when the repetition was sent")
   void answersAgain() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT - 10);
@@ -265,7 +268,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader sends nothing itself while all others answer again")
+  @DisplayName(
+      "Design 4 rule 16: a leader sends no plain heartbeats while all peers confirm repetitions")
   void nothingToSend() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     int sent = a.effects(Effect.Call.class).size();
@@ -295,7 +299,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader sends heartbeats while peers write new members")
+  @DisplayName("Design 4 rule 16: a leader sends plain heartbeats during a change of members")
   void changeEndsRepetition() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -310,7 +314,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: repetitions postpone a timer that is for nothing but heartbeats")
+  @DisplayName(
+      "Design 4 rule 16: repetitions postpone a timer only if it serves nothing but heartbeats")
   void timerMoves() {
     MachineDriver changing = MachineDriver.confirmed("a", "b", "c");
     changing.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c", "d")));
@@ -331,7 +336,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader sends again to peers that have stopped without a word")
+  @DisplayName(
+      "Design 4 rule 16: a leader resumes plain heartbeats when a peer silently stops confirming")
   void stoppedSilently() {
     MachineDriver a = MachineDriver.confirmed("a", "b:observer");
     a.step(answeredAgain(a, "b"));
@@ -341,7 +347,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: after an answer that is not repeated, the next heartbeat follows")
+  @DisplayName(
+      "Design 4 rule 16: a leader resumes plain heartbeats after a plain reply or a failed call")
   void answersOnce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     PeerRequest.Heartbeat sent = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -357,7 +364,8 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader sends to a peer whose repeated answer does not count")
+  @DisplayName(
+      "Design 4 rule 16: a leader resumes plain heartbeats if a confirmation does not count")
   void answerDoesNotCount() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     Beat counts = answeredAgain(a, "b").beats().get("b");
@@ -371,7 +379,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName("Design 4 rule 16: a leader sends its next heartbeat soon when nobody repeats it")
+  @DisplayName("Design 4 rule 16: a leader sends a plain heartbeat soon after a repetition ends")
   void heartbeatIsDue() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.step(answeredAgain(a, "b", "c"));
@@ -390,8 +398,7 @@ class HeartbeatTest {
   }
 
   @Test
-  @DisplayName(
-      "Design 4 rule 16: an answer that comes when this node leads no more changes nothing")
+  @DisplayName("Design 4 rule 16: a confirmation changes nothing on a node that does not lead")
   void lateAnswer() {
     MachineDriver a = MachineDriver.following(5, "a", "b", "c");
     NodeView before = a.view();

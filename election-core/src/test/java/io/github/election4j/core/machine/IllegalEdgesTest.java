@@ -60,7 +60,7 @@ class IllegalEdgesTest {
   }
 
   @Test
-  @DisplayName("The states that are tried are of every role")
+  @DisplayName("The states under test cover every role")
   void everyRole() {
     Set<Role> roles = EnumSet.noneOf(Role.class);
     states().values().forEach(state -> roles.add(state.get().role()));
@@ -70,7 +70,7 @@ class IllegalEdgesTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("No input makes a machine throw, or take an edge that is not allowed")
+  @DisplayName("No input makes a machine throw, or make a transition that is not allowed")
   void noInputTakesAnIllegalEdge() {
     int tried = 0;
     for (Map.Entry<String, Supplier<MachineDriver>> state : states().entrySet()) {
@@ -151,7 +151,7 @@ class IllegalEdgesTest {
   }
 
   @Test
-  @DisplayName("Of all pairs of roles these may follow each other, and no others")
+  @DisplayName("Exactly the expected transitions between roles are allowed")
   void allowedEdges() {
     Set<String> allowed = new TreeSet<>();
     for (Role from : Role.values()) {
@@ -185,7 +185,7 @@ class IllegalEdgesTest {
   }
 
   @Test
-  @DisplayName("An edge that is not allowed fails loudly, and names both roles")
+  @DisplayName("A transition that is not allowed throws, and the message contains both roles")
   void illegalEdgesFail() {
     for (Role from : Role.values()) {
       for (Role to : Role.values()) {

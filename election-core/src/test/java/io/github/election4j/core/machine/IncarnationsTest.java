@@ -23,7 +23,7 @@ class IncarnationsTest {
   }
 
   @Test
-  @DisplayName("keep all present members, and a bounded number of former ones")
+  @DisplayName("include all current members, and a bounded number of former members")
   void areBounded() {
     Incarnations known = Incarnations.NONE.afterChange(with(2, 7, "m2"), with(3, 8, "m3"));
     for (long version = 3; version < 1_000; version++) {

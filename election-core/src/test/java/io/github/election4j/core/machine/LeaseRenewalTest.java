@@ -50,7 +50,7 @@ class LeaseRenewalTest {
   }
 
   @Test
-  @DisplayName("A lease that is not renewed is expired from its end on, unless it was given up")
+  @DisplayName("A lease counts as expired from its end time onwards, unless it was given up")
   void expires() {
     assertFalse(ENDS_SOON.isExpired(NOW));
     assertTrue(ENDS_SOON.isExpired(NOW + 1));
@@ -88,7 +88,9 @@ class LeaseRenewalTest {
   }
 
   @Test
-  @DisplayName("A lease that has expired or was given up is not renewed, and none is shortened")
+  @DisplayName(
+      "A renewal never revives a lease that has expired or was given up, and never shortens a"
+          + " lease")
   void onlyExtendsValidLeases() {
     for (Lease lease :
         List.of(

@@ -30,7 +30,7 @@ class LeaseTest {
       MachineDriver.settings(Activation.WHEN_EXCLUSIVE, 1).leaseNanos();
 
   @Test
-  @DisplayName("Design 4: \"s + P (1 - d) / (1 + d)\", \"hence 0.818 P\"")
+  @DisplayName("Design 4: a lease lasts P (1 - d) / (1 + d), which is 0.818 P for a drift of 0.1")
   void lengthOfTheLease() {
     assertEquals(122_727_272, LEASE_NANOS);
   }
@@ -49,7 +49,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: \"the newest round that a quorum of the current voters answered\"")
+  @DisplayName(
+      "Design 4: a lease counts from the newest round that a quorum of the voters has answered")
   void quorumOfFive() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "d", "e");
     long elected = a.view().lease().untilNanos();
@@ -66,7 +67,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: answers to different rounds count from the older of them")
+  @DisplayName(
+      "Design 4: if a quorum has answered different rounds, the lease counts from the older round")
   void mixedRounds() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "d", "e");
     a.pass(MachineDriver.HEARTBEAT);
@@ -81,7 +83,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: observers never count, in a lease")
+  @DisplayName("Design 4: replies from observers do not renew a lease")
   void observersNeverCount() {
     MachineDriver a = MachineDriver.leading("a", "b", "c", "o:observer", "p:observer");
     long before = a.view().lease().untilNanos();
@@ -94,7 +96,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 6: the late answer to an older round neither renews nor shortens")
+  @DisplayName(
+      "Design 3 rule 6: a late reply to an older round neither renews nor shortens the lease")
   void lateAnswer() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     PeerRequest.Heartbeat old = a.lastCall("b", PeerRequest.Heartbeat.class);
@@ -135,7 +138,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: votes give the first lease, from when they were first asked for")
+  @DisplayName("Design 4: the first lease counts from the first vote request, not from a retry")
   void askingAgainDoesNotMoveTheLease() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     long asked = a.nowNanos();
@@ -147,7 +150,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: votes that took longer than a lease elect, and give none")
+  @DisplayName(
+      "Design 4: votes that take longer than a lease elect the candidate, but give it no lease")
   void lateVotes() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(LEASE_NANOS / MachineDriver.MILLISECOND + 10);
@@ -162,7 +166,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a lease must last for as long again as the votes that gave it took")
+  @DisplayName("Design 4: votes give no lease if less of the lease remains than the votes took")
   void votesThatTookLongerThanWhatIsLeft() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(70);
@@ -176,7 +180,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a winner waits for the largest promise among its votes")
+  @DisplayName("Design 4: a winner waits for the longest remaining promise that its voters report")
   void waitsForTheLargestPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c", "d", "e");
 
@@ -198,7 +202,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: promises are \"counted from the receipt of each reply\"")
+  @DisplayName("Design 4: a winner counts a remaining promise from the receipt of the reply")
   void countedFromReceipt() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.pass(20);
@@ -210,7 +214,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a leader that is active when elected waits for no promise")
+  @DisplayName("Design 4: with the activation WHEN_ELECTED, a winner waits for no promise")
   void activeWhenElected() {
     List<Member> members = MachineDriver.membersOf("a", "b", "c");
     MachineDriver a =
@@ -252,7 +256,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a voter that joins a sole voter gives its lease an end")
+  @DisplayName("Design 4: a sole voter's lease can expire once a second voter has joined")
   void soleVoterNoMore() {
     MachineDriver a = MachineDriver.leading("a");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "d")));
@@ -280,7 +284,7 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a jump of the wall clock against the monotonic one ends the lease")
+  @DisplayName("Design 4: a jump of the wall clock relative to the monotonic clock ends the lease")
   void clockJumpEndsTheLease() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -305,7 +309,8 @@ class LeaseTest {
   }
 
   @Test
-  @DisplayName("Design 5 rule 13: a voter with a wiped disk ends no lease that it has promised")
+  @DisplayName(
+      "Design 5 rule 13: a reply from a voter with a wiped disk does not end the current lease")
   void wipedDiskEndsNoLease() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION - MachineDriver.HEARTBEAT);

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 class LoneFounderTest {
 
   @Test
-  @DisplayName("a founder that was alone and lost its disk hears who leads before it could lead")
+  @DisplayName(
+      "and has lost its disk follows the existing leader if a heartbeat arrives during the wait")
   void loneFounderListens() {
     MachineDriver a = founder("a").pass(WAIT - 1);
 
@@ -47,7 +48,7 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("if it was cut off and leads by then, it stands down, whoever of the members asks")
+  @DisplayName("and already leads steps down when any member presents a newer configuration")
   void loneFounderStandsDown() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     assertTrue(a.isActive());
@@ -66,7 +67,7 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("so it does for a cluster that was recovered since, whose terms are of a later era")
+  @DisplayName("and already leads steps down for a cluster that was recovered into a later era")
   void loneFounderOfRecoveredCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     long term = (1L << 40) + 6;
@@ -81,7 +82,8 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("so it does when its own terms have come further than those of its cluster")
+  @DisplayName(
+      "and already leads steps down even if its own term is higher than that of its cluster")
   void loneFounderOfOvertakenCluster() {
     MachineDriver a = founder("a").pass(WAIT + MachineDriver.HEARTBEAT);
     for (int starts = 0; starts < 9; starts++) {
@@ -100,7 +102,8 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("a member that others have left alone does not follow those that it has removed")
+  @DisplayName(
+      "because it has removed the other members keeps leading if they send an older configuration")
   void soleSurvivor() {
     MachineDriver a = MachineDriver.confirmed("a", "b");
     Configuration former = a.changed(a.term() - 1, 40, "a", "b");
@@ -114,7 +117,8 @@ class LoneFounderTest {
   }
 
   @Test
-  @DisplayName("it listens from when its first record is durable: before, its answers do not leave")
+  @DisplayName(
+      "starts its wait only when its first record is durable, because it cannot reply before then")
   void loneFounderWithSlowDisk() {
     List<Member> alone = MachineDriver.membersOf("a");
     ElectionMachine a =

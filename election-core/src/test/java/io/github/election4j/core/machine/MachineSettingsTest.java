@@ -29,14 +29,16 @@ class MachineSettingsTest {
   }
 
   @Test
-  @DisplayName("A leader of an earlier version may send only five heartbeats in a long promise")
+  @DisplayName("A leader of preview 3 or 4 may send only five heartbeats during a long promise")
   void earlierVersion() {
     assertEquals(50 * MILLISECOND, settings.longestHeartbeatNanosFor(600 * MILLISECOND));
     assertEquals(130 * MILLISECOND, settings.longestHeartbeatNanosFor(650 * MILLISECOND));
   }
 
   @Test
-  @DisplayName("Failover and hand-over stretch with the election timeout, but the grace does not")
+  @DisplayName(
+      "Failover and hand-over times stretch with the election timeout, but"
+          + " the grace period does not")
   void atTheCeiling() {
     assertEquals(4_000 * MILLISECOND, settings.ceiling().maxElectionNanos());
     assertEquals(5_000 * MILLISECOND, settings.ceiling().handOverNanos());

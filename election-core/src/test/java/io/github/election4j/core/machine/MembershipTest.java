@@ -44,7 +44,8 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Section 5: a newcomer listens first, and votes when it has answered")
+  @DisplayName(
+      "Section 5: a new member joins without a vote, and becomes a voter once it has replied")
   void newcomerListensFirst() {
     MachineDriver a = activeLeader();
     propose(a, "a", "b", "c", "d");
@@ -57,7 +58,7 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Each configuration of a change is announced as confirmed, and no one twice")
+  @DisplayName("Each configuration of a change is announced as confirmed exactly once")
   void confirmedOnceEach() {
     MachineDriver a = activeLeader();
     int writtenBefore = a.events(ElectionEvent.MembersChanged.class).size();
@@ -82,7 +83,8 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Another address of a member is one step, which changes no voter and is confirmed")
+  @DisplayName(
+      "Changing a member's address takes one confirmed step, and keeps the member's identity")
   void anotherAddress() {
     MachineDriver a = activeLeader();
     settle(a, 2, "b", "c");
@@ -103,7 +105,7 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("A priority that was asked for stays, also that of a founder that confirms later")
+  @DisplayName("A requested priority is kept even if the founder confirms its identity only later")
   void priorityOfASilentFounder() {
     MachineDriver a = MachineDriver.of("a", "b", "c").elect("b");
     a.acknowledge("b");
@@ -138,7 +140,7 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("A leader that hands over says so to who asks for other members")
+  @DisplayName("A leader that is handing over refuses a change of members, and says to retry")
   void askedWhileHandingOver() {
     MachineDriver a = MachineDriver.resigning("a", "b", "c");
 
@@ -151,7 +153,7 @@ class MembershipTest {
 
   @ParameterizedTest
   @MethodSource("unusable")
-  @DisplayName("Members that no configuration can hold are refused, and the leader leads on")
+  @DisplayName("An invalid member list is refused, and the leader keeps leading")
   void unusableMembers(List<Member> wanted, String reason) {
     MachineDriver a = activeLeader();
     ConfigurationId before = a.configurationId();
@@ -217,7 +219,7 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("A voter that is to become an observer stays a member, and votes no more")
+  @DisplayName("A voter that is demoted to an observer stays a member, but no longer votes")
   void voterBecomesObserver() {
     MachineDriver a = activeLeader();
     settle(a, 2, "b", "c");
@@ -229,7 +231,7 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Section 5: a wiped member is told the configuration again, so that it learns it")
+  @DisplayName("Section 5: a leader sends the configuration again to a member whose disk was wiped")
   void wipedMemberIsTold() {
     MachineDriver a = activeLeader();
     settle(a, 2, "b", "c");
@@ -250,7 +252,8 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Section 5: what an earlier disk says late takes nothing back")
+  @DisplayName(
+      "Section 5: a late reply from a member's former identity does not undo its newer replies")
   void earlierDiskSpeaksLate() {
     // A leader that discarded the voter's newer replies could lose its lease.
     MachineDriver a = activeLeader();
@@ -278,7 +281,8 @@ class MembershipTest {
   }
 
   @Test
-  @DisplayName("Section 5: a member whose disk was wiped does not vote, and says what to do")
+  @DisplayName(
+      "Section 5: a member whose disk was wiped does not vote, and its warning says what to do")
   void wipedMemberWarns() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.request(

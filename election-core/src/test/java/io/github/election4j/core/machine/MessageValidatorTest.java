@@ -55,7 +55,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A term that no cluster reaches is refused in each request, and changes nothing")
+  @DisplayName("An implausibly high term is refused in every kind of request, and changes nothing")
   void absurdTerm() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     for (long term : List.of(WireLimits.MAX_TERM, ERA - 1, ERA, 2_000_000L)) {
@@ -69,7 +69,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A message takes away a millionth of the terms that are left, and no more")
+  @DisplayName("One message can raise the term by at most a millionth of the terms that are left")
   void aMillionth() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     long highest = ERA / 1_000_000;
@@ -79,7 +79,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A reply with an absurd term deposes nobody, and nobody campaigns above it")
+  @DisplayName("A reply with an implausible term deposes no leader, and raises no candidate's term")
   void absurdTermInAReply() {
     MachineDriver leader = MachineDriver.confirmed("a", "b", "c");
     leader.pass(MachineDriver.HEARTBEAT);
@@ -98,7 +98,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("Another era is refused, the older one too; only a node that joins follows it")
+  @DisplayName("A term of a later or earlier era is refused, except by a joining node")
   void anotherEra() {
     MachineDriver recovered = MachineDriver.restarted(ERA + 3, Optional.empty(), "a", "b", "c");
     requests(recovered, recovered.peer("b"), 2 * ERA + 3)
@@ -141,7 +141,8 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("The last term of an era is neither followed nor begun, and an operator is told")
+  @DisplayName(
+      "A member neither accepts nor begins the last term of an era, and warns the operator")
   void lastTerm() {
     MachineDriver last = MachineDriver.restarted(ERA - 2, Optional.empty(), "a", "b", "c");
     requests(last, last.peer("b"), ERA - 1).forEach(request -> assertRefused(last, request));
@@ -158,7 +159,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A vote that tells of an hour's promise to another one does not count")
+  @DisplayName("A vote that reports a remaining promise of an hour does not count")
   void longRemainingPromise() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     a.grantVote("b", 3_600_000);
@@ -168,7 +169,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A promise is at most twice the longest election timeout of who makes it")
+  @DisplayName("A voter refuses a promise of more than twice its own longest election timeout")
   void longPromise() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     long longest = 2 * MachineDriver.MAX_ELECTION;
@@ -184,7 +185,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("Nobody holds a configuration of a term that it has not reached")
+  @DisplayName("A request is refused if its configuration has a higher term than its sender")
   void configurationAhead() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     Configuration ahead = a.configuration().withId(new ConfigurationId(9, 4));
@@ -196,7 +197,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("Starts are counted: a number that no restarts explain is refused, and forgotten")
+  @DisplayName("An implausibly high incarnation is refused, and is not recorded")
   void absurdIncarnation() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     for (long incarnation : List.of(Long.MAX_VALUE, 1L << 43)) {
@@ -207,7 +208,7 @@ class MessageValidatorTest {
   }
 
   @Test
-  @DisplayName("A node that started from nothing does not outbid a number that no restarts explain")
+  @DisplayName("A node on its first start does not raise its incarnation above an implausible hint")
   void absurdHint() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     long own = a.machine().sender().incarnation();

@@ -25,7 +25,7 @@ class MinimumQuorumTest {
   }
 
   @Test
-  @DisplayName("Design 5: \"no election ... with fewer voters than this\"")
+  @DisplayName("Design 5: no election starts with fewer voters than the minimum quorum")
   void tooFewVoters() {
     MachineDriver a = withMinimum(3, "a", "b", "o:observer");
 
@@ -36,7 +36,7 @@ class MinimumQuorumTest {
   }
 
   @Test
-  @DisplayName("Design 5: a single voter does not lead alone if two are the least")
+  @DisplayName("Design 5: a sole voter does not lead if the minimum quorum is two")
   void notAlone() {
     MachineDriver a = withMinimum(2, "a");
 
@@ -47,7 +47,8 @@ class MinimumQuorumTest {
   }
 
   @Test
-  @DisplayName("Design 5: an election needs as many votes and pre-votes, if a majority is less")
+  @DisplayName(
+      "Design 5: pre-votes and votes must reach a minimum quorum that exceeds the majority")
   void votesNeeded() {
     MachineDriver a = withMinimum(4, "a", "b", "c", "d", "e").untilPreCandidate();
 
@@ -64,7 +65,8 @@ class MinimumQuorumTest {
   }
 
   @Test
-  @DisplayName("Design 5: a lease needs as many answers, if that is more than a majority")
+  @DisplayName(
+      "Design 5: replies that renew a lease must reach a minimum quorum that exceeds the majority")
   void answersNeeded() {
     MachineDriver a = withMinimum(3, "a", "b", "c").elect("b", "c");
     a.grantVote("c", 0);

@@ -49,7 +49,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Thesis 9.6: a voter is willing when it has heard no leader for the least timeout")
+  @DisplayName(
+      "Thesis 9.6: a voter grants a pre-vote only after the shortest election"
+          + " timeout without a heartbeat")
   void baselineTimeout() {
     MachineDriver a = MachineDriver.following(3, "a", "b", "c");
 
@@ -60,7 +62,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: not while it \"leads with a valid lease itself\"")
+  @DisplayName("Design 3 rule 4: a leader with a valid lease refuses a pre-vote")
   void leaderRefuses() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
 
@@ -72,7 +74,8 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rules 4 and 7: a leader whose lease is over steps down first, then grants")
+  @DisplayName(
+      "Design 3 rules 4 and 7: a leader whose lease has expired steps down and grants a pre-vote")
   void leaderWithoutLeaseGrants() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     a.standStill(MachineDriver.LEASE + 10);
@@ -82,7 +85,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: not if \"its term or membership is newer\" (term)")
+  @DisplayName("Design 3 rule 4: a voter with a newer term refuses a pre-vote")
   void newerTermRefuses() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 5);
@@ -94,7 +97,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: not if \"its term or membership is newer\" (membership)")
+  @DisplayName("Design 3 rule 4: a voter with a newer configuration refuses a pre-vote")
   void newerMembershipRefuses() {
     MachineDriver a = MachineDriver.leading("a", "b", "c");
     MachineDriver c = MachineDriver.of("c", "a", "b");
@@ -108,7 +111,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Thesis 9.6: a pre-vote binds nobody: two candidates may both be granted one")
+  @DisplayName("Thesis 9.6: a pre-vote is not binding, so a voter may grant it to two candidates")
   void bindsNobody() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -118,7 +121,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 4: a refusal tells the leader to a node that does not hear it")
+  @DisplayName("Design 3 rule 4: a node that gets no heartbeats learns the leader from a refusal")
   void refusalTellsTheLeader() {
     MachineDriver c = MachineDriver.following(3, "c", "a", "b");
     MachineDriver b = MachineDriver.following(3, "b", "a", "c");
@@ -147,7 +150,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 6: \"Pre-vote is skipped only ... in a cluster of one\"")
+  @DisplayName("Design 6: a sole voter skips the pre-vote")
   void skippedAlone() {
     MachineDriver a = MachineDriver.leading("a", "o:observer", "p:observer");
 
@@ -158,7 +161,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: a pre-candidate grants a higher rank, and holds back")
+  @DisplayName("Design 3 rule 5: a pre-candidate grants the pre-vote of a higher rank, and defers")
   void holdsBackForAHigherRank() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
 
@@ -170,7 +173,8 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: it grants a lower rank and goes on itself")
+  @DisplayName(
+      "Design 3 rule 5: a pre-candidate grants the pre-vote of a lower rank, but does not defer")
   void goesOnBeforeALowerRank() {
     MachineDriver c = MachineDriver.of("c", "a", "b").untilPreCandidate();
 
@@ -181,7 +185,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: \"rank is priority, then id\"")
+  @DisplayName("Design 3 rule 5: priority decides the rank before the id does")
   void priorityBeforeId() {
     MachineDriver low = MachineDriver.of("c:1", "a:5", "b:3").untilPreCandidate();
     MachineDriver high = MachineDriver.of("a:5", "b:3", "c:1").untilPreCandidate();
@@ -196,7 +200,8 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: \"when the hold ends without a leader, it runs\"")
+  @DisplayName(
+      "Design 3 rule 5: a pre-candidate that has deferred campaigns if no leader appears in time")
   void runsWhenTheHoldEnds() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.askPreVote("b", 1);
@@ -208,7 +213,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: it holds back \"once, for a bounded time\"")
+  @DisplayName("Design 3 rule 5: a pre-candidate defers only once, and for a bounded time")
   void holdsBackOnce() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.askPreVote("b", 1);
@@ -221,7 +226,7 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("A pre-candidate holds back once if a voter has begun the term that it proposes")
+  @DisplayName("A pre-candidate defers once if a voter has already reached the proposed term")
   void defersToATermThatHasBegun() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     a.refuse("b", a.lastCall("b", PeerRequest.PreVoteRequest.class), Verdict.TERM_NOT_NEWER, 1);
@@ -234,7 +239,9 @@ class PreVoteTest {
   }
 
   @Test
-  @DisplayName("Design 5 rule 4: a refused poll of a witness brings its newer configuration")
+  @DisplayName(
+      "Design 5 rule 4: a voter installs the newer configuration from a"
+          + " witness's poll that it refuses")
   void refusedPollBringsConfiguration() {
     MachineDriver b = MachineDriver.of("b", "a", "c");
     Configuration newer = b.changed(1, 6, "a", "b", "d:0");

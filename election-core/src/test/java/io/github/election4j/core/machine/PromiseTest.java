@@ -36,7 +36,7 @@ class PromiseTest {
     "the longer one: it only grows in a term,    600,   0,   1, 200, c, 400",
     "the later one: each heartbeat moves it,     600, 100, 600, 200, c, 400"
   })
-  @DisplayName("Design 4: a vote says how much of the promises to others remains:")
+  @DisplayName("Design 4: a vote reports how much of the promises to other members remains:")
   void votesSayWhatRemains(
       String what, long first, long between, long second, long later, String asking, long left) {
     MachineDriver a = MachineDriver.of("a", "b", "c");
@@ -50,7 +50,7 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a voter promises what it is asked for, whatever its own setting is")
+  @DisplayName("Design 4: a voter promises the requested length, regardless of its own setting")
   void exactlyWhatIsAsked() {
     MachineDriver shorter = MachineDriver.of("a", "b", "c");
     MachineDriver longer = MachineDriver.of("a", "b", "c");
@@ -65,7 +65,7 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: \"A granted vote is a promise too\"")
+  @DisplayName("Design 4: a granted vote is also a promise")
   void votesPromise() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -79,7 +79,7 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: promises of several terms stand side by side; the longest one counts")
+  @DisplayName("Design 4: promises for several terms coexist, and a vote reports the longest")
   void severalTerms() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     a.heartbeat("b", 1, LONG);
@@ -106,7 +106,7 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 5: an observer's promise binds it when it learns that it is a voter")
+  @DisplayName("Design 5: an observer's promise still holds after the observer has become a voter")
   void observersPromise() {
     MachineDriver o = MachineDriver.of("o:observer", "a", "b");
     o.heartbeat("a", 1, LONG);
@@ -136,7 +136,7 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: the longest promise is lowered again when it has run out")
+  @DisplayName("Design 4: the stored longest promise is lowered after that promise has expired")
   void longestIsForgotten() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -153,7 +153,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a restarted voter owes its longest promise to everybody until it is over")
+  @DisplayName(
+      "Design 4: a restarted voter reports its stored promise to every candidate until it expires")
   void forgottenPromiseIsToEverybody() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.of("b")), LONG, "a", "b", "c");
 
@@ -164,7 +165,9 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a restarted candidate waits for what it may have promised itself")
+  @DisplayName(
+      "Design 4: a restarted candidate waits for the promise that it may have"
+          + " made before the restart")
   void restartedCandidateWaits() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), LONG, "a", "b", "c");
     long until = a.nowNanos() + LONG * MachineDriver.MILLISECOND;
@@ -175,7 +178,7 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a release \"voids the promises made to that term\"")
+  @DisplayName("Design 4: a release voids the promises that were made to that leader in that term")
   void releaseVoidsThatTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1, LONG);
@@ -203,7 +206,7 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: a release does not void what a restarted voter has forgotten")
+  @DisplayName("Design 4: a release does not void the promise that a voter assumes after a restart")
   void releaseVoidsNothingForgotten() {
     MachineDriver a = MachineDriver.restarted(new Ballot(1, Optional.of("b")), LONG, "a", "b", "c");
     a.heartbeat("b", 1, 10);
@@ -214,7 +217,8 @@ class PromiseTest {
   }
 
   @Test
-  @DisplayName("Design 4: the longest promise outlives every restart")
+  @DisplayName(
+      "Design 4: a shorter promise just after a restart does not lower the stored longest promise")
   void longestIsKept() {
     MachineDriver a = MachineDriver.restarted(new Ballot(3, Optional.empty()), LONG, "a", "b", "c");
 
@@ -225,7 +229,8 @@ class PromiseTest {
 
   /** Granting the repeated vote would transfer to c the promise that b's lease depends on. */
   @Test
-  @DisplayName("Design 4: a vote that the loser repeats does not take over the winner's promise")
+  @DisplayName(
+      "Design 4: the loser's repeated vote request does not take over the promise to the winner")
   void repeatedVoteAfterTheWinner() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d", "e");
     Configuration ofLoser = a.configuration();

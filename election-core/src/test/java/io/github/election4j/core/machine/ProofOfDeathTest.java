@@ -23,7 +23,8 @@ class ProofOfDeathTest {
   private static final Input A_IS_DEAD = new Input.ProcessDead("a", 1);
 
   @Test
-  @DisplayName("Design 6: \"Pre-vote is skipped only with\" consent or \"proof of death\"")
+  @DisplayName(
+      "Design 6: with proof of the leader's death, the highest-ranked voter skips the pre-vote")
   void skipsThePreVote() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -36,7 +37,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: \"Whoever's turn is first does so; the others begin with a pre-vote\"")
+  @DisplayName(
+      "Design 6: a voter of lower rank waits for its turn, and then begins with a pre-vote")
   void lowerRankAsksFirst() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -48,7 +50,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: \"The voter voids its promise to that holder in that term\"")
+  @DisplayName("Design 6: proof of death voids the voter's promise to that leader in that term")
   void voidsThePromise() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.step(A_IS_DEAD);
@@ -60,7 +62,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: \"The voter voids its promise\": a winner has nothing to wait for")
+  @DisplayName("Design 6: a winner is active at once if proof of death has voided the promises")
   void activeAtOnce() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(A_IS_DEAD);
@@ -72,7 +74,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: who has no proof yet is asked again after a few round trips")
+  @DisplayName(
+      "Design 6: a candidate asks again after a few round trips, as voters may lack the proof")
   void asksAgainSoon() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(A_IS_DEAD);
@@ -84,7 +87,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: a promise to anybody else stays, \"and no other\" is voided")
+  @DisplayName("Design 6: proof of death does not void a promise to another member")
   void otherPromisesStay() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.heartbeat("c", 2);
@@ -99,7 +102,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: the death of another start than the one that leads says nothing")
+  @DisplayName("Design 6: proof of the death of another incarnation of the leader is ignored")
   void otherStart() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
 
@@ -111,7 +114,7 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: a witness or an observer does not campaign, and votes")
+  @DisplayName("Design 6: a witness with proof of death voids its promise, but does not campaign")
   void witness() {
     MachineDriver w = MachineDriver.following(1, "w:0", "a", "b");
 
@@ -122,7 +125,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: proof that comes during a pre-vote ends it, and begins the vote")
+  @DisplayName(
+      "Design 6: proof of death during a pre-vote makes the pre-candidate a candidate at once")
   void duringPreVote() {
     MachineDriver c = MachineDriver.following(1, "c", "a", "b");
     c.step(new Input.PeerSuspected("a"));
@@ -134,7 +138,8 @@ class ProofOfDeathTest {
   }
 
   @Test
-  @DisplayName("Design 6: a member that has just started again does not vote at once")
+  @DisplayName(
+      "Design 6: a member that has just restarted does not campaign at once on proof of death")
   void soonAfterItsStart() {
     MachineDriver c = MachineDriver.restarted(1, Optional.empty(), "c", "a", "b");
     c.heartbeat("a", 1);

@@ -44,7 +44,8 @@ class RecoveryTest {
 
   @ParameterizedTest(name = "from {0} to {1} eras")
   @CsvSource({"0, 1", "1, 2", "2, 3"})
-  @DisplayName("Its term is the first of the next era, above all terms of the lost members")
+  @DisplayName(
+      "The recovered term is the first of the next era, above all terms of the lost members")
   void nextEra(long before, long after) {
     assertEquals(after * ERA, recovered(before * ERA, 0).ballot().term());
     assertEquals(after * ERA, recovered(before * ERA + ERA - 1, 0).ballot().term());
@@ -52,7 +53,7 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("Its last era is the last one that elections can be held in")
+  @DisplayName("Recovery can reach the last era that has room for elections, but no later era")
   void lastEra() {
     long last = Recovery.LAST_ERA * ERA;
     assertTrue(last + ERA - 1 < WireLimits.MAX_TERM);
@@ -63,7 +64,8 @@ class RecoveryTest {
 
   @ParameterizedTest(name = "from term {0}")
   @ValueSource(longs = {5, ERA, WireLimits.MAX_TERM})
-  @DisplayName("A record that is not trusted gives nothing but the identity, and a person the rest")
+  @DisplayName(
+      "Recovery from an invalid record keeps only the identity, and the operator supplies the rest")
   void distrust(long term) {
     Configuration strange =
         new Configuration(
@@ -103,7 +105,9 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("Its members are newcomers, in a configuration of the new term and the old cluster")
+  @DisplayName(
+      "The recovered configuration has the new term, the old origin, and members without"
+          + " identities")
   void members() {
     Configuration configuration = recovered(5, 0).configuration();
     assertEquals(new ConfigurationId(ERA, 2), configuration.id());
@@ -114,14 +118,15 @@ class RecoveryTest {
   }
 
   @Test
-  @DisplayName("A promise of the lost cluster counts as outstanding, however long it may have been")
+  @DisplayName(
+      "The recovered record assumes the longer of the stored promise and the given longest lease")
   void promises() {
     assertEquals(PROMISE + 1, recovered(5, PROMISE + 1).longestPromiseNanos());
     assertEquals(PROMISE, recovered(5, PROMISE - 1).longestPromiseNanos());
   }
 
   @Test
-  @DisplayName("The survivor stays who it was")
+  @DisplayName("The survivor keeps its identity and its incarnation")
   void identity() {
     VoteRecord after = recovered(5, 0);
     assertEquals(7, after.incarnation());

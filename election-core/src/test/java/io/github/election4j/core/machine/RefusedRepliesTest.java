@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("A node says that it refuses a reply")
+@DisplayName("A node reports a reply as refused")
 class RefusedRepliesTest {
 
   private final MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
@@ -55,7 +55,8 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName("of another member, and of another disk, but not one of who does not know it")
+  @DisplayName(
+      "if it has another member's id or another identity, but not if it omits the identity")
   void others() {
     assertTaken(b);
     assertRefused(Refusal.OTHER_SPEAKER, new Sender("c", 5, b.identity()));
@@ -64,7 +65,8 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName("by the newer configuration that the reply brings")
+  @DisplayName(
+      "for its identity only if the newer configuration in the reply does not record that identity")
   void newerConfiguration() {
     Configuration newer =
         a.configuration()
@@ -74,14 +76,16 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName("of an earlier start than one that was met")
+  @DisplayName("if it comes from an earlier incarnation than the node has already seen")
   void earlierStart() {
     assertTaken(b);
     assertRefused(Refusal.EARLIER_START, new Sender("b", 4, b.identity()));
   }
 
   @Test
-  @DisplayName("of other founders, unless it still looks for its own")
+  @DisplayName(
+      "if it carries a different list of founders, unless the node is still"
+          + " discovering its own list")
   void otherFounders() {
     Hints others = showing(Configurations.bootstrap(MachineDriver.membersOf("b")));
     assertRefused(List.of(Refusal.OTHER_FOUNDERS), a, b, 0, others);
@@ -96,7 +100,7 @@ class RefusedRepliesTest {
   }
 
   @Test
-  @DisplayName("whose term is a jump")
+  @DisplayName("if its term is implausibly high")
   void jump() {
     assertRefused(List.of(), a, b, 1_000, Hints.NONE);
     assertRefused(List.of(Refusal.IMPLAUSIBLE), a, b, WireLimits.MAX_TERM, Hints.NONE);

@@ -34,7 +34,7 @@ class RepetitionRulesTest {
   }
 
   @Test
-  @DisplayName("A follower repeats a promise to the latest input, and no refusal")
+  @DisplayName("A follower may repeat its reply only if that reply granted the latest heartbeat")
   void repeatedReply() {
     Input current = heartbeat(10, 2);
     follower.step(current);
@@ -49,7 +49,7 @@ class RepetitionRulesTest {
   }
 
   @Test
-  @DisplayName("Only a wanted promise and another follower's pre-vote keep a repeated reply")
+  @DisplayName("A repeated reply survives only PromiseWanted and another follower's pre-vote")
   void endOfRepeatedReply() {
     assertFalse(rules.endsRepeatedReply(new Input.PromiseWanted(300 * MILLISECOND)));
     assertFalse(rules.endsRepeatedReply(preVote("c")));

@@ -72,7 +72,7 @@ class ReplicaRulesTest {
   // ---- proposals
 
   @Test
-  @DisplayName("A replica without a proposal asks nobody, and never campaigns")
+  @DisplayName("A replica without a proposal sends no request, and never campaigns")
   void waitsForAProposal() {
     MachineDriver a = replica("a", "b").pass(10 * MAX_ELECTION);
     assertEquals(Role.OBSERVER, a.role());
@@ -81,7 +81,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The proposer shows its list to all founders at once, and has no cluster yet")
+  @DisplayName("The proposer sends its list to all founders at once, and has no cluster yet")
   void spreadsItsProposal() {
     MachineDriver a = replica("a", "b", "c", "d:observer").propose();
     assertEquals(List.of("b", "c", "d"), a.asked(PreVoteRequest.class));
@@ -94,7 +94,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("Another founder polls the voters only, and asks the observers when it campaigns")
+  @DisplayName(
+      "A founder other than the proposer polls only the voters, and asks the"
+          + " observers too when it campaigns")
   void othersSpareTheObservers() {
     MachineDriver b = replica("b", "a", "c", "d:observer");
     b.step(new Input.EligibilityChanged(false));
@@ -125,7 +127,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A proposal is taken from its first member only")
+  @DisplayName("A replica accepts a proposal only from the first member on the list")
   void takesAProposalFromTheProposer() {
     MachineDriver c = replica("c", "a", "b");
     Configuration list = proposal(c, "a", "b", "c");
@@ -138,7 +140,8 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A list with another process at its address is not taken, from whomever it comes")
+  @DisplayName(
+      "A replica never accepts a list that records another process at the replica's address")
   void needsItsOwnIdentity() {
     MachineDriver c = replica("c", "a", "b");
     Configuration earlier = withOtherProcess(proposal(c, "a", "b", "c"), "c");
@@ -152,7 +155,8 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("Other processes at the same addresses are another cluster")
+  @DisplayName(
+      "A list with different processes at the same addresses belongs to a different cluster")
   void originCoversTheIdentities() {
     MachineDriver c = bound();
     Configuration later = withOtherProcess(proposal(c, "a", "c", "d"), "d");
@@ -161,7 +165,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A founder that is not bound takes a later proposal, also after it has voted")
+  @DisplayName("A founder that is not bound accepts a later proposal, even after it has voted")
   void replacesAProposal() {
     MachineDriver c = replica("c", "a", "b", "d");
     poll(c, "a", 0, proposal(c, "a", "c", "d"));
@@ -192,7 +196,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A member with a disk takes no proposal of replicas")
+  @DisplayName("A persistent member accepts no proposal from replicas")
   void onlyReplicasTakeProposals() {
     MachineDriver c =
         new MachineDriver(
@@ -207,7 +211,7 @@ class ReplicaRulesTest {
   // ---- the first leader
 
   @Test
-  @DisplayName("No term begins before every founder has agreed, though a quorum would vote")
+  @DisplayName("No term begins before every founder has agreed, even if a quorum would vote")
   void campaignNeedsAll() {
     MachineDriver a = replica("a", "b", "c").propose().untilPreCandidate();
     a.grantPreVote("b");
@@ -217,7 +221,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The winner is active only when all founders are bound, the observers too")
+  @DisplayName("The winner is active only when all founders are bound, including the observers")
   void activeWhenAllAreBound() {
     MachineDriver a = replica("a", "b", "c", "d:observer").propose().electByAllFounders();
     a.acknowledge("b");
@@ -232,7 +236,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("Another process at a founder's address does not bind it, and causes no warning")
+  @DisplayName(
+      "A reply from another process at a founder's address does not bind the"
+          + " founder, and causes no warning")
   void onlyTheFounderBindsItself() {
     MachineDriver a = replica("a", "b:observer").propose().electByAllFounders();
     Heartbeat sent = a.lastCall("b", Heartbeat.class);
@@ -248,7 +254,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The first term is above the wall clock, which no later term needs")
+  @DisplayName("The first term is above the wall clock, and later terms do not need the wall clock")
   void firstTermIsAboveTheClock() {
     MachineDriver a = replica("a", "b", "c").propose();
     assertTrue(a.machine().needsWallClock());
@@ -258,7 +264,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("The first term is above that of a founder, whether it answers or asks")
+  @DisplayName("The first term is above any term that a founder has sent in a reply or a request")
   void firstTermIsAboveTheFounders() {
     MachineDriver answered = replica("a", "b:observer").propose().untilPreCandidate();
     answered.refuse("b", answered.lastCall("b", PreVoteRequest.class), Verdict.NOT_A_VOTER, 9_000);
@@ -272,7 +278,8 @@ class ReplicaRulesTest {
   // ---- members
 
   @Test
-  @DisplayName("A replica joins by a configuration with its identity, and then learns of a removal")
+  @DisplayName(
+      "A replica joins when a configuration records its identity, and later learns of its removal")
   void joinsAndIsRemoved() {
     MachineDriver c = replica("c", "a");
     Configuration joined = proposal(c, "a", "c:observer");
@@ -286,7 +293,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A replica whose address another process has as a voter observes, without a warning")
+  @DisplayName(
+      "A replica becomes an observer, without a warning, if another process"
+          + " is the voter at its address")
   void isReplacedAtItsAddress() {
     MachineDriver c = bound();
     Configuration ours = c.configuration();
@@ -297,7 +306,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A leader records a chosen member with its identity before that has answered")
+  @DisplayName("A leader records a chosen member's identity before that member has replied")
   void recordsChosenIdentities() {
     MachineDriver a = replica("a", "b:observer").propose().electByAllFounders().untilConfirmed();
     List<ConfigurationMember> chosen = a.withIdentities("a", "b:observer", "c:observer");
@@ -306,7 +315,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A follower refuses chosen members")
+  @DisplayName("A follower refuses to change the members")
   void onlyLeadersChangeMembers() {
     MachineDriver c = bound();
     c.step(new Input.MembersChosen(c.withIdentities("c")));
@@ -332,7 +341,9 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("After a restart the old configuration is refused, until one has the new identity")
+  @DisplayName(
+      "After a restart, a replica refuses its old cluster until a"
+          + " configuration has its new identity")
   void refusesItsOldCluster() {
     MachineDriver c = bound();
     Configuration old = c.configuration();
@@ -346,7 +357,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A candidate that restarts counts no vote for the member that it was")
+  @DisplayName("A candidate that restarts counts no vote for its former identity")
   void restartEndsACandidacy() {
     MachineDriver a = replica("a", "b").propose().untilPreCandidate();
     a.grantPreVote("b");
@@ -357,7 +368,8 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A leader ignores a restart, active or not, and so does a member with a disk")
+  @DisplayName(
+      "A leader, whether active or not, and a persistent member ignore the input Restarted")
   void ignoresARestart() {
     MachineDriver elected = replica("a", "b", "c").propose().electByAllFounders();
     MachineDriver active = replica("a", "b", "c").propose().electByAllFounders().untilConfirmed();
@@ -375,7 +387,8 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName("A move gives a new id, incarnation and identity, for which no old proposal counts")
+  @DisplayName(
+      "A replica that moves gets a new id, incarnation and identity, and refuses an old proposal")
   void moves() {
     MachineDriver c = replica("c", "a");
     Configuration old = proposal(c, "a", "c");
@@ -389,8 +402,7 @@ class ReplicaRulesTest {
   }
 
   @Test
-  @DisplayName(
-      "A replica with a proposal or a cluster ignores a move, as does a member with a disk")
+  @DisplayName("A replica with a proposal or a cluster ignores a move, as does a persistent member")
   void ignoresAMove() {
     MachineDriver proposer = replica("a", "b").propose();
     for (MachineDriver node : List.of(proposer, bound(), MachineDriver.following(1, "a", "b"))) {

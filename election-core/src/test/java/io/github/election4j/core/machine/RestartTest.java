@@ -33,7 +33,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 1: after a crash it leads no term again, but the next one")
+  @DisplayName("Design 1: after a crash, a node leads the next term, never the same term again")
   void neverLeadsATermTwice() {
     MachineDriver a = MachineDriver.restarted(5, Optional.of("a"), "a", "b", "c");
 
@@ -54,7 +54,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Thesis 4.2.3: a restarted voter votes for nobody within the least timeout")
+  @DisplayName(
+      "Thesis 4.2.3: a restarted voter refuses all candidates for the shortest election timeout")
   void quietAfterRestart() {
     MachineDriver a = MachineDriver.restarted(5, Optional.empty(), "a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION - 1);
@@ -68,7 +69,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a restarted voter follows the leader that it hears at once")
+  @DisplayName("Raft 5.2: a restarted voter follows a leader from its first heartbeat")
   void followsAtOnce() {
     MachineDriver a = MachineDriver.restarted(5, Optional.empty(), "a", "b", "c");
 
@@ -77,7 +78,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: alone after a crash, it leads again in a newer term")
+  @DisplayName("Design 4: a sole voter leads again after a crash, in a newer term")
   void aloneAfterRestart() {
     MachineDriver a = MachineDriver.restarted(new Ballot(5, Optional.of("a")), 0, "a");
 
@@ -87,7 +88,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: a wake-up that comes much too late waits once more for messages")
+  @DisplayName(
+      "Design 4: if its timer fires very late, a follower waits another"
+          + " heartbeat interval for messages")
   void lateWakeUpReArms() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -104,7 +107,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: a heartbeat that waited during a stand-still keeps a follower quiet")
+  @DisplayName(
+      "Design 4: a heartbeat that was queued during a pause keeps a follower from campaigning")
   void lateWakeUpDrainsFirst() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -118,7 +122,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: a node that stood still does not help to unseat a leader")
+  @DisplayName("Design 4: just after a pause, a follower does not help to depose its leader")
   void noVoteAfterStandingStill() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(10_000);
@@ -130,7 +134,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: a node that is late and knows no leader helps others to elect one")
+  @DisplayName("Design 4: after a pause, a node without a leader grants a pre-vote at once")
   void lateWithoutLeader() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.pass(MachineDriver.MAX_ELECTION);
@@ -140,8 +144,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName(
-      "Design 4: a node that is late and has evidence against its leader helps others, too")
+  @DisplayName("Design 4: after a pause, a node that suspects its leader grants a pre-vote at once")
   void lateWithEvidence() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.step(new Input.PeerSuspected("b"));
@@ -151,7 +154,9 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 4: a wake-up that is a little late concludes at once")
+  @DisplayName(
+      "Design 4: if its timer fires slightly late, a follower campaigns within a heartbeat"
+          + " interval")
   void slightlyLateWakeUp() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.standStill(MachineDriver.MAX_ELECTION);
@@ -174,7 +179,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: who asked before a crash does not count what is answered after it")
+  @DisplayName(
+      "Raft 5.2: a restarted node does not count a vote that it requested before the crash")
   void answersToTheEarlierIncarnation() {
     MachineDriver before = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest asked = before.lastCall("b", PeerRequest.VoteRequest.class);
@@ -187,7 +193,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 9: a store that cannot write ends the node: it fails, and says why")
+  @DisplayName("Design 9: a node fails if its store cannot write, and reports the reason")
   void storeFails() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(1);
@@ -204,7 +210,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 1: what depended on a write that failed has not happened")
+  @DisplayName(
+      "Design 1: if the write of a vote fails, the vote is refused and the term does not change")
   void failedWriteHasNotHappened() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     a.step(
@@ -221,7 +228,8 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 1: a leadership whose first write failed is lost, and its loss is told")
+  @DisplayName(
+      "Design 1: a new leader whose first write fails announces the loss of its leadership")
   void failedWriteOfANewLeader() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c").withSlowDisk();
     a.grantVote("b", 0);
@@ -235,7 +243,7 @@ class RestartTest {
   }
 
   @Test
-  @DisplayName("Design 1: a node that cannot write answers, and does nothing else")
+  @DisplayName("Design 1: a node whose disk has failed refuses requests, and does nothing else")
   void failedNodeTakesNoPart() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.heartbeat("b", 1);

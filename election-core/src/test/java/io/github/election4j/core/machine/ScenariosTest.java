@@ -38,14 +38,14 @@ public class ScenariosTest {
   private static final String OUTPUT = "  ";
 
   @TestFactory
-  @DisplayName("Each scenario goes as its file says")
+  @DisplayName("Each scenario produces the output that its file records")
   Stream<DynamicTest> scenarios() throws IOException {
     return files().stream()
         .map(file -> dynamicTest(title(file), file.toUri(), () -> compare(file)));
   }
 
   @Test
-  @DisplayName("There are at least 40 scenarios, and each begins with what it shows")
+  @DisplayName("There are at least 40 scenarios, and each begins with a comment that describes it")
   void enough() throws IOException {
     List<Path> files = files();
 

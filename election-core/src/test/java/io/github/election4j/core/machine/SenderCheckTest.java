@@ -37,7 +37,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: a sender that our configuration does not name is refused")
+  @DisplayName("Design 3 rule 1: a sender that is not in the configuration is refused")
   void strangersAreNotHeard() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     NodeView before = a.view();
@@ -48,7 +48,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: a newer configuration that names its sender lets it speak")
+  @DisplayName(
+      "Design 3 rule 1: an unknown sender is accepted if it is authenticated"
+          + " and is in the newer configuration that it sends")
   void strangerWithNewerConfiguration() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration newer = a.changed(2, 5, "a", "b", "c", "d");
@@ -64,7 +66,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5 rule 4: a voter that slept learns from members that know its identity")
+  @DisplayName(
+      "Design 5 rule 4: an outdated voter accepts a configuration from a"
+          + " sender that knows the voter's identity")
   void sleeperLearns() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration guessed = a.changed(2, 5, "a", "d", "e");
@@ -80,7 +84,9 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5 rule 4: a removed member that was away is told, if it proves itself")
+  @DisplayName(
+      "Design 5 rule 4: a member that missed its removal gets the current"
+          + " configuration if it proves its former membership")
   void removedWhileAway() {
     MachineDriver a = MachineDriver.of("a", "b", "c", "d").identified("a", "b", "c", "d");
     Configuration remembered = a.configuration();
@@ -98,7 +104,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: one that does not name its sender is not installed")
+  @DisplayName(
+      "Design 3 rule 1: a newer configuration that does not include its sender is not installed")
   void newerConfigurationWithoutItsSender() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 5));
@@ -109,7 +116,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: replies of strangers change nothing, their terms neither")
+  @DisplayName(
+      "Design 3 rule 1: a reply from a non-member changes nothing, even with a higher term")
   void repliesOfStrangers() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -127,7 +135,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5 rule 4: a member that is known by its disk brings a configuration")
+  @DisplayName(
+      "Design 5 rule 4: a newer configuration is accepted from a member with a known identity")
   void knownMemberBringsOne() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     Configuration newer = a.changed(2, 5, "a", "b", "c", "d");
@@ -137,7 +146,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: \"an earlier incarnation: nothing\" (request)")
+  @DisplayName("Design 3 rule 1: a request from an earlier incarnation is refused, with a warning")
   void earlierIncarnationOfARequest() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b");
     long identity = a.peer("b").identity();
@@ -151,7 +160,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: \"an earlier incarnation: nothing\" (reply)")
+  @DisplayName("Design 3 rule 1: a vote from an earlier incarnation does not count")
   void earlierIncarnationOfAReply() {
     MachineDriver a = MachineDriver.of("a", "b", "c").identified("b").untilPreCandidate();
     a.grantPreVote("b");
@@ -169,7 +178,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 6: a reply that somebody else gave than was asked changes nothing")
+  @DisplayName(
+      "Design 3 rule 6: a vote does not count unless it comes from the member that was asked")
   void replyOfAnother() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest request = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -184,7 +194,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: a member with another state directory is refused, and told so")
+  @DisplayName("Design 5: a member with another state directory is refused, with one warning")
   void anotherStateDirectory() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration known =
@@ -228,7 +238,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: clusters that began with other members stay apart")
+  @DisplayName("Design 5: a cluster that began with different initial members is refused")
   void originsDiffer() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     Configuration theirs =
@@ -254,7 +264,7 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: \"Any node may pass a newer configuration on\", in a reply too")
+  @DisplayName("Design 5: a node also installs a newer configuration that arrives in a reply")
   void newerConfigurationInAReply() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest request = a.lastCall("b", PeerRequest.PreVoteRequest.class);
@@ -269,7 +279,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: a joining node does not campaign, and learns from the leader")
+  @DisplayName(
+      "Design 5: a joining node does not campaign, and gets its configuration from the leader")
   void joiningNode() {
     MachineDriver d =
         MachineDriver.of(
@@ -293,7 +304,8 @@ class SenderCheckTest {
   }
 
   @Test
-  @DisplayName("Design 5: a node that started from nothing goes on as a later start")
+  @DisplayName(
+      "Design 5: a node raises an incarnation that was refused as stale only on its first start")
   void incarnationWithoutAClock() {
     MachineDriver fresh = MachineDriver.of("a", "b", "c");
     MachineDriver restarted = MachineDriver.restarted(3, Optional.empty(), "a", "b", "c");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * A write completes asynchronously, like a call to a peer (design, section 3). These tests check
  * what waits for the write, what does not, and what happens while the disk hangs.
  */
-@DisplayName("A disk that takes its time")
+@DisplayName("With a slow disk,")
 class SlowDiskTest {
 
   private static MachineDriver preCandidate(String... ids) {
@@ -67,7 +67,7 @@ class SlowDiskTest {
   // ---- what waits
 
   @Test
-  @DisplayName("keeps back a vote until it is durable, and then it leaves")
+  @DisplayName("a vote is sent only when it is durable")
   void voteWaits() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
 
@@ -79,7 +79,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("lets a follower that gave no vote campaign after its timeout")
+  @DisplayName("a write that holds no vote does not extend a follower's election timeout")
   void timeoutWithoutVote() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 3);
@@ -92,7 +92,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("keeps back whatever shows a term that a crash would take back")
+  @DisplayName("no reply or view reveals a term before that term is durable")
   void termWaits() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
 
@@ -108,7 +108,8 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("lets a view follow the events, though a later term waits for it")
+  @DisplayName(
+      "the published view matches the announced events, even while a later term is being written")
   void viewFollowsEvents() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 3);
@@ -125,7 +126,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("lets a candidate ask while its own vote is being written")
+  @DisplayName("a candidate requests votes while its own vote is being written")
   void questionsDoNotWait() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
 
@@ -136,7 +137,8 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("lets a candidate ask again as a later start when that is durable")
+  @DisplayName(
+      "a candidate that raises its incarnation requests votes again only when that is durable")
   void laterStartWaits() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c").withSlowDisk();
     VoteRequest asked = a.lastCall("c", VoteRequest.class);
@@ -157,7 +159,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("does not let a candidate count its own vote before that is durable")
+  @DisplayName("a candidate does not lead before its own vote is durable")
   void ownVoteCountsWhenDurable() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     a.grantPreVote("b");
@@ -173,7 +175,8 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("has no part in the announcement of a leadership whose vote is durable")
+  @DisplayName(
+      "a winner whose vote is durable announces its leadership without waiting for the next write")
   void winnerDoesNotWaitForItsConfiguration() {
     MachineDriver a = preCandidate("a", "b", "c");
     a.grantPreVote("b");
@@ -188,7 +191,9 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("keeps a winner's configuration from being in force, though others confirmed it")
+  @DisplayName(
+      "a winner's configuration takes effect only when it is durable, even if"
+          + " peers have confirmed it")
   void winnersConfigurationIsNotInForce() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c");
     a.pass(MachineDriver.HEARTBEAT);
@@ -208,7 +213,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("lets nobody confirm a configuration that is not durable")
+  @DisplayName("a follower confirms a configuration only when it is durable")
   void confirmationWaits() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.heartbeat("b", 1);
@@ -230,7 +235,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("keeps a change of the members from everybody until the leader has it durable")
+  @DisplayName("a leader neither publishes nor sends a change of members before it is durable")
   void changeOfMembersWaits() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").withSlowDisk();
     ConfigurationId before = a.configuration().id();
@@ -246,7 +251,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("lets a hand-over wait for a configuration that is being written")
+  @DisplayName("a hand-over waits for a configuration that is being written")
   void handOverWaits() {
     MachineDriver a = MachineDriver.confirmed("a", "b", "c").withSlowDisk();
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b", "c", "d:observer")));
@@ -266,7 +271,7 @@ class SlowDiskTest {
   // ---- inputs during a write
 
   @Test
-  @DisplayName("has one write under way, and what comes meanwhile goes into the next")
+  @DisplayName("only one write is in progress, and all later changes go into the next write")
   void oneWriteAtATime() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 1);
@@ -285,7 +290,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("gives the candidate as long as if the vote had been given when it left")
+  @DisplayName("a voter's election timeout starts again when its vote is finally sent")
   void voterWaitsAgain() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     askVote(a, "b", 1);
@@ -298,7 +303,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("makes no difference to who wins, up to the shortest election timeout")
+  @DisplayName("a candidate still wins if its write takes as long as the shortest election timeout")
   void electsWithTheSlowestDisk() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     a.grantPreVote("b");
@@ -314,7 +319,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("lets the candidate wait for it, in the same term")
+  @DisplayName("a candidate waits for its write in the same term, however long the write takes")
   void candidateWaitsForItsDisk() {
     MachineDriver a = preCandidate("a", "b", "c").withSlowDisk();
     a.grantPreVote("b");
@@ -331,7 +336,9 @@ class SlowDiskTest {
   // ---- a disk that hangs
 
   @Test
-  @DisplayName("does not keep a leader from losing its lease, nor from saying so")
+  @DisplayName(
+      "a leader whose lease expires steps down and announces the loss without waiting for the"
+          + " write")
   void lossDoesNotWait() {
     MachineDriver a = preCandidate("a", "b", "c");
     a.grantPreVote("b");
@@ -348,7 +355,8 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("does not keep a leader from hearing of a higher term, and its loss is told at once")
+  @DisplayName(
+      "a leader that receives a higher term announces its loss without waiting for the write")
   void lossByAHigherTermDoesNotWait() {
     MachineDriver a = MachineDriver.leading("a", "b", "c").withSlowDisk();
 
@@ -360,7 +368,7 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("gathers no more than a bounded number of answers, and no questions at all")
+  @DisplayName("only a bounded number of replies is queued, and no requests are queued")
   void whatWaitsIsBounded() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     long refused = 0;
@@ -383,7 +391,8 @@ class SlowDiskTest {
   }
 
   @Test
-  @DisplayName("answers after the end to nobody, and those who waited were refused")
+  @DisplayName(
+      "a close refuses the waiting requests, and a write that completes afterwards has no effect")
   void answersAfterTheEnd() {
     MachineDriver a = MachineDriver.of("a", "b", "c").withSlowDisk();
     heartbeat(a, "b", 4);

@@ -40,7 +40,8 @@ class SoleVoterGrowthTest {
   }
 
   @Test
-  @DisplayName("adds the third only when it has shown an ordinary lease for the length of one")
+  @DisplayName(
+      "adds the third voter only after it has held an ordinary lease for a full lease length")
   void thirdVoterWaits() {
     growTo("a", "b", "c");
     passWithReplies(MachineDriver.LEASE);
@@ -53,7 +54,7 @@ class SoleVoterGrowthTest {
   }
 
   @Test
-  @DisplayName("stays in every quorum if it pauses before that")
+  @DisplayName("does not add the third voter if it pauses before its ordinary lease has held")
   void pause() {
     growTo("a", "b", "c");
 
@@ -64,7 +65,7 @@ class SoleVoterGrowthTest {
   }
 
   @Test
-  @DisplayName("adds the second at once")
+  @DisplayName("adds the second voter at once")
   void secondVoter() {
     growTo("a", "b");
 

@@ -50,7 +50,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("What is refused changes nothing: afterwards the node does what its like does")
+  @DisplayName("After many refused requests, a node behaves exactly like a node that received none")
   void refusedChangesNothing() {
     LongStream.rangeClosed(1, 200)
         .forEach(
@@ -126,7 +126,8 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A member's request that is refused for a living leader installs nothing either")
+  @DisplayName(
+      "A member's request that is refused because the leader is alive installs no configuration")
   void refusedForALivingLeader() {
     MachineDriver a = following();
     Configuration newer = a.configuration().withId(new ConfigurationId(2, 9));
@@ -140,7 +141,8 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("Who is not known to be a member is told no identity, start, address or member")
+  @DisplayName(
+      "A refusal to an unverified sender contains no identity, incarnation or configuration")
   void toldNothing() {
     MachineDriver a = following();
     Sender asB = new Sender("b", 1, 666);
@@ -162,7 +164,7 @@ class StrangersTest {
   }
 
   @Test
-  @DisplayName("A second leader of a term is refused and named; it ends nobody")
+  @DisplayName("A second leader in the same term is refused with a warning, and changes no role")
   void secondLeader() {
     MachineDriver follower = following();
     MachineDriver leader = MachineDriver.confirmed("a", "b", "c");

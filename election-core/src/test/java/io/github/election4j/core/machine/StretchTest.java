@@ -87,7 +87,7 @@ class StretchTest {
   // ---- the leader
 
   @Test
-  @DisplayName("A leader asks for a longer promise in a round of its own, after a regular one")
+  @DisplayName("A leader asks for a longer promise in a separate round, after a regular round")
   void regularRoundsGoOnUntilTheGrant() {
     MachineDriver a = leading("a", "b", "c");
     want(a, 600);
@@ -114,7 +114,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A leader asks for no length that its own disk does not cover")
+  @DisplayName(
+      "A leader asks for a longer promise only after it has written that length to its own disk")
   void writesItsOwnPromiseFirst() {
     MachineDriver a = leading("a", "b", "c").withSlowDisk();
     want(a, 600);
@@ -145,7 +146,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("Shrinking takes back neither the lease nor the length on the leader's disk")
+  @DisplayName(
+      "Shrinking does not shorten the current lease, and lowers the stored"
+          + " promise only after it has expired")
   void shrinkingKeepsTheLease() {
     MachineDriver a = stretchedByB();
     want(a, 150);
@@ -160,7 +163,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A peer that refuses a length is asked for the next shorter one, and never again")
+  @DisplayName(
+      "A peer that refuses a promise as too long is asked for the next shorter length from then on")
   void learnsTheLimitOfAPeer() {
     MachineDriver a = leading("a", "b", "c");
     want(a, CEILING);
@@ -182,7 +186,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A removed member that refuses a length is asked for a shorter one, too")
+  @DisplayName(
+      "A removed member that refuses a promise as too long is also asked for a shorter length")
   void learnsTheLimitOfARemovedPeer() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.MembersProposed(MachineDriver.membersOf("a", "b")));
@@ -199,7 +204,8 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "Heartbeats become rarer only when every peer has granted more than a fixed one would")
+      "Heartbeats become less frequent only when every peer has granted a"
+          + " longer promise than fixed timeouts allow")
   void stretchesTheInterval() {
     MachineDriver a = stretchedByB();
     assertEquals(HEARTBEAT, untilNextRound(a));
@@ -210,7 +216,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A founder waits for longer than a leader at the ceiling leaves it without a call")
+  @DisplayName(
+      "A founder's contact wait is longer than the heartbeat interval of a leader at the ceiling")
   void callsUnknownMembersWithinTheirWait() {
     MachineDriver a = started("a", "b", "c");
     want(a, CEILING);
@@ -232,7 +239,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("The voters do not change twice while the lease rests on the first ones")
+  @DisplayName(
+      "A second change of voters waits while the lease depends on a promise from a removed voter")
   void waitsWithTheSecondChange() {
     MachineDriver a = stretchedByB();
     long end = a.view().lease().untilNanos();
@@ -251,7 +259,7 @@ class StretchTest {
 
   @Test
   @DisplayName(
-      "A leader that steps down reports its promise, also if its lease looks expired to it")
+      "A leader that steps down reports its own promise, even if its lease seems to have expired")
   void promisesToItself() {
     MachineDriver reset = stretchedByB();
     reset.step(new Input.ResetRequested());
@@ -264,7 +272,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("With the configured times too, a task that overruns has the rest of its lease")
+  @DisplayName("A leader whose task overruns reports its own promise, even without stretching")
   void promisesToItselfAfterAnOverrun() {
     MachineDriver a = leading("a", "b", "c");
     a.step(new Input.ResignRequested(Optional.empty()));
@@ -277,7 +285,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A preferred successor stays preferred between two of its stretched heartbeats")
+  @DisplayName(
+      "A preferred successor stays preferred between two heartbeats at the stretched interval")
   void prefersByPriorityBetweenHeartbeats() {
     MachineDriver a = leading("a", "b:5", "c:1");
     want(a, CEILING);
@@ -310,7 +319,8 @@ class StretchTest {
   // ---- the candidate
 
   @Test
-  @DisplayName("A candidate asks for the wanted promise, and its first lease is that long")
+  @DisplayName(
+      "A candidate asks for the stretched promise, and its first lease is based on that length")
   void winsWithALongLease() {
     MachineDriver a = started("a", "b", "c");
     want(a, 1_200);
@@ -319,7 +329,9 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A candidate whose promise is refused asks for less, and counts only that")
+  @DisplayName(
+      "A candidate whose promise is refused asks for a shorter promise, and counts only that"
+          + " length")
   void asksAgainForLess() {
     MachineDriver a = started("a", "b", "c", "d", "e");
     want(a, 1_200);
@@ -364,7 +376,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A member without a leader waits longer as soon as its process stretches")
+  @DisplayName(
+      "A member without a leader extends its election timeout as soon as its process stretches")
   void postponesTheFirstTimeout() {
     MachineDriver a = started("a", "b", "c").pass(100);
     want(a, CEILING);
@@ -373,7 +386,7 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A member that does not campaign drops the times of a leader that has fallen silent")
+  @DisplayName("An observer returns to its configured timeouts when its leader has fallen silent")
   void observerForgetsTheTimes() {
     MachineDriver a = started("a:observer", "b", "c");
     a.heartbeat("b", 1, CEILING);
@@ -381,7 +394,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A shorter promise shortens the timeout at once, and takes back no longer promise")
+  @DisplayName(
+      "A shorter promise shortens the timeout at once, but does not revoke a longer promise")
   void followerShrinks() {
     MachineDriver a = started("a", "b", "c");
     a.heartbeat("b", 1, CEILING);
@@ -391,7 +405,8 @@ class StretchTest {
   }
 
   @Test
-  @DisplayName("A longer promise waits for the disk, and a regular one meanwhile does not")
+  @DisplayName(
+      "A reply to a longer promise waits for the disk, but a reply to a regular promise does not")
   void onlyTheLongerPromiseWaits() {
     MachineDriver a = started("a", "b", "c");
     a.heartbeat("b", 1, 150);

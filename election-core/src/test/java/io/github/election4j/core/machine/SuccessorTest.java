@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class SuccessorTest {
 
   @Test
-  @DisplayName("Thesis 3.10: the target campaigns at once; design 6: without a pre-vote")
+  @DisplayName("Thesis 3.10, design 6: the successor campaigns at once, without a pre-vote")
   void campaignsAtOnce() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -36,7 +36,7 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Thesis 4.2.3: its vote requests show that the leader consents")
+  @DisplayName("Thesis 4.2.3: the successor's vote requests carry the leader's release")
   void showsTheRelease() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -49,7 +49,8 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Design 4: the release voids the successor's own promise too: it need not wait")
+  @DisplayName(
+      "Design 4: the release also voids the successor's own promise, so it is active at once")
   void needNotWait() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);
@@ -71,7 +72,8 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Design 6: \"Pre-vote is skipped only with the leader's consent\", nobody else's")
+  @DisplayName(
+      "Design 6: TimeoutNow is refused unless the leader sends it with its release of this term")
   void notTheLeader() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
 
@@ -89,7 +91,8 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Design 4: a release is shown only in later terms than the one that was released")
+  @DisplayName(
+      "Design 4: a repeated TimeoutNow is refused once the successor has begun the next term")
   void secondTimeoutNowChangesNothing() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);
@@ -99,7 +102,8 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 2: only that leader's own release of that term counts")
+  @DisplayName(
+      "Design 3 rule 2: a voter honours only its current leader's release of the current term")
   void otherReleasesAreNotObeyed() {
     MachineDriver c = MachineDriver.following(3, "c", "a", "b");
 
@@ -112,7 +116,8 @@ class SuccessorTest {
   }
 
   @Test
-  @DisplayName("Design 4: the release is forgotten when another leader is heard")
+  @DisplayName(
+      "Design 4: a successor discards the release when it gets a heartbeat from another leader")
   void releaseIsForgotten() {
     MachineDriver b = MachineDriver.following(1, "b", "a", "c");
     b.timeoutNow("a", 1);

@@ -10,12 +10,12 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@DisplayName("A tenure")
+@DisplayName("A leader")
 class TenureTest {
 
   @ParameterizedTest
   @CsvSource({"ELECTED, 1100", "GAINED, 1060", "GIVEN_UP, 1060"})
-  @DisplayName("outlasts a short first lease only while no task or job can run")
+  @DisplayName("may keep its role beyond a short first lease only while no task or job can run")
   void stepDown(Tenure.Stage stage, long expectedNanos) {
     Tenure tenure = new Tenure(new Tenure.Start(1_000, 1_000, 1_000), 1_060, stage);
 

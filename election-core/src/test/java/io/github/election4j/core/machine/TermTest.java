@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class TermTest {
 
   @Test
-  @DisplayName("Raft 5.1: a candidate that reads of a later term in a reply follows in that")
+  @DisplayName(
+      "Raft 5.1: a candidate that gets a reply with a later term becomes a follower in that term")
   void adoptsHigherTermOfReply() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
     PeerRequest.VoteRequest request = a.lastCall("b", PeerRequest.VoteRequest.class);
@@ -77,7 +78,8 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: pre-votes are judged before terms are compared and change none")
+  @DisplayName(
+      "Design 3 rule 1: granting a pre-vote for a higher term does not change the voter's term")
   void preVoteChangesNoTerm() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -87,7 +89,9 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 1: a node at a higher term is freed by its answer to a heartbeat")
+  @DisplayName(
+      "Design 3 rule 1: a leader adopts the higher term of a node that refuses its"
+          + " heartbeat, so the next election is above that term")
   void stuckNodeIsFreed() {
     MachineDriver stuck = MachineDriver.restarted(20, Optional.empty(), "a", "b", "c");
     MachineDriver leader = MachineDriver.leading("b", "a", "c");
@@ -104,7 +108,7 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Raft 5.1: requests are sent again to those that do not answer")
+  @DisplayName("Raft 5.1: requests are sent again to the peers that have not replied")
   void retries() {
     MachineDriver preCandidate = MachineDriver.of("a", "b", "c", "d", "e").untilPreCandidate();
     preCandidate.grantPreVote("b");

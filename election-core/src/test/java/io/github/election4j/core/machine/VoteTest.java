@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class VoteTest {
 
   @Test
-  @DisplayName("Raft 5.2: a server votes for one candidate a term, the first that asks")
+  @DisplayName("Raft 5.2: a server votes for one candidate per term, the first that asks")
   void firstComeFirstServed() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
 
@@ -36,7 +36,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 2: \"or as a repeat of the same vote to the same candidate\"")
+  @DisplayName("Design 3 rule 2: a voter repeats its vote for the same candidate in the same term")
   void repeatedVote() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -46,7 +46,8 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 2: another start of the candidate's process is another candidate")
+  @DisplayName(
+      "Design 3 rule 2: a voter does not repeat its vote for another incarnation of the candidate")
   void notToAnotherStart() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -71,7 +72,8 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a server whose own candidacy holds its vote gives it to nobody else")
+  @DisplayName(
+      "Raft 5.2: a candidate has voted for itself, so it refuses other candidates in that term")
   void candidateVotedForItself() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -80,7 +82,8 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a candidate votes for another one in a newer term and steps back")
+  @DisplayName(
+      "Raft 5.2: a candidate votes for a candidate of a newer term, and becomes a follower")
   void candidateYieldsToNewerTerm() {
     MachineDriver a = MachineDriver.campaigning("a", "b", "c");
 
@@ -90,7 +93,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Thesis 4.2.3: a server that hears a leader neither votes nor changes its term")
+  @DisplayName("Thesis 4.2.3: a server with a live leader neither votes nor changes its term")
   void stickyWhileLeaderIsHeard() {
     MachineDriver a = MachineDriver.following(1, "a", "b", "c");
     a.pass(MachineDriver.MIN_ELECTION - 1);
@@ -117,7 +120,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Raft 5.2: a request that is refused is not a valid one and restarts no timeout")
+  @DisplayName("Raft 5.2: a refused vote request does not restart the election timeout")
   void refusedVoteDoesNotRestartTheTimeout() {
     MachineDriver a = MachineDriver.of("a", "b", "c");
     a.askVote("b", 1);
@@ -131,7 +134,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 2: a vote goes \"to a candidate that is a voter\", no observer")
+  @DisplayName("Design 3 rule 2: a voter refuses a candidate that is an observer")
   void observerIsNoCandidate() {
     MachineDriver a = MachineDriver.of("a", "b", "o:observer");
 
@@ -140,7 +143,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: \"Priority 0 = votes, never leads (witness)\": it gets no vote")
+  @DisplayName("Design 3 rule 5: a witness, which has priority 0, gets no vote or pre-vote")
   void witnessIsNoCandidate() {
     MachineDriver a = MachineDriver.of("a", "b", "w:0");
 
@@ -149,7 +152,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 5: \"Priority 0 = votes, never leads (witness)\": it votes")
+  @DisplayName("Design 3 rule 5: a witness, which has priority 0, votes but never campaigns")
   void witnessVotesAndNeverCampaigns() {
     MachineDriver w = MachineDriver.of("w:0", "a", "b");
 
@@ -162,7 +165,7 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 3: an observer does not vote, and hears of the leader all the same")
+  @DisplayName("Design 3: an observer does not vote, but accepts the leader's heartbeats")
   void observerDoesNotVote() {
     MachineDriver o = MachineDriver.of("o:observer", "a", "b");
 
@@ -187,7 +190,8 @@ class VoteTest {
   }
 
   @Test
-  @DisplayName("Design 5: a voter that is behind judges by the newer configuration")
+  @DisplayName(
+      "Design 5: an outdated voter judges a vote request by the candidate's newer configuration")
   void voterLearnsThatItIsOne() {
     MachineDriver a = MachineDriver.of("a:observer", "b", "c");
     Configuration newer = a.changed(3, 2, "a", "b", "c");

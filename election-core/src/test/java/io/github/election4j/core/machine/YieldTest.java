@@ -41,7 +41,8 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("hands over when that member has answered for long enough, and to the highest")
+  @DisplayName(
+      "hands over to the highest-priority member once that member has replied for long enough")
   void handsOver() {
     MachineDriver a = leader(STEADY, "a:1", "b:2", "c:3");
 
@@ -54,7 +55,7 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("looks at repeated answers only if another member is preferred")
+  @DisplayName("lets repetitions postpone its timer only if no other member is preferred")
   void looksAtAnswers() {
     MachineDriver preferred = leader(STEADY, "a:3", "b:2", "c:1");
     MachineDriver other = leader(STEADY, "a:1", "b:2", "c:3");
@@ -67,7 +68,7 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("leads on while that member comes and goes")
+  @DisplayName("keeps leading while the preferred member replies only intermittently")
   void flapping() {
     MachineDriver a = leader(STEADY, "a:2", "b:1", "c:3");
 
@@ -80,7 +81,7 @@ class YieldTest {
   }
 
   @Test
-  @DisplayName("leads on if nobody else is preferred, and if the user has not asked for it")
+  @DisplayName("keeps leading if no other member has a higher priority, or if yielding is disabled")
   void leadsOn() {
     MachineDriver highest = leader(STEADY, "a:3", "b:3", "c:2");
     MachineDriver usual = leader(0, "a:1", "b:2", "c:3");

@@ -24,7 +24,7 @@ class EligibilityTest {
 
   @ParameterizedTest(name = "the builder says {0}")
   @ValueSource(booleans = {true, false})
-  @DisplayName("A call before the start overrides the builder, and is no input of its own")
+  @DisplayName("A call before the start overrides the builder, and causes no separate input")
   void callBeforeTheStart(boolean atStart) {
     eligibility.set(Reason.APPLICATION, atStart);
     assertEquals(new Input.Started(!atStart), eligibility.start(atStart));
@@ -32,7 +32,7 @@ class EligibilityTest {
   }
 
   @Test
-  @DisplayName("A member is eligible again only when every reason has gone")
+  @DisplayName("A member becomes eligible again only when no reason for ineligibility remains")
   void needsNoReason() {
     eligibility.start(false);
     eligibility.set(Reason.TASK_HANGS, true);

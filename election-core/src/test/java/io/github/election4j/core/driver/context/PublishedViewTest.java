@@ -40,7 +40,7 @@ class PublishedViewTest {
   }
 
   @Test
-  @DisplayName("of one that has ended is the last: a step that comes back later changes nothing")
+  @DisplayName("is final once the node has ended, so a step that finishes later changes nothing")
   void endIsForGood() {
     assertTrue(views.publish(view(Role.CLOSED, 1)));
     assertFalse(views.publish(view(Role.LEADER, 2)));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("The steps of an election:")
+@DisplayName("A step of an election")
 class SerialExecutorTest {
 
   private final Scheduler scheduler = SystemPlatform.INSTANCE.newScheduler();
@@ -33,14 +33,14 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("one that comes when none is taken is taken at once, by the thread that brings it")
+  @DisplayName("runs at once on the submitting thread if no other step is running")
   void here() {
     executor.execute(() -> order.add("by " + Thread.currentThread().getName()));
     assertEquals(List.of("by " + Thread.currentThread().getName()), order);
   }
 
   @Test
-  @DisplayName("one that comes from within another is taken after it")
+  @DisplayName("that is submitted from within another step runs after that step")
   void fromWithin() {
     executor.execute(
         () -> {
@@ -51,7 +51,8 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("one that a user's thread brings is taken by another, which nobody interrupts")
+  @DisplayName(
+      "that a user's thread submits runs on an internal thread, which the user cannot interrupt")
   void elsewhere() {
     executor.executeAsync(() -> order.add("by " + Thread.currentThread().getName()));
     Await.until("it is taken", () -> !order.isEmpty());
@@ -59,7 +60,8 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("nobody waits for one that does not end: its thread takes the next one")
+  @DisplayName(
+      "that blocks does not block other submitters, and its thread runs their steps afterwards")
   void nobodyWaits() {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);
@@ -82,7 +84,7 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("whatever one throws, the next one is taken")
+  @DisplayName("runs even if the previous step has thrown an error")
   void survives() {
     executor.execute(
         () -> {
@@ -93,7 +95,7 @@ class SerialExecutorTest {
   }
 
   @Test
-  @DisplayName("never two at a time, none twice, and none is forgotten")
+  @DisplayName("runs exactly once, and never at the same time as another step")
   void oneAtATime() throws Exception {
     int each = 20_000;
     AtomicInteger inside = new AtomicInteger();

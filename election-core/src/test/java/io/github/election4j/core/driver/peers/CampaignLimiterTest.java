@@ -54,7 +54,8 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("send their pre-votes when they get a permit, once however often they request it")
+  @DisplayName(
+      "send their pre-votes once when they get a permit, however often they have requested it")
   void permits() {
     List<Permit> permits = requested(maxPermits + 1);
     Permit last = permits.getLast();
@@ -70,7 +71,7 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("do not suffer from the fault of another one")
+  @DisplayName("are not affected if one campaign throws")
   void fault() {
     newPermit(
             () -> {
@@ -82,7 +83,7 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("may all end at once, however many they are")
+  @DisplayName("can all end at once, however many are waiting")
   void endAtOnce() {
     List<Permit> first = requested(maxPermits);
     for (int i = 0; i < 20_000; i++) {
@@ -93,7 +94,8 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("go on without those that get no reply, which make no room again when they end")
+  @DisplayName(
+      "lose their permits if no reply arrives in time, and free no second permit when they end")
   void expire() {
     List<Permit> hanging = requested(maxPermits);
     requested(maxPermits + 1);
@@ -105,7 +107,8 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("begin with first attempts, and among those where this member is preferred")
+  @DisplayName(
+      "get permits for first attempts before retries, and first where this member is preferred")
   void order() {
     List<String> order = new ArrayList<>();
     // No campaign here has a pre-vote left to send, so each ends at once.
@@ -125,7 +128,7 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("lose their permit at once if no pre-vote is left")
+  @DisplayName("lose their permit at once if they have no pre-vote left to send")
   void nothingToSend() {
     Permit permit = newPermit(() -> false);
     permit.request(PEERS, true, EXPIRY);
@@ -133,7 +136,7 @@ class CampaignLimiterTest {
   }
 
   @Test
-  @DisplayName("do not wait for elections with other peers, which may hang")
+  @DisplayName("do not wait for campaigns that involve different peers, which may hang")
   void otherPeers() {
     requested(10 * maxPermits);
     Permit other = newPermit(() -> true);

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("Of the heartbeats that the transport repeats,")
+@DisplayName("When the transport repeats heartbeats,")
 class HeartbeatRepeaterTest {
 
   private static final long INTERVAL =
@@ -120,7 +120,8 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("each renews the lease when a quorum has answered, from when the first was sent")
+  @DisplayName(
+      "a quorum of confirmations renews the lease from the earliest send time in that quorum")
   void quorum() {
     show(view(views.current().lease(), "a", "b", "c", "d", "e"));
     repeatTo("b", "c", "d", "e");
@@ -138,7 +139,8 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("the machine hears all together, and once")
+  @DisplayName(
+      "the state machine gets the latest confirmations of all peers together, and only once")
   void acks() {
     repeatTo("b", "c");
     assertFalse(beats.hasNewAcks());
@@ -152,7 +154,7 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("none renews a lease that is over")
+  @DisplayName("no confirmation renews a lease that has expired")
   void overLease() {
     show(view(new Lease(true, start - 1, start), "a", "b", "c"));
     long before = leaseEnd();
@@ -163,7 +165,7 @@ class HeartbeatRepeaterTest {
   }
 
   @Test
-  @DisplayName("an answer to one that has ended renews nothing")
+  @DisplayName("a confirmation of a repetition that has ended renews nothing")
   void late() {
     show(view(views.current().lease(), "a", "b", "c"));
     repeatTo("b");

@@ -37,7 +37,7 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("Each delay counts for 30 s, and the longest that counts wins")
+  @DisplayName("Each delay counts for 30 s, and the longest delay that still counts is used")
   void longestWins() {
     add(Delay.Kind.TIMER, 300, 0);
     add(Delay.Kind.QUORUM, 100, 20);
@@ -49,7 +49,7 @@ class DelayMemoryTest {
 
   @ParameterizedTest
   @CsvSource({"EXPIRY", "LEADER"})
-  @DisplayName("A delay that has cost a leadership counts for two minutes")
+  @DisplayName("A delay that has caused the loss of a leadership counts for two minutes")
   void remembersALoss(Delay.Kind kind) {
     add(kind, 300, 0);
 
@@ -57,7 +57,7 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("A delay counts for five minutes as far as it has recurred")
+  @DisplayName("If a delay recurs, the shorter of the two delays counts for five minutes")
   void recurs() {
     add(Delay.Kind.TIMER, 100, 0);
     add(Delay.Kind.TIMER, 500, 200);
@@ -68,7 +68,7 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("A delay after more than five minutes is a single one again")
+  @DisplayName("A delay does not count as recurring if the previous delay was five minutes earlier")
   void doesNotRecurAfterThePeriod() {
     add(Delay.Kind.TIMER, 100, 0);
     add(Delay.Kind.TIMER, 100, 300);
@@ -77,7 +77,7 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("Delays that keep growing recur too")
+  @DisplayName("Delays that keep growing also count as recurring")
   void growingDelaysRecur() {
     for (int pause = 0; pause < 4; pause++) {
       add(Delay.Kind.TIMER, 600 + 100L * pause, 15L * pause);
@@ -87,7 +87,9 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("An estimate neither recurs nor lets a measured delay recur")
+  @DisplayName(
+      "An estimate never counts as recurring, and does not make a measured delay count as"
+          + " recurring")
   void estimatesDoNotRecur() {
     add(Delay.Kind.ELECTIONS, 1_000, 0);
     add(Delay.Kind.ELECTIONS, 1_000, 40);
@@ -98,7 +100,8 @@ class DelayMemoryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
-  @DisplayName("A delay counts for at least 29 s, in a short list, whatever else is measured")
+  @DisplayName(
+      "Every delay counts for at least 29 s and the list stays short, whatever else is measured")
   void staysSmall(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     for (long millis = 0; millis < 900_000; millis += 50) {
@@ -113,7 +116,7 @@ class DelayMemoryTest {
   }
 
   @Test
-  @DisplayName("An estimate between two delays does not hide that they recur")
+  @DisplayName("Two delays count as recurring even if an estimate lies between them")
   void estimateKeepsEvidence() {
     add(Delay.Kind.TIMER, 400, 0);
     add(Delay.Kind.ELECTIONS, 500, 40);

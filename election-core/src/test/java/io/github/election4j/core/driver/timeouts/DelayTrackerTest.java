@@ -30,7 +30,7 @@ class DelayTrackerTest {
   }
 
   @Test
-  @DisplayName("Each election counts as 2 ms for as long as it runs")
+  @DisplayName("Each running election adds 2 ms to the expected delay")
   void expectsADelayOfManyElections() {
     for (int election = 0; election < 45; election++) {
       delays.onElectionStarted();
