@@ -35,8 +35,8 @@ import java.util.Optional;
  *       timeout when fully stretched. Without this limit, a faulty voter could delay the winner of
  *       an election. A reported promise of up to 2 s is always accepted.
  *   <li><b>Incarnation:</b> at most 2^20 above the last known incarnation, or 2^40 above it if the
- *       sender keeps its votes in memory. Any number up to 2^42 is accepted, because a peer may use
- *       its wall clock in milliseconds as its incarnation.
+ *       sender keeps its votes in memory. The known incarnation counts as at least 2^42, because a
+ *       peer may use its wall clock in milliseconds as its incarnation.
  *   <li><b>Term of a configuration:</b> at most the term of the message's sender.
  * </ul>
  */

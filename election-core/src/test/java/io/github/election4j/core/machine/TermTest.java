@@ -123,7 +123,7 @@ class TermTest {
   }
 
   @Test
-  @DisplayName("Design 3 rule 6: a reply for another term, role or round changes nothing")
+  @DisplayName("Design 3 rule 6: a candidate ignores a late reply to its pre-vote")
   void unmatchedRepliesChangeNothing() {
     MachineDriver a = MachineDriver.of("a", "b", "c").untilPreCandidate();
     PeerRequest.PreVoteRequest old = a.lastCall("b", PeerRequest.PreVoteRequest.class);

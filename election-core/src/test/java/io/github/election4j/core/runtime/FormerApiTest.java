@@ -39,7 +39,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@DisplayName("A program of the first release")
+@DisplayName("A program of preview 1")
 @SuppressWarnings("deprecation")
 class FormerApiTest {
 

@@ -115,7 +115,7 @@ final class VoteSlotsTest {
     return file;
   }
 
-  /** The second slot of a file that the first release wrote. */
+  /** The second slot of a file that preview 1 wrote. */
   private static final String FIRST_RELEASE =
       "45344a53d0a002de01000000730000000000000001000000066f7264657273000000016100000058"
           + "45344a560100000000000000070100016200000000000000070000000000000001000000000000000000"
@@ -123,7 +123,7 @@ final class VoteSlotsTest {
           + "0000002a";
 
   @Test
-  @DisplayName("has the bytes of the first release for as long as there is one election")
+  @DisplayName("has the bytes of preview 1 for as long as there is one election")
   void oneElection() throws Exception {
     CachedFile file = newFile("orders");
     ConfigurationMember member = new ConfigurationMember("a", "h:1", 1, true, 42);

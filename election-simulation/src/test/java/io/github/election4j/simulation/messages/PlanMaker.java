@@ -33,7 +33,7 @@ final class PlanMaker {
 
   private static final int[] PRIORITIES = {1, 1, 1, 2, 5};
 
-  /** One in so many runs mixes the default times with those of the first releases. */
+  /** One in so many runs mixes the default times with those of previews 1 and 2. */
   private static final int UPGRADE_RUNS = 13;
 
   private static final int FIXED_RUNS = 4;

@@ -347,7 +347,7 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @DisplayName("leads members with the fixed times of the first releases, which refuse its promise")
+  @DisplayName("leads members with the fixed times of previews 1 and 2, which refuse its promise")
   void leadsMembersWithFixedTimes(long seed) {
     MachineSettings fixed = MachineSettings.of(ElectionSettings.DEFAULTS);
     List<MachineSettings> mixed = List.of(fixed, fixed, SETTINGS);

@@ -30,7 +30,7 @@
  * </ul>
  *
  * <p>Members with fixed timeouts are mixed with members that have different maximum timeouts. Some
- * runs mix the default timeouts with those of the first releases.
+ * runs mix the default timeouts with those of previews 1 and 2.
  *
  * <p>{@code SlowMembersTest} adds a lasting delay of up to 1.1 s to the network and the disk, and
  * requires a stable leader. It runs with the default timeouts, and with adaptive timeouts that

@@ -34,10 +34,10 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two members of the first released version have talked so: a hello each, a heartbeat that was
- * granted, and one that was refused. {@code .ci/upgrade} has whole clusters of both versions.
+ * Two members of preview 1 have talked so: a hello each, a heartbeat that was granted, and one that
+ * was refused. {@code .ci/upgrade} has whole clusters of both versions.
  */
-@DisplayName("With a member of the first released version")
+@DisplayName("With a member of preview 1")
 class ReleasedPeerTest {
 
   private static final List<String> CALLER =
