@@ -738,6 +738,7 @@ public final class ElectionBuilder {
    * @return this builder
    * @hidden
    */
+  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a method may be @hidden.
   public ElectionBuilder wording(UnaryOperator<String> rewrite) {
     wording = requireNonNull(rewrite, "rewrite");
     return this;

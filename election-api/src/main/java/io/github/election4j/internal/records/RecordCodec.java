@@ -27,10 +27,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a {@link RecordMessage} into an {@link Envelope}, whose kind is the number of the {@link
- * Kind}. The types are those of the manual's protocol page, except that a text is in the modified
- * UTF-8 of {@link java.io.DataInput}. A time is a long of seconds since 1970 and an int of
- * nanoseconds.
+ * Puts a {@link RecordMessage} into an {@link Envelope}, whose kind is given by {@link #KINDS}. The
+ * types are those of the manual's protocol page, except that a text is in the modified UTF-8 of
+ * {@link java.io.DataInput}. A time is a long of seconds since 1970 and an int of nanoseconds.
  *
  * <pre>
  * Body     identity, term, after, through, memory.configuration, memory.completeTerm: long each;
@@ -49,6 +48,17 @@ public final class RecordCodec {
 
   /** The bytes of a record with all optional fields, apart from the characters of its texts. */
   private static final int FIXED_BYTES = 128;
+
+  /** The order gives the kinds of the envelopes, from 1. */
+  private static final List<Kind> KINDS =
+      List.of(
+          Kind.READ,
+          Kind.SOME_RECORDS,
+          Kind.LAST_RECORDS,
+          Kind.APPEND,
+          Kind.APPENDED,
+          Kind.NOT_FOLLOWING,
+          Kind.PROBE);
 
   /** The order gives the codes on the wire, from 0. */
   private static final List<Outcome> OUTCOMES =
@@ -98,7 +108,7 @@ public final class RecordCodec {
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
-    return new Envelope(sender, message.kind().ordinal() + 1, bytes.toByteArray());
+    return new Envelope(sender, KINDS.indexOf(message.kind()) + 1, bytes.toByteArray());
   }
 
   private static void write(DataOutputStream out, JobRecord record) throws IOException {
@@ -150,7 +160,7 @@ public final class RecordCodec {
 
   /** Throws {@link UnsupportedOperationException} for a kind of a later release. */
   public static RecordMessage decode(Envelope envelope) throws IOException {
-    if (envelope.kind() < 1 || envelope.kind() > Kind.values().length) {
+    if (envelope.kind() < 1 || envelope.kind() > KINDS.size()) {
       throw new UnsupportedOperationException("unknown kind of envelope: " + envelope.kind());
     }
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(envelope.body()));
@@ -166,8 +176,7 @@ public final class RecordCodec {
       records.add(readRecord(in, term));
     }
     require(in.available() == 0, "bytes after the last record");
-    return new RecordMessage(
-        Kind.values()[envelope.kind() - 1], term, after, through, memory, records);
+    return new RecordMessage(KINDS.get(envelope.kind() - 1), term, after, through, memory, records);
   }
 
   private static JobRecord readRecord(DataInputStream in, long maxTerm) throws IOException {

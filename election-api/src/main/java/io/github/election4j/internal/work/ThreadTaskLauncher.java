@@ -156,6 +156,7 @@ public final class ThreadTaskLauncher implements TaskLauncher {
     return offer;
   }
 
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   private Optional<ThreadRun> awaitRun(CompletableFuture<Optional<ThreadRun>> offer) {
     // A flag that the job has left set must not reach its next run.
     Thread.interrupted();

@@ -331,8 +331,8 @@ public final class ElectionMachine {
     } else if (state.leader().filter(LeaderContact::heard).isEmpty()) {
       long before = state.timing().minElectionNanos();
       state.useWantedTimes();
-      // Extend the running timeout too: a process that starts hundreds of elections notices the
-      // resulting delays only after the first elections have set their deadlines.
+      // Extend the running timeout too: a process that starts hundreds of groups is slow, but
+      // measures that only after the first groups have set their election deadlines.
       if (state.role() instanceof Follower follower && state.timing().minElectionNanos() > before) {
         long longer = state.timing().minElectionNanos() - before;
         state.updateRoleState(new Follower(follower.deadlineNanos() + longer));

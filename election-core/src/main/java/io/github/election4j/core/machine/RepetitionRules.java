@@ -68,10 +68,10 @@ public final class RepetitionRules {
   }
 
   /**
-   * Whether the transport may repeat a reply that the latest step produced. The reply must grant a
-   * heartbeat that was the input of that same step, because later inputs may have outdated a reply
-   * that waited for the disk. In addition, no write may be in progress, because its completion
-   * could change which configuration the reply should confirm.
+   * Whether the transport may repeat a reply that the latest step produced. The reply must accept a
+   * heartbeat that was the input of that same step: a reply to an earlier input has waited for the
+   * disk, and this node's state may have changed since. In addition, no write may be in progress,
+   * because its completion could change which configuration the reply should confirm.
    */
   public boolean mayRepeatReply(Input input, Effect.Respond respond) {
     return input instanceof Input.RequestReceived received

@@ -15,8 +15,8 @@ import java.time.Duration;
 public final class SlowRestart {
 
   /**
-   * The tolerated absence of a process. With three services that start one after another and take
-   * 30 s each, the first service waits half of this time for the other two.
+   * How long a process may be absent without a warning. If three replicas start one after another
+   * and need 30 s each, the first waits one minute for the others. This duration is twice that.
    */
   public static final Duration DURATION = Duration.ofMinutes(2);
 

@@ -39,6 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
@@ -444,7 +445,7 @@ class ScheduledJobsTest {
       LeadershipTask work =
           job -> {
             overlaps.addAndGet(open.getAndIncrement());
-            Thread.yield();
+            IntStream.range(0, 100).forEach(spin -> Thread.onSpinWait());
             open.decrementAndGet();
           };
       leader.schedule(

@@ -137,7 +137,7 @@ final class TickPromise {
               .orElse(0);
       boolean missed =
           tick <= tenure.gainedWallNanos + history.plan.skewNanos()
-              || history.hadFault() && wasClaimedEarlier(job, tick);
+              || (history.hadFault() && wasClaimedEarlier(job, tick));
       require(missed && history.wasWarnedOf(job, previous + 1, tick), subject, "has not started");
     }
   }
@@ -213,7 +213,7 @@ final class TickPromise {
             && !history.plan.hasLegacyMembers()
             && !history.excuses.allowLossOrRepetition(tick)) {
           require(
-              history.wasWarnedOf(job, tick, tick) || history.hadFault() && wasInDoubt(job, tick),
+              history.wasWarnedOf(job, tick, tick) || (history.hadFault() && wasInDoubt(job, tick)),
               run,
               "has not finished, and no warning says so");
         }

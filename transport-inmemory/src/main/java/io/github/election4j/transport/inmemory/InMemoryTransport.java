@@ -129,7 +129,8 @@ final class InMemoryTransport implements EnvelopeTransport {
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback only removes the call.
+  // The callback only removes the call, and futures are compared by identity.
+  @SuppressWarnings({"FutureReturnValueIgnored", "CollectionUndefinedEquality"})
   public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
     CompletableFuture<Envelope> call = new CompletableFuture<>();
     call.orTimeout(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);

@@ -202,6 +202,8 @@ public final class ManualElection implements Election {
    * @param wording as for {@code ElectionBuilder.wording}
    * @hidden
    */
+  @SuppressWarnings(
+      "InvalidBlockTag") // Error Prone does not know that a constructor may be @hidden.
   public ManualElection(
       String id, Duration taskGrace, boolean platformThreads, UnaryOperator<String> wording) {
     if (requireNonNull(taskGrace, "taskGrace").isNegative() || taskGrace.compareTo(MAX_GRACE) > 0) {
