@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  *   public class App {
  *     public static void main(String[] args) throws Exception {
  *       Election election = Election.builder()
- *           .replicas("127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403")    // or "kubernetes:app=report:7400", or a DNS name
+ *           .replicas("127.0.0.1:7401,127.0.0.1:7402,127.0.0.1:7403")    // a fixed list, for trying the library
  *           .handOverOnShutdown(true)                          // on SIGTERM the next leader starts at once
  *           .start();
  *       election.schedule("report", Schedule.every(Duration.ofSeconds(1)),    // runs on the leader only

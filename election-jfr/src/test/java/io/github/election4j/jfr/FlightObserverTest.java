@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The flight recorder")
 class FlightObserverTest {
 
-  private static final Path PAGE = Path.of("..", "module-info-docs", "reference/metrics.md");
+  private static final Path MODULE_COMMENT = Path.of("src/main/java/module-info.java");
   private static final Duration BOUND = Duration.ofSeconds(20);
   private static final Duration TOOK = Duration.ofMillis(7);
 
@@ -248,7 +248,7 @@ class FlightObserverTest {
 
   @Test
   @Tag("thorough")
-  @DisplayName("records a cluster with this module on the path, and the page's lines work on that")
+  @DisplayName("records a cluster with this module on the path, and the documented commands work")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
   void cluster() throws Throwable {
     AtomicReference<Leader> former = new AtomicReference<>();
@@ -271,19 +271,19 @@ class FlightObserverTest {
         names.containsAll(
             Set.of("Campaign", "ForcedWrite", "HandOver", "Leadership", "RoleChange", "Stop")),
         names::toString);
-    String described = run(shown("(?m)^jfr metadata .*$"));
+    String described = run(shown("(?m)jfr metadata .*$"));
     assertTrue(described.contains("@Name(\"io.github.election4j.HandOver\")"), described);
-    String printed = run(shown("(?m)^jfr print .*$"));
+    String printed = run(shown("(?m)jfr print .*$"));
     assertTrue(printed.contains("io.github.election4j.HandOver {"), printed);
     assertTrue(printed.contains("member = \"%s\"".formatted(former.get().id())), printed);
-    String option = shown("-XX:StartFlightRecording:\\S*#threshold\\S*?(?=`)");
+    String option = shown("-XX:StartFlightRecording:\\S*#threshold\\S*?(?=})");
     String said = run("java '%s' -version".formatted(option));
     assertTrue(said.contains("Started recording") && !said.contains("doesn't exist"), said);
   }
 
   private static String shown(String words) throws IOException {
-    Matcher found = Pattern.compile(words).matcher(Files.readString(PAGE));
-    assertTrue(found.find(), () -> "the page does not show " + words);
+    Matcher found = Pattern.compile(words).matcher(Files.readString(MODULE_COMMENT));
+    assertTrue(found.find(), () -> "the module comment does not show " + words);
     return found.group();
   }
 

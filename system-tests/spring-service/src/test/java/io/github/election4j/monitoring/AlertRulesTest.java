@@ -167,7 +167,7 @@ class AlertRulesTest {
     for (MatchResult grouping : find("by \\((.*?)\\)", expression)) {
       find("\\w+", grouping.group(1)).forEach(label -> labels.add(label.group() + "="));
     }
-    labels.remove("job=");
+    labels.removeIf("job="::equals);
     return labels;
   }
 
