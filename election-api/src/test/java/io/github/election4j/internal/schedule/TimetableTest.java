@@ -458,6 +458,21 @@ class TimetableTest {
   }
 
   @Test
+  @DisplayName("keeps a poller due after a crash in its run, under a leader that lacks the job")
+  void pollerOfAnotherVersion() {
+    time = 1_000;
+    add("poller", delayed(100), 500);
+    lead();
+    passTo(1_200);
+
+    crash();
+    lead();
+
+    assertEquals(
+        Optional.of(Instant.ofEpochMilli(1_000)), store.find("poller").orElseThrow().nextTick());
+  }
+
+  @Test
   @DisplayName("warns once of an unfinished run, and does not repeat it")
   void unfinished() {
     add("report", every(10_000), 5_000);
