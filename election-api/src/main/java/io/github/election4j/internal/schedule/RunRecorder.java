@@ -85,14 +85,6 @@ final class RunRecorder {
             + run.term()
             + (crashed ? ", and has not reported its end." : ", and it was interrupted."));
     Plan plan = record.plan();
-    if (!run.ended()
-        && plan.next().isEmpty()
-        && plan.open().isEmpty()
-        && plan.covered().equals(run.scheduledTime())) {
-      // A job with a fixed delay gets its next time when a run ends. Without a next time, the
-      // members would take the job for closed, and leave it out of their lists.
-      plan = plan.covering(plan.covered(), Optional.of(plan.covered()));
-    }
     int crashes = plan.crashes() + (crashed && plan.open().isPresent() ? 1 : 0);
     leader.write(
         record

@@ -81,7 +81,8 @@ final class TickPlanner {
       Optional<Instant> missed = record.nextTick().filter(tick -> !tick.isAfter(gained));
       if (missed.isPresent() && !isScheduledHere.test(record.name())) {
         warnOfDoubt(record.name(), "skips its ticks", missed.get());
-        leader.write(record.with(record.plan().covering(gained, Optional.empty())), true);
+        Plan plan = record.plan().covering(gained, Optional.empty());
+        leader.write(record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty()).with(plan), true);
       }
     }
     leader.onDoubtRecorded();

@@ -447,6 +447,7 @@ class TimetableTest {
     version += 2;
     lead();
     passTo(1_600);
+    assertEquals(List.of("other"), listedByMemberWithoutJobs());
 
     add("other", every(1_000), 5);
     lead();
@@ -458,7 +459,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("keeps a poller due after a crash in its run, under a leader that lacks the job")
+  @DisplayName("keeps a poller listed after a crash in its run, under a leader that lacks the job")
   void pollerOfAnotherVersion() {
     time = 1_000;
     add("poller", delayed(100), 500);
@@ -468,8 +469,11 @@ class TimetableTest {
     crash();
     lead();
 
-    assertEquals(
-        Optional.of(Instant.ofEpochMilli(1_000)), store.find("poller").orElseThrow().nextTick());
+    assertEquals(List.of("poller"), listedByMemberWithoutJobs());
+  }
+
+  private List<String> listedByMemberWithoutJobs() {
+    return new JobNames().list(store, now().wall(), true).stream().map(JobStatus::name).toList();
   }
 
   @Test

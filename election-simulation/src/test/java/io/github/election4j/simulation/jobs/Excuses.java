@@ -44,6 +44,9 @@ final class Excuses {
   /** The wall times near a fault. */
   private final List<Interval> nearFaults = new ArrayList<>();
 
+  /** The true time at which a majority last lost its memory. */
+  private long forgottenAt = Long.MIN_VALUE;
+
   private long shownSince;
 
   /** The latest wall time before a setting of the clocks. */
@@ -56,6 +59,7 @@ final class Excuses {
 
   /** A majority of the voters has restarted, and the last of them has registered its jobs now. */
   void onMemoryLost() {
+    forgottenAt = history.timeline.now();
     forgottenUntil = Math.max(latestWall, history.wallNanos()) + history.plan.skewNanos();
   }
 
@@ -88,6 +92,11 @@ final class Excuses {
         new Interval(
             Math.min(beganWall, endedWall) - UNHEARD_NANOS,
             Math.max(beganWall, endedWall) + UNHEARD_NANOS));
+  }
+
+  /** Whether the records of a leadership may be lost, so that its jobs count as new again. */
+  boolean isForgotten(JobTenure tenure) {
+    return tenure.endedAt <= forgottenAt;
   }
 
   long latestWall() {

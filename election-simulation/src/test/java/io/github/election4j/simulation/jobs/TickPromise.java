@@ -187,6 +187,7 @@ final class TickPromise {
             .filter(
                 other ->
                     other.process.jobs.contains(job)
+                        && !history.excuses.isForgotten(other)
                         && Math.min(other.endedAt, process.now()) - other.gainedAt > SECOND)
             .mapToLong(other -> other.gainedWallNanos)
             .min()
