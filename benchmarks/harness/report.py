@@ -89,6 +89,13 @@ def idle(results):
     return f'### {results["settings"]["idle_seconds"]} s without a loss\n\n' + table(heads, rows) + '\n'
 
 
+def median_and_maximum(ordered):
+    """A single time stands alone."""
+    if len(ordered) < 2:
+        return ''.join(map(number, ordered))
+    return f'{number(median(ordered))} / {number(ordered[-1])}'
+
+
 def summary(results):
     """One row for each contestant: medians and maxima of its losses, and what it takes at rest."""
     phases = {'kill': '`kill -9`', 'hang': 'SIGSTOP', 'stop': 'orderly stop'}
@@ -99,7 +106,7 @@ def summary(results):
                 for run in results['runs'] if (run['contestant'], run['phase']) == (name, 'idle')
                 for row in run['rows'][:1] for process in row['processes'].values()]
         parts = results['footprint'][name]
-        rows.append([CONTESTANTS[name].title, *(f'{number(median(ms))} / {number(ms[-1])}' if ms else '' for ms in took),
+        rows.append([CONTESTANTS[name].title, *map(median_and_maximum, took),
                      number(sum(process['cpu_seconds'] for process in rest)) if rest else '',
                      number(sum(process['resident_mib'] for process in rest)) if rest else '',
                      f'{parts["bytes"] / 1e6:.1f}' if parts['jars'] and name in libraries(results) else ''])
