@@ -39,7 +39,7 @@ public final class JobHistory {
   private record Line(long at, String process, String text) {}
 
   /** A warning that names a job and a tick. */
-  record Warning(String job, long tick, String text) {}
+  record Warning(String job, long tick, long wallNanos, String text) {}
 
   final JobPlan plan;
   final Timeline timeline;
@@ -134,12 +134,13 @@ public final class JobHistory {
     excuses.onFault(faultBeganWall, wallNanos());
   }
 
-  void onWarning(String process, String text) {
+  void onWarning(String process, long wallNanos, String text) {
     note(process, "warns: " + text);
     Matcher found = JOB_AND_TICK.matcher(text);
     if (found.find()) {
       warnings.add(
-          new Warning(found.group(1), JobPlan.nanosOf(Instant.parse(found.group(2))), text));
+          new Warning(
+              found.group(1), JobPlan.nanosOf(Instant.parse(found.group(2))), wallNanos, text));
     }
   }
 
@@ -173,6 +174,14 @@ public final class JobHistory {
                 warning.job().equals(job.name())
                     && warning.tick() >= fromTick
                     && warning.tick() <= toTick);
+  }
+
+  /** Whether a leader has warned that it skips all ticks of a period that contains this one. */
+  boolean wasSkippedWithWarning(Job job, long tick) {
+    return warnings.stream()
+        .filter(warning -> warning.job().equals(job.name()))
+        .filter(warning -> warning.text().contains("skips its ticks from"))
+        .anyMatch(warning -> warning.tick() <= tick && tick <= warning.wallNanos());
   }
 
   // ---- the report

@@ -121,7 +121,7 @@ public final class JobProcess implements TaskLauncher {
         "the log",
         "says: " + text);
     int known = history.warnings.size();
-    history.onWarning(id, text);
+    history.onWarning(id, wallNanos(), text);
     history.warnings.subList(known, history.warnings.size()).forEach(promise::checkWarning);
   }
 

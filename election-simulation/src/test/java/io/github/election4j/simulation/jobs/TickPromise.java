@@ -138,7 +138,9 @@ final class TickPromise {
       boolean missed =
           tick <= tenure.gainedWallNanos + history.plan.skewNanos()
               || (history.hadFault() && wasClaimedEarlier(job, tick));
-      require(missed && history.wasWarnedOf(job, previous + 1, tick), subject, "has not started");
+      boolean warned =
+          history.wasWarnedOf(job, previous + 1, tick) || history.wasSkippedWithWarning(job, tick);
+      require(missed && warned, subject, "has not started");
     }
   }
 
