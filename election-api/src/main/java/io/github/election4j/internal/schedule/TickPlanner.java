@@ -63,6 +63,10 @@ final class TickPlanner {
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
       covered = later(covered, unlessRepeatable(job, gained, now));
     }
+    if (known.isEmpty() && job.schedule.next(covered).filter(job.added(now)::isAfter).isPresent()) {
+      log.inform(
+          job.name, "has no record of its latest tick, and runs it because of atLeastOnceWithin.");
+    }
     job.ticks.planAfter(covered, now);
     Plan plan = record.plan().covering(covered, job.schedule.next(covered));
     record = record.with(job.description, mayRepeat ? repeatIfDue(job, plan, now) : plan);

@@ -49,6 +49,7 @@ class TimetableTest {
   private final Map<StartedRun, Long> ends = new LinkedHashMap<>();
   private final List<Run> runs = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
+  private final List<String> notices = new ArrayList<>();
   private Timetable timetable = newTimetable();
   private long term;
   private long version = 1;
@@ -102,7 +103,9 @@ class TimetableTest {
     }
 
     @Override
-    public void inform(String name, String text) {}
+    public void inform(String name, String text) {
+      notices.add(name + " " + text);
+    }
 
     @Override
     public void warn(String name, String text) {
@@ -421,6 +424,23 @@ class TimetableTest {
     passTo(12_000);
 
     assertEquals(List.of(new Run("repeated", 11_000, 10_000)), runs);
+  }
+
+  @Test
+  @DisplayName("says why it runs a tick from before the registration")
+  void tickWithoutRecord() {
+    time = 12_000;
+    add("plain", every(10_000), 5);
+    add("old", every(10_000).atLeastOnceWithin(Duration.ofSeconds(1)), 5);
+    add("young", every(10_000).atLeastOnceWithin(Duration.ofSeconds(5)), 5);
+    lead();
+    passTo(13_000);
+
+    assertEquals(List.of(new Run("young", 12_000, 10_000)), runs);
+    assertEquals(
+        List.of(
+            "young has no record of its latest tick, and runs it because of atLeastOnceWithin."),
+        notices);
   }
 
   @Test
