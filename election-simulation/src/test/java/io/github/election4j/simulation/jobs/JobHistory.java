@@ -176,12 +176,12 @@ public final class JobHistory {
                     && warning.tick() <= toTick);
   }
 
-  /** Whether a leader has warned that it skips all ticks of a period that contains this one. */
-  boolean wasSkippedWithWarning(Job job, long tick) {
+  /** How many warnings say {@code effect} of a period that contains this tick. */
+  long countDoubts(Job job, long tick, String effect) {
     return warnings.stream()
-        .filter(warning -> warning.job().equals(job.name()))
-        .filter(warning -> warning.text().contains("skips its ticks from"))
-        .anyMatch(warning -> warning.tick() <= tick && tick <= warning.wallNanos());
+        .filter(warning -> warning.job().equals(job.name()) && warning.text().contains(effect))
+        .filter(warning -> warning.tick() <= tick && tick <= warning.wallNanos())
+        .count();
   }
 
   // ---- the report

@@ -113,8 +113,10 @@ final class TickPromise {
             < run.job.windowNanos(),
         run,
         "is repeated although it is too old");
+    // A leader that is in doubt may not know of its predecessor's start, and so cannot count it.
     require(
-        earlier.stream().filter(JobThread::hasCrashed).count() < MAX_CRASHES,
+        earlier.stream().filter(JobThread::hasCrashed).count()
+            < MAX_CRASHES + history.countDoubts(run.job, run.scheduledNanos, "may repeat a tick"),
         run,
         "is repeated after three crashes");
   }
@@ -139,7 +141,8 @@ final class TickPromise {
           tick <= tenure.gainedWallNanos + history.plan.skewNanos()
               || (history.hadFault() && wasClaimedEarlier(job, tick));
       boolean warned =
-          history.wasWarnedOf(job, previous + 1, tick) || history.wasSkippedWithWarning(job, tick);
+          history.wasWarnedOf(job, previous + 1, tick)
+              || history.countDoubts(job, tick, "skips its ticks") > 0;
       require(missed && warned, subject, "has not started");
     }
   }
