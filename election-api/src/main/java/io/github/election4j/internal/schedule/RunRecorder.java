@@ -54,7 +54,9 @@ final class RunRecorder {
     for (JobRecord record : store.inOrder()) {
       // A leader that has reported a run has also rewritten its record, with a later term.
       Optional<Start> unreported =
-          record.start().filter(run -> run.term() == record.version().term());
+          record
+              .start()
+              .filter(run -> run.term() == record.version().term() && run.term() < leader.term());
       if (unreported.isPresent() && !unreported.get().ended()) {
         reportUnfinished(
             leader,

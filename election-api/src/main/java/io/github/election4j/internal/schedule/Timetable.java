@@ -132,6 +132,14 @@ public final class Timetable {
   /** Must follow when {@link Replication#update} says that a read has ended. */
   public void onRead() {
     RecordLeader leader = replication.writer().orElseThrow();
+    // Safety: a doubtful leader may hold an old record. Rewriting it would replace the newer record
+    // on all members, so that must wait for planAfterRead, which adds the doubt in the same step.
+    if (!leader.isDoubtful()) {
+      reportUnfinishedRuns(leader);
+    }
+  }
+
+  private void reportUnfinishedRuns(RecordLeader leader) {
     recorder.onRead(
         leader, name -> running.containsKey(name) && running.get(name).term() < leader.term());
   }
@@ -260,6 +268,9 @@ public final class Timetable {
     }
 
     private void planAfterRead(RecordLeader leader, Now now) {
+      if (leader.isDoubtful()) {
+        reportUnfinishedRuns(leader);
+      }
       planner = Optional.of(new TickPlanner(store, leader, legacy, runner, gainedNanos));
       for (JobState job : jobs.values()) {
         plan(job, now);

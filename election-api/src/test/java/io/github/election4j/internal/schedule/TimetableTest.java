@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
@@ -147,6 +148,10 @@ class TimetableTest {
   /** Begins a leadership whose read has taken from {@code gained} until now. */
   private void leadSince(long gained) {
     timetable.lead(++term, nanos(gained), now());
+    read();
+  }
+
+  private void read() {
     assertTrue(
         replication.update(
             new Members("a", term, Optional.of("a"), TestRecords.voters(version, "a")),
@@ -476,6 +481,29 @@ class TimetableTest {
     assertEquals(List.of(2_000L), ticks("other"));
     assertEquals(1, warnings.size());
     assertTrue(warnings.getFirst().startsWith("other skips its ticks from 1970-01-01T00:00:01Z"));
+  }
+
+  @Test
+  @DisplayName("replaces no record that may be out of date, until it also records its doubt")
+  void doubtWithoutLeadership() {
+    add("job", every(1_000), 800);
+    lead();
+    passTo(1_500);
+    crash();
+    JobRecord before = store.find("job").orElseThrow();
+    time = 2_500;
+    term += 2;
+    version += 2;
+
+    read();
+    assertEquals(before, store.find("job").orElseThrow());
+
+    add("job", every(1_000), 800);
+    timetable.lead(term, nanos(time), now());
+    passTo(2_600);
+    assertEquals(2, warnings.size());
+    assertTrue(warnings.getFirst().startsWith("job has an unfinished run of 1970-01-01T00:00:01Z"));
+    assertTrue(warnings.getLast().startsWith("job skips its ticks from 1970-01-01T00:00:02Z"));
   }
 
   @Test
