@@ -172,8 +172,11 @@ class ImageProcessTest {
     ProcessBuilder builder =
         new ProcessBuilder(
             ElectionImage.words(List.of("run", "--id=a", member, state, "--groups=" + groups)));
-    // So small that the builders alone fill it. A heap that nearly suffices collects for minutes.
-    builder.environment().put("ELECTION_JAVA_OPTIONS", "-Xms8m -Xmx8m");
+    // The builders alone fill this heap. The serial collector would try hundreds of collections
+    // before it gives up, which takes more than a minute on a busy machine.
+    String givesUpEarly =
+        "-XX:-UseSerialGC -XX:+UseParallelGC -XX:GCTimeLimit=10 -XX:GCHeapFreeLimit=50";
+    builder.environment().put("ELECTION_JAVA_OPTIONS", "-Xms8m -Xmx8m " + givesUpEarly);
     try (ElectionImage command = ElectionImage.start(builder)) {
       ElectionImage.Result result = command.awaitEnd();
       String messages = String.join("\n", result.messages());

@@ -14,6 +14,7 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.File;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,11 +25,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +49,8 @@ class ProcessesTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Path QUICK = Path.of("../../../.mvn/quick.options").toAbsolutePath();
+  private static final AtomicInteger NEXT_PORT =
+      new AtomicInteger(new Random().nextInt(10_240, 30_000));
 
   @TempDir private Path folder;
   private final List<String> members = new ArrayList<>();
@@ -140,9 +145,17 @@ class ProcessesTest {
     }
   }
 
+  /**
+   * Below the range for outgoing connections, which could take a port before its member binds it.
+   */
   private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
+    while (true) {
+      int port = NEXT_PORT.getAndIncrement();
+      try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+        return free.getLocalPort();
+      } catch (BindException inUse) {
+        // The next port may be free.
+      }
     }
   }
 
