@@ -88,6 +88,12 @@
       <dependencies>
         <dependency>
           <groupId>io.github.election4j</groupId>
+          <artifactId>election-api</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.github.election4j</groupId>
           <artifactId>election-core</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
