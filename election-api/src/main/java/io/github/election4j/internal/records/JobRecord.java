@@ -103,6 +103,16 @@ public record JobRecord(
         name, schedule, version, plan, ended, Optional.of(outcome), newSuccess.or(() -> success));
   }
 
+  /**
+   * Whether nothing is left to run or to report. An unknown outcome keeps a job open, because a
+   * leader that lacks the job cannot compute its next tick.
+   */
+  public boolean isClosed() {
+    return plan.next.isEmpty()
+        && running().isEmpty()
+        && !lastOutcome.equals(Optional.of(Outcome.UNKNOWN));
+  }
+
   @Override
   public Optional<Instant> nextTick() {
     return plan.next;

@@ -97,7 +97,7 @@ public final class RecordStore {
         Predicate<JobRecord> evictable =
             old -> bytes > MAX_BYTES / 10 * 9 && !isScheduledHere.test(old.name());
         // Closed jobs go first, because the loss of another record can repeat a tick.
-        removeIf(evictable.and(old -> old.nextTick().isEmpty()));
+        removeIf(evictable.and(JobRecord::isClosed));
         removeIf(evictable);
       }
     }

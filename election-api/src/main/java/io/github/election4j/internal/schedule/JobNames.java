@@ -82,7 +82,7 @@ public final class JobNames {
     Map<String, JobStatus> jobs = new TreeMap<>();
     store
         .all(now)
-        .filter(record -> contains(record.name()) || !isClosed(record))
+        .filter(record -> contains(record.name()) || !record.isClosed())
         .forEach(record -> jobs.put(record.name(), record));
     names.forEach(
         (name, added) ->
@@ -91,13 +91,6 @@ public final class JobNames {
                 absent ->
                     unrecorded(name, added.schedule(), leaderKeepsRecords ? added.time() : now)));
     return List.copyOf(jobs.values());
-  }
-
-  /** After an unknown outcome, a leader that lacks the job cannot compute its next tick. */
-  private static boolean isClosed(JobRecord record) {
-    return record.nextTick().isEmpty()
-        && record.running().isEmpty()
-        && !record.lastOutcome().equals(Optional.of(JobStatus.Outcome.UNKNOWN));
   }
 
   private static JobStatus unrecorded(String name, Schedule schedule, Instant since) {

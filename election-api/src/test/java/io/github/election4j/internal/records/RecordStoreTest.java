@@ -72,14 +72,16 @@ class RecordStoreTest {
   }
 
   @Test
-  @DisplayName("evicts closed jobs before an older job that still has ticks")
+  @DisplayName("evicts closed jobs before older jobs that still have a tick or a run")
   void evictsClosedFirst() {
     store.write(TestRecords.record("daily"), 1);
+    JobRecord.Start last = new JobRecord.Start(Instant.EPOCH, Instant.EPOCH, "a", 1, false);
+    store.write(JobRecord.of("last", "once", Instant.EPOCH, Optional.empty()).started(last), 1);
     for (int job = 0; job < 50_000; job++) {
       store.write(JobRecord.of("job" + job, "closed", Instant.EPOCH, Optional.empty()), 1);
     }
 
-    assertEquals("daily", names().getFirst());
+    assertEquals(List.of("daily", "last"), names().subList(0, 2));
   }
 
   @Test
