@@ -217,6 +217,7 @@ final class TickPromise {
         if (!run.tenure.equals(tenure)
             && !run.hasFinished()
             && !history.plan.hasLegacyMembers()
+            && !history.excuses.isForgotten(run.tenure)
             && !history.excuses.allowLossOrRepetition(tick)) {
           require(
               history.wasWarnedOf(job, tick, tick) || (history.hadFault() && wasInDoubt(job, tick)),
