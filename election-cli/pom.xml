@@ -19,8 +19,6 @@
     <forkCount>3</forkCount>
     <!-- This order starts ShardsLifeProcessTest, the longest class, early and ends with short classes, so that no fork idles. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <!-- The fork's number selects its ports. -->
-    <argLine>-Dfork=${surefire.forkNumber} ${tests.jvm}</argLine>
     <fuzzing.skip>false</fuzzing.skip>
     <fuzzing.target>io.github.election4j.cli.supervision.LinesFuzzTarget</fuzzing.target>
   </properties>

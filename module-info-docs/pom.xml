@@ -31,6 +31,12 @@
     </dependency>
     <dependency>
       <groupId>io.github.election4j</groupId>
+      <artifactId>election-api</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.github.election4j</groupId>
       <artifactId>election-core</artifactId>
       <scope>test</scope>
     </dependency>

@@ -9,11 +9,11 @@ import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
 import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -149,8 +149,7 @@ class ComposeProcessTest {
   /** Reads a Compose file, and returns the words of its command. */
   private List<String> readService(String text) throws Exception {
     service =
-        text.replace(":7400", ":" + LoopbackPorts.find(1).getFirst())
-            .replace("${COMPOSE_PROJECT_NAME}", "shop");
+        text.replace(":7400", ":" + FreePorts.next()).replace("${COMPOSE_PROJECT_NAME}", "shop");
     Matcher command = COMMAND.matcher(service);
     assertTrue(command.find(), service);
     return new ArrayList<>(List.of(command.group(1).replace("\"", "").split(", ")));

@@ -15,8 +15,8 @@ import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Golden;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -239,7 +239,7 @@ class GoldenTest {
   }
 
   private void adminCommands() throws Exception {
-    String address = Loopback.freeAddress();
+    String address = FreePorts.nextAddress();
     List<String> member = List.of("--member", "a=" + address, "--timeout", "5s");
     try (Election election =
         Election.builder("a")

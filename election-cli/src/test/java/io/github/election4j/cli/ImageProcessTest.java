@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.testkit.FreePorts;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -116,7 +116,7 @@ class ImageProcessTest {
   @DisplayName("starts a member without the parts of the JDK that take long to load")
   void startsWithoutSlowClasses() throws Exception {
     Path log = folder.resolve("classes");
-    String member = "a=127.0.0.1:" + LoopbackPorts.find(1).get(0);
+    String member = "a=127.0.0.1:" + FreePorts.next();
     List<String> words =
         List.of(
             ElectionImage.image().resolve("bin/java").toString(),
@@ -167,7 +167,7 @@ class ImageProcessTest {
         Files.write(
             folder.resolve("groups.txt"),
             IntStream.range(0, 10_000).mapToObj(n -> "g" + n).toList());
-    String member = "--member=a=127.0.0.1:" + LoopbackPorts.find(1).get(0);
+    String member = "--member=a=127.0.0.1:" + FreePorts.next();
     String state = "--state=" + folder.resolve("state");
     ProcessBuilder builder =
         new ProcessBuilder(

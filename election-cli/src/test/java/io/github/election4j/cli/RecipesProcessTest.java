@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Shell;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ class RecipesProcessTest {
   @BeforeEach
   void choosePorts() throws Exception {
     shell = new Shell(folder);
-    ports = LoopbackPorts.find(4);
+    ports = FreePorts.next(4);
   }
 
   @AfterEach

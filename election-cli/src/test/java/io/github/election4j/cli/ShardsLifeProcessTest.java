@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ class ShardsLifeProcessTest {
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   @DisplayName("keep all led through restarts, a lost volume, a new machine and changing groups")
   void life() throws Exception {
-    ports = LoopbackPorts.find(4);
+    ports = FreePorts.next(4);
     writeGroups("shards.txt", 0, 100);
     for (String id : machines) {
       start(id, RUN);

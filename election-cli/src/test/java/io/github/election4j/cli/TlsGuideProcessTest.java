@@ -6,11 +6,11 @@ package io.github.election4j.cli;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.cli.testkit.Manual;
 import io.github.election4j.cli.testkit.Replicas;
 import io.github.election4j.cli.testkit.Shell;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.IOException;
@@ -64,7 +64,7 @@ class TlsGuideProcessTest {
     String printed = shell.run(Manual.read("examples/tls/certificates.sh"));
     assertTrue(printed.matches("(?s).*=([0-9A-F]{2}:){31}[0-9A-F]{2}\\n"), printed);
 
-    String port = Integer.toString(LoopbackPorts.find(1).getFirst());
+    String port = Integer.toString(FreePorts.next());
     String output = shell.run(inOneGo(Manual.block(PAGE, "election resign").replace("7400", port)));
     assertTrue(output.matches("'a' leads term \\d+\\n"), output);
   }

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.testkit.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -33,7 +33,7 @@ class UsageProcessTest {
   @DisplayName("reports that of a state directory that cannot be made")
   void refusesAnUnwritableDirectory() throws Exception {
     Path file = Files.createFile(folder.resolve("file"));
-    assertRefused(file.toString(), member("a", "default", freePort(), file.resolve("state")));
+    assertRefused(file.toString(), member("a", "default", FreePorts.next(), file.resolve("state")));
   }
 
   @Test
@@ -49,17 +49,14 @@ class UsageProcessTest {
   @DisplayName("reports that of a state directory of another member, or of a running one")
   void refusesTheStateOfOthers() throws Exception {
     Path state = folder.resolve("state");
-    try (ElectionImage running = ElectionImage.start(member("a", "default", freePort(), state))) {
+    try (ElectionImage running =
+        ElectionImage.start(member("a", "default", FreePorts.next(), state))) {
       running.awaitLine(line -> line.contains("LEADS"));
-      assertRefused(state.toString(), member("a", "default", freePort(), state));
+      assertRefused(state.toString(), member("a", "default", FreePorts.next(), state));
       running.process().destroy();
       assertEquals(0, running.awaitEnd().status());
     }
-    assertRefused("'a'", member("b", "default", freePort(), state));
-  }
-
-  private static int freePort() throws Exception {
-    return LoopbackPorts.find(1).get(0);
+    assertRefused("'a'", member("b", "default", FreePorts.next(), state));
   }
 
   private static String[] member(String id, String group, int port, Path state) {

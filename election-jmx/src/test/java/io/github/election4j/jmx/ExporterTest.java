@@ -6,12 +6,11 @@ package io.github.election4j.jmx;
 
 import io.github.election4j.Election;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,10 +52,7 @@ class ExporterTest {
   @DisplayName("gives a scrape what the bean of a member shows")
   void scrape(@TempDir Path folder) throws Exception {
     Files.copy(RECIPE, folder.resolve("exporter.yaml"));
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
+    int port = FreePorts.next();
     String member = "{group=\"orders:eu\",member=\"a\"";
     List<String> wanted =
         List.of(

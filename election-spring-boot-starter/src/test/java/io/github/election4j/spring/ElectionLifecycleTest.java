@@ -14,10 +14,9 @@ import io.github.election4j.Election;
 import io.github.election4j.OnFailure;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.inmemory.ManualElection;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,17 +92,13 @@ class ElectionLifecycleTest {
 
   private String[] arguments(String kind) throws IOException {
     List<String> all = new ArrayList<>(List.of("--election.task-grace=1m"));
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      String address = "127.0.0.1:" + free.getLocalPort();
-      if (kind.equals("replica")) {
-        all.add("--election.replicas=" + address);
-      } else if (kind.equals("disk")) {
-        all.addAll(
-            List.of(
-                "--election.members=a=" + address,
-                "--election.id=a",
-                "--election.state=" + folder));
-      }
+    String address = FreePorts.nextAddress();
+    if (kind.equals("replica")) {
+      all.add("--election.replicas=" + address);
+    } else if (kind.equals("disk")) {
+      all.addAll(
+          List.of(
+              "--election.members=a=" + address, "--election.id=a", "--election.state=" + folder));
     }
     return all.toArray(String[]::new);
   }

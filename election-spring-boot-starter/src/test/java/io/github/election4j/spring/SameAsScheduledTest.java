@@ -12,14 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.internal.log.Loggers;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.search.RequiredSearch;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -142,7 +141,7 @@ class SameAsScheduledTest {
         List.of(
             "--election.group=standalone",
             "--election.members=a=127.0.0.1:"
-                + freePort()
+                + FreePorts.next()
                 + ";--election.id=a;--election.state="
                 + folder)) {
       Poller poller;
@@ -155,12 +154,6 @@ class SameAsScheduledTest {
           poller.threads.stream().map(Thread::isVirtual).collect(Collectors.toSet()));
       assertEquals(virtual, poller.threads.size() > 1);
       assertTrue(poller.threads.iterator().next().join(Duration.ofSeconds(10)));
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return free.getLocalPort();
     }
   }
 
@@ -294,9 +287,10 @@ class SameAsScheduledTest {
   @DisplayName("names election.standalone if its copy waits for others, or its port is taken")
   void standalone() throws IOException {
     List<String> lines = new CopyOnWriteArrayList<>();
-    String own = "127.0.0.1:" + freePort();
+    String own = FreePorts.nextAddress();
     String[] arguments = {
-      "--election.replicas=" + own + ",127.0.0.1:" + freePort(), "--election.replica-address=" + own
+      "--election.replicas=" + own + ",127.0.0.1:" + FreePorts.next(),
+      "--election.replica-address=" + own
     };
     try (ConfigurableApplicationContext application =
         new JobApplication(Listed.class)

@@ -12,6 +12,7 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlReply.StatusReply;
@@ -26,7 +27,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -130,10 +130,7 @@ class ProtocolPageTest {
     Optional<String> leader = Optional.of("b");
     StatusReply status =
         new StatusReply(sender, MemberRole.FOLLOWER, 7, leader, false, 0, Configuration.NONE);
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     getClass().getModule().addUses(TransportProvider.class);
     TransportProvider socket =
         ServiceLoader.load(TransportProvider.class).stream()

@@ -14,10 +14,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Leader;
+import io.github.election4j.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -164,16 +163,14 @@ class RecipesTest {
   }
 
   /** A free port for each of the page. */
-  private static Map<String, String> freePorts() throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (ServerSocket a = new ServerSocket(0, 1, loopback);
-        ServerSocket b = new ServerSocket(0, 1, loopback);
-        ServerSocket c = new ServerSocket(0, 1, loopback)) {
-      return Map.of(
-          "7400", "" + a.getLocalPort(),
-          "7401", "" + b.getLocalPort(),
-          "7402", "" + c.getLocalPort());
-    }
+  private static Map<String, String> freePorts() {
+    return Map.of(
+        "7400",
+        "" + FreePorts.next(),
+        "7401",
+        "" + FreePorts.next(),
+        "7402",
+        "" + FreePorts.next());
   }
 
   @ParameterizedTest
@@ -292,8 +289,8 @@ class RecipesTest {
   @DisplayName(
       "the variables of the unit and of the Compose file for a Java program start a member")
   void variables(String language, String prefix) throws IOException {
-    String address = "127.0.0.1:" + freePorts().get("7400");
-    String unused = "127.0.0.1:" + freePorts().get("7400");
+    String address = FreePorts.nextAddress();
+    String unused = FreePorts.nextAddress();
     Pattern assignment = Pattern.compile(prefix + "(ELECTION_\\w+)=(.*)");
     Map<String, String> variables = new HashMap<>();
     for (MarkdownBlock block : MarkdownBlock.read(Path.of("guide/platforms.md"))) {

@@ -9,6 +9,7 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +69,7 @@ class AbsentPeerTest {
   void reachesLateMember() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {
       Election leader = cluster.get(cluster.leader());
-      String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+      String address = FreePorts.nextAddress();
       List<Member> more = new ArrayList<>(cluster.members());
       more.add(Member.of("d", address).asObserver());
       leader.updateMembers(more, Duration.ofSeconds(20));

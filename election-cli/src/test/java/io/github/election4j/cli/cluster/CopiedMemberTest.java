@@ -13,6 +13,7 @@ import io.github.election4j.Member;
 import io.github.election4j.Role;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +42,7 @@ class CopiedMemberTest {
       String copied = cluster.leader().equals("a") ? "b" : "a";
       Path state = copy(cluster.state(copied));
       List<Member> known = new ArrayList<>(cluster.members());
-      String address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+      String address = FreePorts.nextAddress();
       known.replaceAll(member -> member.id().equals(copied) ? Member.of(copied, address) : member);
 
       try (Election copy = cluster.start(copied, known, state)) {

@@ -13,8 +13,8 @@ import io.github.election4j.Election;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.transport.socket.SocketTls;
 import io.github.election4j.transport.socket.SocketTransport;
@@ -43,7 +43,7 @@ class FindLeaderTest {
 
   @BeforeEach
   void describe() throws Exception {
-    member = Member.of("a", Loopback.freeAddress());
+    member = Member.of("a", FreePorts.nextAddress());
     properties.putAll(Map.of("id", "a", "group", "g", "member", "a=" + member.address()));
     properties.putAll(Map.of("transport", "socket", "no-rehearsal", "true"));
     // With times that may stretch, a member without a disk waits for the longest lease at its

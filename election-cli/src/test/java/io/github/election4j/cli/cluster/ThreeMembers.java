@@ -11,6 +11,7 @@ import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.ConfigurationId;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ final class ThreeMembers implements AutoCloseable {
   /** Returns when one is active, and the others follow it. */
   static ThreeMembers start(Path folder, Choice choice) throws Exception {
     ThreeMembers cluster = new ThreeMembers(folder, choice);
-    List<Integer> ports = LoopbackPorts.find(IDS.size());
+    List<Integer> ports = FreePorts.next(IDS.size());
     for (int at = 0; at < IDS.size(); at++) {
       cluster.members.add(Member.of(IDS.get(at), "127.0.0.1:" + ports.get(at)));
     }

@@ -6,12 +6,12 @@ package io.github.election4j.cli.member;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.BlockedMember;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.FullPipe;
 import io.github.election4j.cli.testkit.FullPipe.Unread;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -97,7 +97,7 @@ class BlockedMemberProcessTest {
   private void startAll() throws Exception {
     Path fifo = folder.resolve("nobody-writes");
     assertEquals(0, new ProcessBuilder("mkfifo", fifo.toString()).start().waitFor());
-    List<Integer> ports = LoopbackPorts.find(3);
+    List<Integer> ports = FreePorts.next(3);
     List<String> all =
         List.of(
             "a=127.0.0.1:" + ports.get(0),

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.StatusQuery;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ class DiscoveryProcessTest {
 
   @BeforeEach
   void choosePort() throws Exception {
-    port = LoopbackPorts.find(1).get(0);
+    port = FreePorts.next();
   }
 
   @AfterEach

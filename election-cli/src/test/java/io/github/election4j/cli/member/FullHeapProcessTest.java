@@ -7,10 +7,10 @@ package io.github.election4j.cli.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.FullHeap;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ class FullHeapProcessTest {
 
   @BeforeEach
   void findPort() throws Exception {
-    address = "127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+    address = FreePorts.nextAddress();
   }
 
   private static ElectionImage start(List<String> options, List<String> arguments)

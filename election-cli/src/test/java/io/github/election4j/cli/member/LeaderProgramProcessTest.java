@@ -13,8 +13,8 @@ import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ListeningSockets;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.cli.testkit.Processes;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ class LeaderProgramProcessTest {
 
   @BeforeEach
   void chooseMember() {
-    String address = Loopback.freeAddress();
+    String address = FreePorts.nextAddress();
     member = new ArrayList<>(List.of("run", "--id", "only", "--member", "only=" + address));
     member.addAll(List.of("--state", folder.resolve("state").toString()));
     member.addAll(ElectionImage.SLOW_TIMING);

@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -267,7 +267,7 @@ class LeaderProgramSystemProcessTest {
   private List<String> member(String state) throws Exception {
     // Another user makes its state below.
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    String address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
+    String address = FreePorts.nextAddress();
     List<String> member = new ArrayList<>(List.of("run", "--id", "only"));
     member.addAll(List.of("--member", "only=" + address));
     member.addAll(List.of("--state", inFolder(state)));

@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -44,7 +44,7 @@ class NoDescriptorsProcessTest {
   @DisplayName("leads on, reports that once, and listens again when it has some")
   void leadsOn() throws Exception {
     assumeTrue(Files.isExecutable(PRLIMIT), PRLIMIT + " is missing");
-    int port = LoopbackPorts.find(1).get(0);
+    int port = FreePorts.next();
     String member = "only=127.0.0.1:" + port;
     String state = folder.resolve("state").toString();
     List<String> words = new ArrayList<>(List.of("run", "--id", "only", "--member", member));

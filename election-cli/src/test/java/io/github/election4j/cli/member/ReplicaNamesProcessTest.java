@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.ElectionImage.Result;
 import io.github.election4j.cli.testkit.Golden;
 import io.github.election4j.spi.ReplicaList;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -116,7 +116,7 @@ class ReplicaNamesProcessTest {
   @Test
   @DisplayName("warns an operator of a single loopback address")
   void warns() throws Exception {
-    String list = "west:" + LoopbackPorts.find(1).getFirst();
+    String list = "west:" + FreePorts.next();
     Result result = election("", "status --all --replicas " + list);
 
     assertEquals(1, result.status(), result::toString);
@@ -156,7 +156,7 @@ class ReplicaNamesProcessTest {
   @DisplayName(
       "uses the IPv6 addresses of a name with both families if its own is one, and shows it")
   void dualStack() throws Exception {
-    int port = LoopbackPorts.find(1).getFirst();
+    int port = FreePorts.next();
     String list = "--replicas both:" + port;
     String address = "[0:0:0:0:0:0:0:1]:" + port;
     String id = ReplicaList.memberAt(address).id();

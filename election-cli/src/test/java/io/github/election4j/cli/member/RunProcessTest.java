@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
-import io.github.election4j.cli.testkit.Loopback;
+import io.github.election4j.testkit.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ class RunProcessTest {
 
   @BeforeEach
   void chooseArguments() {
-    String member = "only=" + Loopback.freeAddress();
+    String member = "only=" + FreePorts.nextAddress();
     arguments =
         new ArrayList<>(
             List.of("run", "--id", "only", "--member", member, "--state", folder.toString()));
@@ -137,7 +137,7 @@ class RunProcessTest {
   @Test
   @DisplayName("listens where --bind says, if it cannot listen at its address")
   void listensElsewhere() throws Exception {
-    String bind = Loopback.freeAddress();
+    String bind = FreePorts.nextAddress();
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       arguments.set(arguments.indexOf("--member") + 1, "only=127.0.0.1:" + taken.getLocalPort());
       try (ElectionImage command = start()) {

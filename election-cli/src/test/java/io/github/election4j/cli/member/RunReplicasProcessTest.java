@@ -7,10 +7,10 @@ package io.github.election4j.cli.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +41,7 @@ class RunReplicasProcessTest {
   @DisplayName(
       "takes a free address as its id, and on SIGTERM passes the program to the only other")
   void leavesGracefully() throws Exception {
-    List<String> addresses =
-        LoopbackPorts.find(2).stream().map(port -> "127.0.0.1:" + port).toList();
+    List<String> addresses = FreePorts.next(2).stream().map(port -> "127.0.0.1:" + port).toList();
     String list = String.join(",", addresses);
     try (ElectionImage first = start(list)) {
       EventLine started = EventLine.fromJson(first.awaitLine(line -> true));

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -76,7 +76,7 @@ class StateDirectoryProcessTest {
   }
 
   private static List<String> member(Path state) throws Exception {
-    String address = "only=127.0.0.1:" + LoopbackPorts.find(1).get(0);
+    String address = "only=127.0.0.1:" + FreePorts.next();
     return new ArrayList<>(
         List.of("run", "--id", "only", "--member", address, "--state", state.toString()));
   }

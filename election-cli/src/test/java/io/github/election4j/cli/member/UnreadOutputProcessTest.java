@@ -7,13 +7,13 @@ package io.github.election4j.cli.member;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.cli.testkit.FullPipe;
 import io.github.election4j.cli.testkit.FullPipe.Unread;
 import io.github.election4j.cli.testkit.Processes;
 import io.github.election4j.cli.testkit.StatusQuery;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ class UnreadOutputProcessTest {
 
   @BeforeEach
   void chooseAddress() throws Exception {
-    address = "127.0.0.1:" + LoopbackPorts.find(1).get(0);
+    address = FreePorts.nextAddress();
   }
 
   @ParameterizedTest

@@ -14,11 +14,11 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionHealth;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -63,7 +63,7 @@ class GatesTest {
 
   @BeforeEach
   void choosePorts() throws Exception {
-    List<Integer> ports = new ArrayList<>(LoopbackPorts.find(3));
+    List<Integer> ports = new ArrayList<>(FreePorts.next(3));
     for (String id : List.of("a", "b", "c")) {
       addresses.put(id, "127.0.0.1:" + ports.removeFirst());
     }

@@ -7,8 +7,8 @@ package io.github.election4j.cli.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.testkit.ElectionImage;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ class HealthProcessTest {
   @DisplayName(
       "learns by the exit status whether a member is live and ready, stands still, or ended")
   void probes() throws Exception {
-    String member = "only=127.0.0.1:" + LoopbackPorts.find(1).getFirst();
+    String member = "only=127.0.0.1:" + FreePorts.next();
     try (ElectionImage running =
         ElectionImage.start(
             "run", "--id", "only", "--member", member, "--state", folder.toString())) {

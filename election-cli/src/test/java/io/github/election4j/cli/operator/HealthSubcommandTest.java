@@ -14,8 +14,8 @@ import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -44,8 +44,8 @@ class HealthSubcommandTest {
 
   @BeforeEach
   void findPorts() throws Exception {
-    first = Loopback.freeAddress();
-    second = Loopback.freeAddress();
+    first = FreePorts.nextAddress();
+    second = FreePorts.nextAddress();
   }
 
   private int health(String... options) {

@@ -12,11 +12,11 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class ManyGroupsTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    for (int port : LoopbackPorts.find(4)) {
+    for (int port : FreePorts.next(4)) {
       String id = Character.toString('a' + members.size());
       members.put(id, Member.of(id, "127.0.0.1:" + port));
     }

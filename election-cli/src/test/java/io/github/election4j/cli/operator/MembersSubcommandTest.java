@@ -18,8 +18,8 @@ import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class MembersSubcommandTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    List.of("a", "b", "c", "d").forEach(id -> addresses.put(id, Loopback.freeAddress()));
+    List.of("a", "b", "c", "d").forEach(id -> addresses.put(id, FreePorts.nextAddress()));
   }
 
   @AfterEach

@@ -13,8 +13,8 @@ import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ class OperatorTest {
 
   @BeforeEach
   void chooseAddress() throws Exception {
-    address = Loopback.freeAddress();
+    address = FreePorts.nextAddress();
   }
 
   private Election start(AllowAdmin allowAdmin) throws Exception {

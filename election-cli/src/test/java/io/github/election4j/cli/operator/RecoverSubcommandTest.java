@@ -13,8 +13,8 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,8 +51,8 @@ class RecoverSubcommandTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    a = Loopback.freeAddress();
-    b = Loopback.freeAddress();
+    a = FreePorts.nextAddress();
+    b = FreePorts.nextAddress();
     state = folder.resolve("a");
   }
 

@@ -20,9 +20,9 @@ import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTransport;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
@@ -69,7 +69,7 @@ class ReplicasTest {
   }
 
   private void list(int size) {
-    addresses = Stream.generate(Loopback::freeAddress).limit(size).sorted().toList();
+    addresses = Stream.generate(FreePorts::nextAddress).limit(size).sorted().toList();
     list = String.join(",", addresses);
   }
 
@@ -269,7 +269,7 @@ class ReplicasTest {
     start(2);
     running.add(replica().group("other").start());
     running.add(replica().group("other").start());
-    String first = Loopback.freeAddress();
+    String first = FreePorts.nextAddress();
     CompletableFuture<Void> published = new CompletableFuture<>();
     running.add(listedLater(first, published).transport("socket").start());
     running.add(listedLater(first, published).transport("socket").group("other").start());
@@ -300,7 +300,7 @@ class ReplicasTest {
   @DisplayName("find a replica that has moved while it listens on one port for any address")
   void boundElsewhere() {
     list(1);
-    List<String> first = List.of(Loopback.freeAddress());
+    List<String> first = List.of(FreePorts.nextAddress());
     AtomicBoolean started = new AtomicBoolean();
     running.add(
         replica()

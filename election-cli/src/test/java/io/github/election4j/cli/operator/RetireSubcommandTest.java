@@ -13,7 +13,7 @@ import io.github.election4j.Election;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class RetireSubcommandTest {
   @BeforeEach
   void recordGroups() throws Exception {
     state = folder.resolve("a");
-    String address = Loopback.freeAddress();
+    String address = FreePorts.nextAddress();
     Election.closeAll(
         Election.startAll(
             IntStream.rangeClosed(1, 8)

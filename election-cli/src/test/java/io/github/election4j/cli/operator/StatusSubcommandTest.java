@@ -14,8 +14,8 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
-import io.github.election4j.cli.testkit.Loopback;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,7 +54,7 @@ class StatusSubcommandTest {
   @BeforeEach
   void start() throws Exception {
     for (String id : List.of("a", "b", "c")) {
-      addresses.put(id, Loopback.freeAddress());
+      addresses.put(id, FreePorts.nextAddress());
     }
     for (String id : addresses.keySet()) {
       members.put(id, startMember(id));

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.cli.Main;
 import io.github.election4j.cli.process.OwnLauncher;
 import io.github.election4j.cli.testkit.ElectionImage;
-import io.github.election4j.cli.testkit.Loopback;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ class OtherSystemProcessTest {
   @DisplayName("passes arguments unchanged, and warns once if it cannot find detached children")
   void runs(String system, int warnings) throws Exception {
     List<String> words = new ArrayList<>(List.of("run", "--id=a", "--no-rehearsal"));
-    words.add("--member=a=" + Loopback.freeAddress());
+    words.add("--member=a=" + FreePorts.nextAddress());
     words.add("--state=" + folder.resolve("state"));
     words.addAll(ElectionImage.SLOW_TIMING);
     words.addAll(

@@ -9,8 +9,8 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
-import io.github.election4j.cli.cluster.LoopbackPorts;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ public final class Replicas implements AutoCloseable {
   /** A free address that this has never returned before. */
   public String newAddress() throws IOException {
     while (true) {
-      int port = LoopbackPorts.find(1).getFirst();
+      int port = FreePorts.next();
       if (!usedPorts.get(port)) {
         usedPorts.set(port);
         return "127.0.0.1:" + port;

@@ -13,10 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.examples.Backend.Call;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,26 +76,12 @@ class LifecycleTest {
     this.folder = folder;
     backend = new Backend();
     Files.write(folder.resolve("application.properties"), Page.properties());
-    // Below the range for port 0, so the other fork cannot take the port of a stopped service.
-    int port = new Random().nextInt(10_240, 30_000);
     for (String id : IDS) {
-      for (Map<String, Integer> ports : List.of(electionPorts, httpPorts)) {
-        port = freePortAbove(port);
-        ports.put(id, port);
-      }
+      electionPorts.put(id, FreePorts.next());
+      httpPorts.put(id, FreePorts.next());
     }
     for (String id : IDS) {
       start(id);
-    }
-  }
-
-  private static int freePortAbove(int port) throws IOException {
-    for (int next = port + 1; ; next++) {
-      try (ServerSocket free = new ServerSocket(next, 1, InetAddress.getLoopbackAddress())) {
-        return free.getLocalPort();
-      } catch (BindException inUse) {
-        // The next attempt takes the next port.
-      }
     }
   }
 

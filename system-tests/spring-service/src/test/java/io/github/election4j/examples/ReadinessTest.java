@@ -9,9 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.Election;
 import io.github.election4j.Role;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -121,10 +120,7 @@ class ReadinessTest {
     return http.send(request, BodyHandlers.discarding()).statusCode();
   }
 
-  private static String twoFreeAddresses() throws IOException {
-    try (ServerSocket first = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket second = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:%d,127.0.0.1:%d".formatted(first.getLocalPort(), second.getLocalPort());
-    }
+  private static String twoFreeAddresses() {
+    return FreePorts.nextAddress() + "," + FreePorts.nextAddress();
   }
 }

@@ -10,8 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.spring.ElectionAutoConfiguration;
 import io.github.election4j.spring.LeaderScheduled;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,10 +56,7 @@ class FailedMemberTest {
   @ValueSource(strings = {"@daily", "-"})
   @DisplayName("exits with 1 when its member fails, with or without a job")
   void exits(String cron, @TempDir Path folder) throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     Process worker =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -10,11 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.spring.ElectionAutoConfiguration;
 import io.github.election4j.spring.LeaderScheduled;
+import io.github.election4j.testkit.FreePorts;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -78,10 +77,7 @@ class JobServiceTest {
 
   private void assertStepsAroundSigterm(List<String> steps, String classPath, String... options)
       throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.add(JobService.class.getName());
     arguments.add("--election.id=a");

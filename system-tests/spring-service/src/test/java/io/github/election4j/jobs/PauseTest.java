@@ -9,8 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.Election;
 import io.github.election4j.spring.ElectionAutoConfiguration;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.github.election4j.testkit.FreePorts;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -33,10 +32,7 @@ class PauseTest {
   @Test
   @DisplayName("has ended its task, and runs it again after the restart")
   void pauseAndRestart() throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     BlockingQueue<String> steps = new LinkedBlockingQueue<>();
     try (ConfigurableApplicationContext context =
         new SpringApplicationBuilder(ElectionAutoConfiguration.class)

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.listeners;
 
+import io.github.election4j.testkit.FreePorts;
 import org.apache.activemq.broker.BrokerService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +23,7 @@ class JmsListenerTest extends ListenerContract {
     broker.setPersistent(false);
     broker.setUseJmx(false);
     broker.setUseShutdownHook(false);
-    address = "tcp://127.0.0.1:" + freePorts(1)[0];
+    address = "tcp://" + FreePorts.nextAddress();
     broker.addConnector(address);
     broker.start();
   }

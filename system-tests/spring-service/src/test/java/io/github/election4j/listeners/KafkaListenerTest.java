@@ -7,6 +7,7 @@ package io.github.election4j.listeners;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.Election;
+import io.github.election4j.testkit.FreePorts;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
@@ -73,9 +74,8 @@ class KafkaListenerTest extends ListenerContract {
 
   @BeforeAll
   static void startBroker(@TempDir Path folder) throws Exception {
-    int[] ports = freePorts(2);
-    address = "127.0.0.1:" + ports[0];
-    String text = BROKER.formatted(address, "127.0.0.1:" + ports[1], folder.resolve("log"));
+    address = FreePorts.nextAddress();
+    String text = BROKER.formatted(address, FreePorts.nextAddress(), folder.resolve("log"));
     Path file = Files.writeString(folder.resolve("server.properties"), text);
     String[] format = {"format", "--cluster-id", "A1b2C3d4E5f6G7h8I9j0Kw", "-c", file.toString()};
     assertEquals(0, StorageTool.execute(format, new PrintStream(OutputStream.nullOutputStream())));

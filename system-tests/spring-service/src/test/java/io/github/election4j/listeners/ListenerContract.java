@@ -9,9 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.github.election4j.Election;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import io.github.election4j.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -75,9 +73,9 @@ abstract class ListenerContract {
   @ValueSource(strings = {"resign", "close", "stop"})
   @DisplayName("the next leader waits for the current message, and each message is handled once")
   void handOver(String cause) throws Exception {
-    int[] ports = freePorts(3);
+
     String members =
-        "a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(ports[0], ports[1], ports[2]);
+        "a=127.0.0.1:%d,b=127.0.0.1:%d,c=127.0.0.1:%d".formatted(FreePorts.next(3).toArray());
     Map<String, String> voter =
         Map.of("id", "c", "members", members, "state", state("c"), "timing", "shared");
     try (Election third = Election.builderFrom(voter, "").eligible(false).start()) {
@@ -201,20 +199,6 @@ abstract class ListenerContract {
     while (isListening(service)) {
       assertFalse(Thread.interrupted(), "the container has not stopped");
       LockSupport.parkNanos(1_000_000);
-    }
-  }
-
-  static int[] freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
-      while (sockets.size() < count) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      return sockets.stream().mapToInt(ServerSocket::getLocalPort).toArray();
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
     }
   }
 }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.spring.LeaderScheduled;
+import io.github.election4j.testkit.FreePorts;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -65,10 +66,7 @@ class AlertRulesTest {
     byte[] pin = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
     InetAddress loopback = InetAddress.getByName("127.0.0.1");
     try (ServerSocket silent = new ServerSocket(0, 1, loopback)) {
-      String own;
-      try (ServerSocket free = new ServerSocket(0, 1, loopback)) {
-        own = "127.0.0.1:" + free.getLocalPort();
-      }
+      String own = FreePorts.nextAddress();
       service =
           new SpringApplicationBuilder(Service.class)
               .run(

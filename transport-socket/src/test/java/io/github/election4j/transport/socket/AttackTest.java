@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.limit.Limit;
@@ -33,7 +34,7 @@ class AttackTest {
 
   private Node serve(String id, TransportOptions limits) throws IOException {
     SocketTransport provider = new SocketTransport(limits);
-    Node node = Node.serve(provider, Member.of(id, Ports.freeAddress()), 1);
+    Node node = Node.serve(provider, Member.of(id, FreePorts.nextAddress()), 1);
     opened.add(node);
     return node;
   }
@@ -112,7 +113,7 @@ class AttackTest {
   @DisplayName("learn from a hello what they do not need: no incarnation")
   void helloHidesIncarnationFromStrangers() throws Exception {
     Node a = serve("a", TransportOptions.DEFAULTS);
-    a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
+    a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
     Hello untold = new Hello(Node.GROUP, "a", Hello.NO_INCARNATION);
     assertEquals(untold, Hello.read(greet(a, OPERATOR).read()));
     assertEquals(untold, Hello.read(greet(a, GHOST).read()));

@@ -13,6 +13,7 @@ import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.ConnectionInternals;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
@@ -64,7 +65,7 @@ class BeatTest {
   @BeforeEach
   void open() throws Exception {
     client = Node.serve("client");
-    server = Member.of("server", Ports.freeAddress());
+    server = Member.of("server", FreePorts.nextAddress());
     serving = new SocketTransport().open(new TransportContext(Node.GROUP, server, 1));
     serving.serve(new Agreeing());
   }

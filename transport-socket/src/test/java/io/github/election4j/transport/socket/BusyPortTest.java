@@ -12,6 +12,7 @@ import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.CorrelationId;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
@@ -117,7 +118,7 @@ class BusyPortTest {
   void open() throws IOException {
     played = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     peer = Member.of("b", "127.0.0.1:" + played.getLocalPort());
-    Member self = Member.of("a", Ports.freeAddress());
+    Member self = Member.of("a", FreePorts.nextAddress());
     endpoint = (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, self, 1));
     endpoint.peersChanged(List.of(peer));
     endpoint.serve(new Slow());

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.CorrelationId;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Frames;
@@ -49,7 +50,7 @@ class EchoAtFollowerTest {
 
   @BeforeEach
   void open() throws IOException {
-    Member self = Member.of("b", Ports.freeAddress());
+    Member self = Member.of("b", FreePorts.nextAddress());
     follower = (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, self, 1));
     follower.serve(
         new RequestHandler() {

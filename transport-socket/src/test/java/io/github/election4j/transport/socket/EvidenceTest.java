@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Frames;
 import io.github.election4j.transport.socket.frame.Hello;
@@ -38,7 +39,7 @@ class EvidenceTest {
   @Tag("thorough")
   @DisplayName("comes at once when the process is killed, and once")
   void killedProcessIsReportedOnce(TestReporter reporter) throws Exception {
-    Member b = Member.of("b", Ports.freeAddress());
+    Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(b));
       Process process = PeerProcess.start(b, a.member);
@@ -73,7 +74,7 @@ class EvidenceTest {
   @DisplayName("is a connection from a known peer that ends, though no call was made")
   void lostInboundConnectionIsEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
-      a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
+      a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
       RawConnection b = RawConnection.greet(a, B);
       assertEquals(Frame.Kind.HELLO, b.read().kind());
       b.close();
@@ -84,7 +85,7 @@ class EvidenceTest {
   @Test
   @DisplayName("is taken back when the peer can be reached again, without a call")
   void reachablePeerIsAcquitted() throws Exception {
-    Member b = Member.of("b", Ports.freeAddress());
+    Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(b));
       Await.until("it refuses", () -> a.suspicions.contains("b CONNECT_REFUSED"));
@@ -117,7 +118,7 @@ class EvidenceTest {
   @DisplayName("is not a refusal while the peer is connected to this side, but when that ends too")
   void refusalCountsOnlyWithoutInboundConnection() throws Exception {
     try (Node a = Node.serve("a")) {
-      Member refusing = Member.of("b", Ports.freeAddress());
+      Member refusing = Member.of("b", FreePorts.nextAddress());
       RawConnection incoming = RawConnection.greet(a, B);
       assertEquals(Frame.Kind.HELLO, incoming.read().kind());
       awaitServed(a, incoming);
@@ -156,7 +157,7 @@ class EvidenceTest {
   @DisplayName(
       "is the end of the newest connection, though the network has kept the end of another")
   void replacedConnectionDoesNotHideALoss() throws Exception {
-    Member refusing = Member.of("b", Ports.freeAddress());
+    Member refusing = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
       a.transport.peersChanged(List.of(refusing));
       try (RawConnection first = RawConnection.greet(a, B)) {
@@ -177,7 +178,7 @@ class EvidenceTest {
   @DisplayName("is not the end of one of two connections that are both used")
   void losingOneOfTwoUsedConnectionsIsNoEvidence() throws Exception {
     try (Node a = Node.serve("a")) {
-      a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
+      a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
       try (RawConnection first = RawConnection.greet(a, B)) {
         RawConnection second = greetWhenServed(a, first);
         assertEquals(Frame.Kind.HELLO, second.read().kind());
@@ -200,7 +201,7 @@ class EvidenceTest {
   @Test
   @DisplayName("is no connection that the peer gave up while this side was stopped")
   void connectionsAbandonedDuringAPauseAreNoEvidence() throws Exception {
-    try (Node stopped = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
+    try (Node stopped = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       for (int i = 0; i < 20; i++) {
         RawConnection.greet(stopped, B).close();
       }
@@ -226,7 +227,7 @@ class EvidenceTest {
   @Test
   @DisplayName("is a later incarnation where the peer is, and not one that merely says so")
   void newIncarnationCountsOnlyWhereDialled() throws Exception {
-    Member b = Member.of("b", Ports.freeAddress());
+    Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
       Node before = Node.serve(new SocketTransport(), b, 1);
       a.transport.peersChanged(List.of(b));

@@ -13,6 +13,7 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -24,7 +25,7 @@ class ForeignPeerTest {
   @Test
   @DisplayName("tells another member from a member of another group by the type of what it throws")
   void distinguishesOtherMemberFromOtherGroup() throws Exception {
-    Member other = Member.of("c", Ports.freeAddress());
+    Member other = Member.of("c", FreePorts.nextAddress());
     try (Node a = Node.serve("a");
         Node b = Node.serve("b");
         Transport elsewhere = new SocketTransport().open(new TransportContext("else", other, 1))) {

@@ -12,6 +12,7 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.Turn;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.io.NioInternals;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.wire.PeerReply.HeartbeatReply;
@@ -53,7 +54,7 @@ class HeartbeatCostTest {
   }
 
   private static Endpoint open(String id, RequestHandler handler) throws Exception {
-    Member member = Member.of(id, Ports.freeAddress());
+    Member member = Member.of(id, FreePorts.nextAddress());
     Endpoint endpoint =
         (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, member, 1));
     endpoint.serve(handler);
@@ -70,7 +71,7 @@ class HeartbeatCostTest {
   @DisplayName("One a heartbeat at the follower, one for each answer at the leader, and no other")
   void heartbeatWakesEachLoopOnce(TestReporter reporter) throws Exception {
     Follower handler = new Follower();
-    Member to = Member.of("b", Ports.freeAddress());
+    Member to = Member.of("b", FreePorts.nextAddress());
     Endpoint follower =
         (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, to, 1));
     follower.serve(handler);
@@ -104,8 +105,8 @@ class HeartbeatCostTest {
       "Far fewer for ten groups than for ten members, if their heartbeats leave in one turn")
   void heartbeatsOfOneTurnShareAWakeUp() throws Exception {
     int groups = 10;
-    Member to = Member.of("b", Ports.freeAddress());
-    Member self = Member.of("a", Ports.freeAddress());
+    Member to = Member.of("b", FreePorts.nextAddress());
+    Member self = Member.of("a", FreePorts.nextAddress());
     List<Endpoint> leaders = new ArrayList<>();
     List<Endpoint> followers = new ArrayList<>();
     try {

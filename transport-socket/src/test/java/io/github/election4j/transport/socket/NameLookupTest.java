@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.wiring.TransportOptions;
@@ -43,8 +44,8 @@ class NameLookupTest {
   @DisplayName("serves all members at a port that wait for it")
   void membersShareOneLookup() throws Exception {
     SocketTransport provider = Node.provider(TlsMember.PATIENT, this::make);
-    Member a = Member.of("a", Ports.freeAddress());
-    Member b = Member.of("b", Ports.freeAddress());
+    Member a = Member.of("a", FreePorts.nextAddress());
+    Member b = Member.of("b", FreePorts.nextAddress());
     Member named = Member.of("b", "localhost:" + Address.parse(b.address()).port());
     try (Node x = Node.serve(provider, "x", a, 1);
         Node y = Node.serve(provider, "y", a, 1);
@@ -72,7 +73,7 @@ class NameLookupTest {
     SocketTransport provider =
         Node.provider(TransportOptions.DEFAULTS.withTimeouts(impatient), this::make);
     try (Node b = Node.serve("b");
-        Node a = Node.serve(provider, Member.of("a", Ports.freeAddress()), 1)) {
+        Node a = Node.serve(provider, Member.of("a", FreePorts.nextAddress()), 1)) {
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());
       for (int attempt = 0; attempt < 3; attempt++) {
         assertThrows(IOException.class, () -> a.call(named, 1));

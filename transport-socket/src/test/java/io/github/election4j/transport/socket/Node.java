@@ -10,6 +10,7 @@ import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.io.NioPlatform;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
@@ -75,7 +76,7 @@ final class Node implements RequestHandler, AutoCloseable {
   }
 
   static Node serve(String id) throws IOException {
-    return serve(SocketTransport.builder().build(), Member.of(id, Ports.freeAddress()), 1);
+    return serve(SocketTransport.builder().build(), Member.of(id, FreePorts.nextAddress()), 1);
   }
 
   static Node serve(SocketTransport provider, Member member, long incarnation) throws IOException {

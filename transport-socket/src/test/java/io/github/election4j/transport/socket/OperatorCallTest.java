@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlRequest.StatusRequest;
 import java.io.IOException;
@@ -47,7 +48,7 @@ class OperatorCallTest {
   @Test
   @DisplayName("fails with an IOException when nobody is there, or the address is none")
   void failsIfNobodyListens() {
-    String free = Ports.freeAddress();
+    String free = FreePorts.nextAddress();
     IOException refused =
         assertThrows(
             IOException.class,
@@ -61,7 +62,7 @@ class OperatorCallTest {
   @Test
   @DisplayName("fails with an IOException when its time is up")
   void failsAtItsTimeout() throws Exception {
-    try (Node silent = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
+    try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       assertThrows(
           IOException.class,
           () ->
@@ -73,7 +74,7 @@ class OperatorCallTest {
   @Test
   @DisplayName("is interrupted at once, on a platform thread too")
   void isInterruptible() throws Exception {
-    try (Node silent = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
+    try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       FutureTask<Object> asking =
           new FutureTask<>(
               () ->
@@ -92,7 +93,7 @@ class OperatorCallTest {
   @DisplayName(
       "waits on a platform thread, which ends with the call: a virtual one delays the exit")
   void usesAPlatformThreadThatEndsWithTheCall() throws Exception {
-    try (Node silent = Node.openOnly(Member.of("a", Ports.freeAddress()))) {
+    try (Node silent = Node.openOnly(Member.of("a", FreePorts.nextAddress()))) {
       String address = silent.member.address();
       Thread caller =
           Thread.ofPlatform()
@@ -117,7 +118,7 @@ class OperatorCallTest {
   @Test
   @DisplayName("waits until something accepts connections, whatever that is")
   void awaitsAReachablePort() throws Exception {
-    int port = Ports.free();
+    int port = FreePorts.next();
     FutureTask<Boolean> waiting =
         new FutureTask<>(
             () -> {
@@ -142,7 +143,7 @@ class OperatorCallTest {
     TimeoutException late =
         assertThrows(
             TimeoutException.class,
-            () -> SocketTransport.awaitReachable(Ports.freeAddress(), Duration.ofSeconds(2)));
+            () -> SocketTransport.awaitReachable(FreePorts.nextAddress(), Duration.ofSeconds(2)));
     assertInstanceOf(IOException.class, late.getCause());
     assertTrue(late.getMessage().contains("refused"), late.getMessage());
     assertThrows(

@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.log.Failures;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("An operator's connection")
 class OperatorConnectionTest {
 
-  private final Member member = Member.of("a", Ports.freeAddress());
+  private final Member member = Member.of("a", FreePorts.nextAddress());
   private final SocketTransport provider = new SocketTransport();
   private final List<Node> nodes = new ArrayList<>();
   private final OperatorConnection connection = OperatorConnection.to(member);

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.PropertySource;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.transport.socket.io.Address;
 import java.nio.file.Path;
@@ -57,11 +58,11 @@ class PropertiesTest {
     TestAuthority authority = TestAuthority.named("ours");
     String trusted = TestAuthority.trust(folder.resolve("ca.pem"), authority).toString();
     String pair = authority.issue("election://g/a").write(folder.resolve("a.pem")).toString();
-    String bind = Ports.freeAddress();
+    String bind = FreePorts.nextAddress();
     SocketTransport transport =
         with(Map.of("id", "a", "bind", bind, "tls-cert", pair, "tls-ca", trusted));
     assertEquals(List.of(), faults);
-    try (Node node = Node.serve(transport, "g", Member.of("a", Ports.freeAddress()), 1)) {
+    try (Node node = Node.serve(transport, "g", Member.of("a", FreePorts.nextAddress()), 1)) {
       assertEquals(Address.parse(bind).port(), node.transport.port().localAddress().getPort());
       assertTrue(node.transport.port().tls().isPresent());
     }

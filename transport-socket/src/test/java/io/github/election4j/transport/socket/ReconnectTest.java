@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.frame.Frames;
 import io.github.election4j.transport.socket.wiring.TransportOptions;
@@ -36,14 +37,14 @@ class ReconnectTest {
 
   private static Node serveWithPause(Duration pause) throws IOException {
     SocketTransport transport = SocketTransport.builder().reconnectPause(pause, pause).build();
-    return Node.serve(transport, Member.of("a", Ports.freeAddress()), 1);
+    return Node.serve(transport, Member.of("a", FreePorts.nextAddress()), 1);
   }
 
   @Test
   @DisplayName("is not tried again within the pause after a failure: calls fail at once")
   void callsFailFastDuringBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
-      Member b = Member.of("b", Ports.freeAddress());
+      Member b = Member.of("b", FreePorts.nextAddress());
       assertThrows(IOException.class, () -> a.call(b, 1));
       try (Node there = Node.serve(new SocketTransport(), b, 1)) {
         IOException paused = assertThrows(IOException.class, () -> a.call(b, 2));
@@ -57,7 +58,7 @@ class ReconnectTest {
   @DisplayName("is open again at once when the peer itself connects, whatever the pause")
   void inboundHelloEndsBackoff() throws Exception {
     try (Node a = serveWithPause(FOR_EVER)) {
-      Member b = Member.of("b", Ports.freeAddress());
+      Member b = Member.of("b", FreePorts.nextAddress());
       assertThrows(IOException.class, () -> a.call(b, 1));
       try (Node there = Node.serve(new SocketTransport(), b, 1)) {
         assertEquals(1, there.call(a.member, 1));
@@ -70,7 +71,7 @@ class ReconnectTest {
   @DisplayName("to a named peer is made, and made again, though nobody calls")
   void namedPeersAreKeptConnected() throws Exception {
     try (Node a = Node.serve("a")) {
-      Member b = Member.of("b", Ports.freeAddress());
+      Member b = Member.of("b", FreePorts.nextAddress());
       a.transport.peersChanged(List.of(b));
       for (long incarnation = 1; incarnation <= 3; incarnation++) {
         try (Node there = Node.serve(new SocketTransport(), b, incarnation)) {
@@ -120,7 +121,8 @@ class ReconnectTest {
   void absentGroupIsCountedOnlyAfterStartup() throws Exception {
     try (Node a = serveWithPause(Duration.ofMillis(1));
         Node other =
-            Node.serve(new SocketTransport(), "other", Member.of("b", Ports.freeAddress()), 1)) {
+            Node.serve(
+                new SocketTransport(), "other", Member.of("b", FreePorts.nextAddress()), 1)) {
       assertThrows(IOException.class, () -> a.call(other.member, 1));
       assertEquals(0, a.provider.statistics().turnedAway());
       a.transport.peersChanged(List.of(other.member));
@@ -142,7 +144,7 @@ class ReconnectTest {
         Node a =
             Node.serve(
                 new SocketTransport(TransportOptions.DEFAULTS.withTimeouts(impatient)),
-                Member.of("a", Ports.freeAddress()),
+                Member.of("a", FreePorts.nextAddress()),
                 1)) {
       greeter = Thread.ofVirtual().start(() -> sayHelloOnly(silent, sockets, connections));
       Member b = Member.of("b", "127.0.0.1:" + silent.getLocalPort());
@@ -203,7 +205,7 @@ class ReconnectTest {
   @Test
   @DisplayName("is waited for by all calls together, and each only for its own time")
   void callsShareOneAttempt() throws Exception {
-    Member late = Member.of("b", Ports.freeAddress());
+    Member late = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a");
         Node b = Node.openOnly(late)) {
       List<FutureTask<Long>> calls = new ArrayList<>();

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Acceptor;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
@@ -61,7 +62,7 @@ class RefusalTest {
         Node b = Node.serve("b")) {
       a.transport.peersChanged(List.of(b.member));
       assertEquals(1, a.callUntilAnswered(b.member, 1));
-      a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
+      a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
       awaitEvidence(a);
       assertEquals(List.of(), List.copyOf(a.refusals));
     }
@@ -88,7 +89,7 @@ class RefusalTest {
   @DisplayName("does not count for a peer that was never met")
   void doesNotCountForAPeerNeverMet() throws Exception {
     try (Node a = Node.serve("a")) {
-      a.transport.peersChanged(List.of(Member.of("b", Ports.freeAddress())));
+      a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
       awaitEvidence(a);
       assertEquals(List.of(), List.copyOf(a.refusals));
     }
@@ -100,7 +101,7 @@ class RefusalTest {
     ConnectException refused =
         assertThrows(
             ConnectException.class,
-            () -> new Socket(InetAddress.getLoopbackAddress(), Ports.free()).close());
+            () -> new Socket(InetAddress.getLoopbackAddress(), FreePorts.next()).close());
     assertTrue(isRefusal(refused), refused.getMessage());
     assertTrue(isRefusal(new ConnectException(refused.getMessage() + ": getsockopt")));
     assertFalse(isRefusal(new ConnectException("Connection timed out")));

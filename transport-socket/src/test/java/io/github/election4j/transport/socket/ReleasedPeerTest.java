@@ -11,6 +11,7 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Frames;
 import io.github.election4j.transport.socket.io.Address;
@@ -87,7 +88,7 @@ class ReleasedPeerTest {
   @Test
   @DisplayName("that calls, this one says the same bytes as its like")
   void answersWithTheReleasedBytes() throws Exception {
-    Member self = Member.of("b", Ports.freeAddress());
+    Member self = Member.of("b", FreePorts.nextAddress());
     try (Endpoint member = open(self, 7);
         Socket caller =
             new Socket(InetAddress.getLoopbackAddress(), Address.parse(self.address()).port())) {
@@ -116,7 +117,7 @@ class ReleasedPeerTest {
   @DisplayName("that is called, this one says the same bytes, but for a question in its hello")
   void callsWithTheReleasedBytes() throws Exception {
     try (ServerSocket older = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
-        Endpoint member = open(Member.of("a", Ports.freeAddress()), 5)) {
+        Endpoint member = open(Member.of("a", FreePorts.nextAddress()), 5)) {
       Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());
       FutureTask<List<String>> answering = new FutureTask<>(() -> answer(older));
       Thread.ofVirtual().start(answering);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ class SecondTransportTest {
 
   @TempDir private Path folder;
 
-  private final Member member = Member.of("a", Ports.freeAddress());
+  private final Member member = Member.of("a", FreePorts.nextAddress());
   private Path pair;
   private Path trusted;
   private Node first;

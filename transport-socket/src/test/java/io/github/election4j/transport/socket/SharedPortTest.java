@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Member;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.ConnectionInternals;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Frames;
@@ -61,8 +62,8 @@ class SharedPortTest {
 
   private static final int GROUPS = 10;
 
-  private final Member first = Member.of("a", Ports.freeAddress());
-  private final Member second = Member.of("b", Ports.freeAddress());
+  private final Member first = Member.of("a", FreePorts.nextAddress());
+  private final Member second = Member.of("b", FreePorts.nextAddress());
   private final List<Node> opened = new ArrayList<>();
 
   private List<Node> serve(Member member) throws IOException {

@@ -12,6 +12,7 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.Speaker;
 import io.github.election4j.testkit.Allocation;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.transport.socket.tls.CertificateNames;
 import io.github.election4j.transport.socket.tls.Proof;
@@ -41,8 +42,8 @@ class SharedPortTlsTest {
 
   @TempDir private Path folder;
 
-  private final Member first = Member.of("a", Ports.freeAddress());
-  private final Member second = Member.of("b", Ports.freeAddress());
+  private final Member first = Member.of("a", FreePorts.nextAddress());
+  private final Member second = Member.of("b", FreePorts.nextAddress());
   private final List<Node> opened = new ArrayList<>();
   private TestAuthority authority;
 

@@ -8,6 +8,7 @@ import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.NonBlockingTransportContract;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class SocketTransportContractTest extends NonBlockingTransportContract {
 
   @Override
   protected String freshAddress() {
-    return Ports.freeAddress();
+    return FreePorts.nextAddress();
   }
 
   @Override

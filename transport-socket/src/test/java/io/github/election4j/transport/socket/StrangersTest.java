@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.frame.Frame;
 import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.io.Clock;
@@ -39,7 +40,7 @@ class StrangersTest {
   private final List<AutoCloseable> opened = new ArrayList<>();
 
   private Node serve(SocketTransport.Builder builder) throws IOException {
-    Node node = Node.serve(builder.build(), Member.of("a", Ports.freeAddress()), 1);
+    Node node = Node.serve(builder.build(), Member.of("a", FreePorts.nextAddress()), 1);
     opened.add(node);
     return node;
   }
@@ -49,7 +50,7 @@ class StrangersTest {
   }
 
   private Node serve(TransportOptions limits) throws IOException {
-    Node node = Node.serve(new SocketTransport(limits), Member.of("a", Ports.freeAddress()), 1);
+    Node node = Node.serve(new SocketTransport(limits), Member.of("a", FreePorts.nextAddress()), 1);
     opened.add(node);
     return node;
   }

@@ -14,6 +14,7 @@ import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.ConnectionInternals;
 import io.github.election4j.transport.socket.frame.Hello;
 import io.github.election4j.transport.socket.io.Address;
@@ -41,7 +42,7 @@ import org.junit.jupiter.api.Test;
 class SurvivalTest {
 
   private static Node serve(SocketTransport provider) throws IOException {
-    return Node.serve(provider, Member.of("a", Ports.freeAddress()), 1);
+    return Node.serve(provider, Member.of("a", FreePorts.nextAddress()), 1);
   }
 
   @Test
@@ -129,13 +130,13 @@ class SurvivalTest {
             throw new StackOverflowError("for the test");
           }
         };
-    Member member = Member.of("a", Ports.freeAddress());
+    Member member = Member.of("a", FreePorts.nextAddress());
     Endpoint endpoint =
         (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, member, 1));
     try (endpoint;
         Node b = Node.serve("b")) {
       endpoint.serve(broken);
-      endpoint.peersChanged(List.of(b.member, Member.of("c", Ports.freeAddress())));
+      endpoint.peersChanged(List.of(b.member, Member.of("c", FreePorts.nextAddress())));
       for (int round = 0; round < 20; round += 2) {
         int even = round;
         assertThrows(IOException.class, () -> b.call(member, even));
@@ -153,7 +154,7 @@ class SurvivalTest {
   void failedLoopNotifiesTheHandlerBeforeThePortCloses() throws Exception {
     Queue<String> reasons = new ConcurrentLinkedQueue<>();
     AtomicBoolean listened = new AtomicBoolean();
-    Member member = Member.of("a", Ports.freeAddress());
+    Member member = Member.of("a", FreePorts.nextAddress());
     Endpoint endpoint =
         (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, member, 1));
     try (endpoint;

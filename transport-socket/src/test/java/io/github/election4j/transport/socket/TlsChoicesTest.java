@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TestAuthority;
 import io.github.election4j.testkit.TestAuthority.Issued;
 import io.github.election4j.transport.socket.tls.CertificateNames;
@@ -56,7 +57,7 @@ class TlsChoicesTest {
   }
 
   private Node serve(String id, SocketTransport transport) throws IOException {
-    Node node = Node.serve(transport, Member.of(id, Ports.freeAddress()), 1);
+    Node node = Node.serve(transport, Member.of(id, FreePorts.nextAddress()), 1);
     opened.add(node);
     return node;
   }

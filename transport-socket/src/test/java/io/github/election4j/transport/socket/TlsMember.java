@@ -6,6 +6,7 @@ package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.Clock;
 import io.github.election4j.transport.socket.limit.Limit;
@@ -44,7 +45,7 @@ final class TlsMember implements AutoCloseable {
             new SocketTransport(
                 new SocketProvider(
                     PortRegistry.DEFAULT, options, new Rejections(log, Clock.SYSTEM))),
-            Member.of(id, Ports.freeAddress()),
+            Member.of(id, FreePorts.nextAddress()),
             1);
   }
 

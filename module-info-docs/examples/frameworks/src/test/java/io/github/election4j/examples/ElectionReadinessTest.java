@@ -9,9 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -22,10 +21,7 @@ class ElectionReadinessTest {
   @Test
   @DisplayName("is down until there is a leader, and then stays up without one")
   void staysUp() throws IOException {
-    Map<String, String> settings;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      settings = Map.of("replicas", "127.0.0.1:" + free.getLocalPort());
-    }
+    Map<String, String> settings = Map.of("replicas", FreePorts.nextAddress());
     try (Election election = Election.builderFrom(settings, "").eligible(false).start()) {
       ElectionReadiness readiness = new ElectionReadiness(election);
       assertFalse(readiness.isUp());

@@ -10,9 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -66,15 +65,11 @@ abstract class RecipeContract {
   abstract String outcomeOfTextBelowAList();
 
   @BeforeEach
-  void findPorts() throws IOException {
-    try (ServerSocket election = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        ServerSocket http = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      address = "127.0.0.1:" + election.getLocalPort();
-      peerAddress = "127.0.0.1:" + peer.getLocalPort();
-      member = "a=" + address;
-      httpPort = http.getLocalPort();
-    }
+  void findPorts() {
+    address = FreePorts.nextAddress();
+    peerAddress = FreePorts.nextAddress();
+    member = "a=" + address;
+    httpPort = FreePorts.next();
     variables.put("ELECTION_ID", "a");
     variables.put("ELECTION_STATE", folder.resolve("state").toString());
     variables.put("ELECTION_MEMBERS", member);

@@ -14,10 +14,10 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -105,19 +106,9 @@ class GatewayTest {
     return URI.create("http://" + HOST + ":" + server.getAddress().getPort());
   }
 
-  /** The ports are below those that the system gives to servers and outgoing connections. */
   private static List<Member> members() {
-    List<Member> members = new ArrayList<>();
-    for (int port = 10_240 + (int) (ProcessHandle.current().pid() % 20_000);
-        members.size() < 3;
-        port++) {
-      try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        String id = List.of("a", "b", "c").get(members.size());
-        members.add(Member.of(id, HOST + ":" + free.getLocalPort()));
-      } catch (IOException inUse) {
-        // The next port is tried.
-      }
-    }
-    return members;
+    return Stream.of("a", "b", "c")
+        .map(id -> Member.of(id, HOST + ":" + FreePorts.next()))
+        .toList();
   }
 }

@@ -11,13 +11,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.SocketTransport;
 import java.io.File;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
@@ -25,13 +23,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -49,8 +45,6 @@ class ProcessesTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Path QUICK = Path.of("../../../.mvn/quick.options").toAbsolutePath();
-  private static final AtomicInteger NEXT_PORT =
-      new AtomicInteger(new Random().nextInt(10_240, 30_000));
 
   @TempDir private Path folder;
   private final List<String> members = new ArrayList<>();
@@ -110,7 +104,8 @@ class ProcessesTest {
     chooseAddresses("localhost:%d");
     Path state = folder.resolve("original");
     // The original listens at another port, so that the copy can start.
-    SocketTransport elsewhere = SocketTransport.builder().bind("localhost:" + freePort()).build();
+    SocketTransport elsewhere =
+        SocketTransport.builder().bind("localhost:" + FreePorts.next()).build();
     try (Election b = member("b", "socket").eligible(false).start();
         Election c = member("c", "socket").eligible(false).start();
         Election original =
@@ -141,21 +136,7 @@ class ProcessesTest {
 
   private void chooseAddresses(String address) throws IOException {
     for (String id : List.of("a", "b", "c")) {
-      members.add(id + "=" + address.formatted(freePort()));
-    }
-  }
-
-  /**
-   * Below the range for outgoing connections, which could take a port before its member binds it.
-   */
-  private static int freePort() throws IOException {
-    while (true) {
-      int port = NEXT_PORT.getAndIncrement();
-      try (ServerSocket free = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-        return free.getLocalPort();
-      } catch (BindException inUse) {
-        // The next port may be free.
-      }
+      members.add(id + "=" + address.formatted(FreePorts.next()));
     }
   }
 

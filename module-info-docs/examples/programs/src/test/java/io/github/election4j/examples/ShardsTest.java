@@ -9,9 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.Election;
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -71,21 +71,10 @@ class ShardsTest {
     }
   }
 
-  private static List<Member> members() throws IOException {
-    try (ServerSocket a = free();
-        ServerSocket b = free();
-        ServerSocket c = free();
-        ServerSocket d = free()) {
-      return List.of(member("a", a), member("b", b), member("c", c), member("d", d));
-    }
-  }
-
-  private static ServerSocket free() throws IOException {
-    return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-  }
-
-  private static Member member(String id, ServerSocket socket) {
-    return Member.of(id, "localhost:" + socket.getLocalPort());
+  private static List<Member> members() {
+    return Stream.of("a", "b", "c", "d")
+        .map(id -> Member.of(id, "localhost:" + FreePorts.next()))
+        .toList();
   }
 
   private Shards start(Member machine) {

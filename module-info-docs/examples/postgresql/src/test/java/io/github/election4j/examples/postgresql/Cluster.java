@@ -4,6 +4,7 @@
  */
 package io.github.election4j.examples.postgresql;
 
+import io.github.election4j.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ final class Cluster implements AutoCloseable {
                     .filter(entry -> !entry.contains("election-cli")))
             .collect(Collectors.joining(File.pathSeparator));
     for (int worker = 0; worker < SIZE; worker++) {
-      addresses.add("127.0.0.1:" + Programs.freePort());
+      addresses.add(FreePorts.nextAddress());
     }
   }
 

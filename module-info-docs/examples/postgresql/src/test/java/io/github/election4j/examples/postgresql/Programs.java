@@ -9,37 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** Starts, signals and awaits child processes. */
 final class Programs {
 
-  /** Below Linux's ephemeral ports, so no connection takes a port while its member restarts. */
-  private static final AtomicInteger NEXT_PORT =
-      new AtomicInteger(ThreadLocalRandom.current().nextInt(12_000, 30_000));
-
   private Programs() {}
-
-  static int freePort() throws IOException {
-    while (true) {
-      int port = NEXT_PORT.getAndIncrement();
-      try (ServerSocket probe = new ServerSocket()) {
-        probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        return port;
-      } catch (BindException taken) {
-        // Another program has this port, so the loop tries the next.
-      }
-    }
-  }
 
   /** Appends both output streams to the log. */
   static Process start(ProcessBuilder program, Path log) {

@@ -7,6 +7,7 @@ package io.github.election4j.examples.postgresql;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class Server implements AutoCloseable {
   private static final int NOBODY = 65534;
 
   private final String password = UUID.randomUUID().toString();
-  private final int port = Programs.freePort();
+  private final int port = FreePorts.next();
   private final Path folder;
   private final boolean root;
   private final Process process;

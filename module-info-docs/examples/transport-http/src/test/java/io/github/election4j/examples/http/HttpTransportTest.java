@@ -6,11 +6,8 @@ package io.github.election4j.examples.http;
 
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TransportContract;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,7 +23,7 @@ class HttpTransportTest extends TransportContract {
 
   @Override
   protected String freshAddress() {
-    return "http://localhost:" + freePort();
+    return "http://localhost:" + FreePorts.next();
   }
 
   @Override
@@ -49,13 +46,5 @@ class HttpTransportTest extends TransportContract {
   @Override
   protected boolean seesLoopback() {
     return false;
-  }
-
-  static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException none) {
-      throw new UncheckedIOException("no port is free", none);
-    }
   }
 }

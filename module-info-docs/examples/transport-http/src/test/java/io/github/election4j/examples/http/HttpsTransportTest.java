@@ -8,6 +8,7 @@ import io.github.election4j.spi.Speaker;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TestAuthority;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,7 +75,7 @@ class HttpsTransportTest extends HttpTransportTest {
 
   @Override
   protected String freshAddress() {
-    return "https://localhost:" + freePort();
+    return "https://localhost:" + FreePorts.next();
   }
 
   @Override

@@ -6,12 +6,8 @@ package io.github.election4j.examples.udp;
 
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.testkit.TransportContract;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Collection;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
@@ -26,12 +22,7 @@ class UdpTransportTest extends TransportContract {
 
   @Override
   protected String freshAddress() {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(loopback, 0))) {
-      return "localhost:" + socket.getLocalPort();
-    } catch (IOException none) {
-      throw new UncheckedIOException("no port is free", none);
-    }
+    return "localhost:" + FreePorts.next();
   }
 
   @Override

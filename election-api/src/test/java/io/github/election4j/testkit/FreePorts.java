@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.testkit;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/**
+ * Loopback ports that a test can bind later, and again after a restart of its member.
+ *
+ * <p>Until it is bound, such a port looks free to everyone. So the ports lie below those that the
+ * system gives to outgoing connections and for port 0, and each JVM has a block of its own, whose
+ * ports it hands out in turn.
+ */
+public final class FreePorts {
+
+  private static final int MIN_PORT = 11_000;
+  private static final int BLOCK_SIZE = 1_000;
+  private static final int BLOCKS = 21;
+
+  /** Listens on the first port of the block until this JVM ends, so other JVMs skip the block. */
+  private static final ServerSocket RESERVATION = reserveBlock();
+
+  private static final AtomicInteger TAKEN = new AtomicInteger();
+
+  private FreePorts() {}
+
+  /** Returns a port on which nothing listens. It repeats only after about 1,000 others. */
+  public static int next() {
+    for (int attempt = 1; attempt < BLOCK_SIZE; attempt++) {
+      int port = RESERVATION.getLocalPort() + 1 + TAKEN.getAndIncrement() % (BLOCK_SIZE - 1);
+      if (isFree(port)) {
+        return port;
+      }
+    }
+    throw new IllegalStateException("no free port after " + RESERVATION.getLocalPort());
+  }
+
+  /** Returns {@code count} different ports. */
+  public static List<Integer> next(int count) {
+    return Stream.generate(FreePorts::next).limit(count).toList();
+  }
+
+  /** Returns {@code 127.0.0.1:PORT}. */
+  public static String nextAddress() {
+    return "127.0.0.1:" + next();
+  }
+
+  /** Starts at a block that depends on the process, so that consecutive JVMs use other ports. */
+  private static ServerSocket reserveBlock() {
+    long first = ProcessHandle.current().pid();
+    for (long block = first; block < first + BLOCKS; block++) {
+      int port = MIN_PORT + (int) (block % BLOCKS) * BLOCK_SIZE;
+      try {
+        return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
+      } catch (IOException reservedByAnother) {
+        // The loop tries the next block.
+      }
+    }
+    throw new IllegalStateException(
+        "all " + BLOCKS + " blocks of ports are reserved; run fewer test JVMs at the same time");
+  }
+
+  /**
+   * The probe does not listen. A process that another test starts at this moment holds a copy of
+   * the probe for a short time, and a listening copy would keep the port from being bound.
+   */
+  private static boolean isFree(int port) {
+    try (Socket probe = new Socket()) {
+      probe.setReuseAddress(true);
+      probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      return true;
+    } catch (IOException inUse) {
+      return false;
+    }
+  }
+}
