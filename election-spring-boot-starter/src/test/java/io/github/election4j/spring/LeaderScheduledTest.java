@@ -15,12 +15,11 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionException;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.inmemory.ManualElection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -283,11 +282,11 @@ class LeaderScheduledTest {
       Await.until("a run has succeeded", () -> runs(meters).equals(List.of(1L, 1L, 1L)));
       assertTrue(meters.get("election.job.last.success").timeGauge().value() > 0);
       Await.until(
-          "it is due again",
+          "it has finished, and is due again",
           () ->
               meters.get("election.job.next.run").timeGauge().value() > 0
-                  && meters.get("election.job.running.since").timeGauge().value() == 0);
-      assertEquals(0, meters.get("election.job.unfinished").gauge().value());
+                  && meters.get("election.job.running.since").timeGauge().value() == 0
+                  && meters.get("election.job.unfinished").gauge().value() == 0);
       meters.forEachMeter(meter -> assertNotNull(meter.getId().getDescription()));
     }
   }
@@ -334,10 +333,7 @@ class LeaderScheduledTest {
   @Tag("thorough")
   @DisplayName("of a real member finishes with the default settings")
   void realMember(@TempDir Path folder) throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = FreePorts.next();
     assertFinishes(
         new JobApplication(Finishing.class)
             .run(
