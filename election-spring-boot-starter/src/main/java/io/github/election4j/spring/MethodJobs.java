@@ -97,7 +97,8 @@ final class MethodJobs {
   }
 
   private void updateIfIdle() {
-    if (outdated && running.tryLock()) {
+    // A change during the update finds the lock taken, so this thread must apply it as well.
+    while (outdated && running.tryLock()) {
       try {
         update();
       } finally {
