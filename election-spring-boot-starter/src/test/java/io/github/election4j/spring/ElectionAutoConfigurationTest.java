@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.OnFailure;
 import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.inmemory.ManualElection;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,11 +59,11 @@ class ElectionAutoConfigurationTest {
 
   @BeforeEach
   void reservePorts() throws IOException {
-    for (String id : List.of("a", "b", "c", "d", "e")) {
+    members.add("a=" + FreePorts.nextAddress());
+    for (String id : List.of("b", "c", "d", "e")) {
       silentPeers.add(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()));
       members.add(id + "=127.0.0.1:" + silentPeers.getLast().getLocalPort());
     }
-    silentPeers.removeFirst().close();
     variables.put("ELECTION_ID", "a");
     variables.put("ELECTION_STATE", folder.resolve("state").toString());
   }

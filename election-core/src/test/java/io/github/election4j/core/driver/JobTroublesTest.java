@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -173,7 +174,7 @@ class JobTroublesTest {
     work.schedule("report", OFTEN, run -> finish.acquire());
     member.lead(1);
     Await.until("it runs", finish::hasQueuedThreads);
-    member.executor.execute(() -> assertFalse(work.endGrace()));
+    assertFalse(CompletableFuture.supplyAsync(work::endGrace, member.executor::execute).join());
     member.beginHandOver();
 
     member.executor.execute(work::endGrace);

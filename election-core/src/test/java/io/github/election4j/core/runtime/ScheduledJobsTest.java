@@ -128,8 +128,7 @@ class ScheduledJobsTest {
           first.status().memberId(), witness.jobs().getFirst().running().orElseThrow().memberId());
       registration.close();
       assertEquals(
-          second.status().memberId(),
-          first.transferTo(second.status().memberId(), Await.TIMEOUT).id());
+          second.status().memberId(), Clusters.transfer(first, second.status().memberId()).id());
 
       Await.until(
           "the successor has repeated it",
@@ -453,10 +452,15 @@ class ScheduledJobsTest {
           Schedule.every(Duration.ofMillis(2)),
           run -> scheduled.addAndGet(leader.runJobIfLeader("job", work) ? 1 : -1_000));
 
+      long pauseNanos = 200_000;
       for (int byHand = 0; byHand < 200 || scheduled.get() < 20; ) {
-        assertTrue(scheduled.get() >= 0, "a run was refused its own name");
+        int before = scheduled.get();
+        assertTrue(before >= 0, "a run was refused its own name");
         byHand += leader.runJobIfLeader("job", work) ? 1 : 0;
-        LockSupport.parkNanos(200_000);
+        LockSupport.parkNanos(pauseNanos);
+        // A call withdraws the claim of a tick, so on a slow machine the ticks need longer gaps.
+        boolean starved = byHand >= 200 && scheduled.get() == before;
+        pauseNanos = starved ? Math.min(2 * pauseNanos, 500_000_000) : 200_000;
       }
 
       assertEquals(0, overlaps.get());

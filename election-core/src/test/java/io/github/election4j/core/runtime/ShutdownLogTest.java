@@ -157,7 +157,7 @@ class ShutdownLogTest {
   private static List<String> terminate(Hook hook, String... options) throws Exception {
     Process process = OtherJvm.start(Program.class, List.of(options), hook.name());
     try (BufferedReader output = process.inputReader()) {
-      assertTrue(output.lines().anyMatch(READY::equals));
+      assertTrue(output.lines().anyMatch(line -> line.endsWith(READY)));
       // destroy() of the process itself would close its output, too.
       assertTrue(process.toHandle().destroy());
       assertTrue(process.waitFor(Await.TIMEOUT.toSeconds(), TimeUnit.SECONDS));

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.examples.Backend.Call;
+import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -129,7 +130,10 @@ class LifecycleTest {
 
     assertEquals(failed.term(), again.term());
     ServiceProcess leader = services.get(failed.member());
-    assertTrue(leader.log().contains("IOException: " + Backend.FAILURE), leader.log());
+    Await.until(
+        "the failure is logged",
+        () -> leader.log().contains("IOException: " + Backend.FAILURE),
+        leader::log);
     assertEquals(1, meter(leader, "election.task.failures"));
   }
 

@@ -5,6 +5,7 @@
 package io.github.election4j.examples;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -54,7 +55,11 @@ record ServiceProcess(Process process, int httpPort, Path logFile) {
     process.toHandle().destroy();
   }
 
-  String log() throws IOException {
-    return Files.readString(logFile);
+  String log() {
+    try {
+      return Files.readString(logFile);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 }

@@ -72,7 +72,8 @@ class JobServiceTest {
             "> begin", "> AOT false, shutdown false", "> valid true", "> rollback", "> destroyed"),
         CLASS_PATH,
         "-Dendless=true",
-        "-Delection.task-grace=2s");
+        "-Delection.task-grace=2s",
+        "-Delection.close-timeout=1m");
   }
 
   private void assertStepsAroundSigterm(List<String> steps, String classPath, String... options)
