@@ -8,6 +8,7 @@ import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
+import io.github.election4j.simulation.jobs.JobProcess.JobThread;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,6 +48,9 @@ final class Excuses {
   /** The true time at which a majority last lost its memory. */
   private long forgottenAt = Long.MIN_VALUE;
 
+  /** The true times at which a leader crashed while the voters that remember were unreachable. */
+  private final List<Long> unreachableAt = new ArrayList<>();
+
   private long shownSince;
 
   /** The latest wall time before a setting of the clocks. */
@@ -68,6 +72,7 @@ final class Excuses {
    * successor skips the ticks up to its own time, which leaves those of a clock that was ahead.
    */
   void onMemoryUnreachable() {
+    unreachableAt.add(history.timeline.now());
     long wall = history.wallNanos();
     shownTwice.add(new Interval(wall + SECOND / 2, wall + history.plan.skewNanos()));
   }
@@ -97,6 +102,16 @@ final class Excuses {
   /** Whether the records of a leadership may be lost, so that its jobs count as new again. */
   boolean isForgotten(JobTenure tenure) {
     return tenure.endedAt <= forgottenAt;
+  }
+
+  /**
+   * How many crashes during a tick may be missing from its record. A leader in doubt may not know
+   * of its predecessor's start, and so cannot count it. It warns only if it doubts a whole tick.
+   */
+  long countUnknownCrashes(JobThread first) {
+    return Math.max(
+        history.countDoubts(first.job, first.scheduledNanos, "may repeat a tick"),
+        unreachableAt.stream().filter(time -> time >= first.startedAt).count());
   }
 
   long latestWall() {

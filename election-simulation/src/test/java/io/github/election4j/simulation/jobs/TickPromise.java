@@ -113,10 +113,9 @@ final class TickPromise {
             < run.job.windowNanos(),
         run,
         "is repeated although it is too old");
-    // A leader that is in doubt may not know of its predecessor's start, and so cannot count it.
     require(
         earlier.stream().filter(JobThread::hasCrashed).count()
-            < MAX_CRASHES + history.countDoubts(run.job, run.scheduledNanos, "may repeat a tick"),
+            < MAX_CRASHES + history.excuses.countUnknownCrashes(earlier.getFirst()),
         run,
         "is repeated after three crashes");
   }
