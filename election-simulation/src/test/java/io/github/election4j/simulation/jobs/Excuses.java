@@ -10,6 +10,7 @@ import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -112,6 +113,20 @@ final class Excuses {
     return Math.max(
         history.countDoubts(first.job, first.scheduledNanos, "may repeat a tick"),
         unreachableAt.stream().filter(time -> time >= first.startedAt).count());
+  }
+
+  /**
+   * A leader without jobs hands over at once, and does not mark its records as final. If it then
+   * closes before its successor has read them, too few reachable voters may remember.
+   */
+  boolean allowDoubt(JobHistory.Warning warning) {
+    return warning.text().contains("Too few")
+        && history
+            .tenures()
+            .filter(JobTenure::hasEnded)
+            .max(Comparator.comparingLong(tenure -> tenure.endedAt))
+            .filter(previous -> previous.process.jobs.isEmpty())
+            .isPresent();
   }
 
   long latestWall() {

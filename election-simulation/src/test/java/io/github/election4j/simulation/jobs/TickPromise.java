@@ -238,7 +238,9 @@ final class TickPromise {
 
   /** Without a fault, only a run that was really interrupted causes a warning. */
   void checkWarning(JobHistory.Warning warning) {
-    if (!history.hadFault() && !history.plan.hasLegacyMembers()) {
+    if (!history.hadFault()
+        && !history.plan.hasLegacyMembers()
+        && !history.excuses.allowDoubt(warning)) {
       boolean isTrue =
           history.plan.jobs().stream()
               .filter(job -> job.name().equals(warning.job()))
