@@ -186,8 +186,7 @@ final class RunRegistry {
       }
     } else if (left.stream().allMatch(Group::hasOverrun)) {
       // Safety: the report waits until every group has ended or overrun. It ends the heartbeats,
-      // which
-      // keep other members from becoming active while runs are within their grace period.
+      // which keep other members from becoming active while runs are within their grace period.
       awaitedTerm = OptionalLong.empty();
       host.onWorkEnded(term, !left.isEmpty());
     }

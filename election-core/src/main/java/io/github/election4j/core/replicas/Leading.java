@@ -159,8 +159,7 @@ final class Leading implements Phase {
       return early || status.caretakerWanted();
     }
     // A closing caretaker waits only for the configured timeout, unless a reply is due. With
-    // stretched
-    // times it would otherwise use up the time for which its close keeps its vote.
+    // stretched times it would otherwise use up the time for which its close keeps its vote.
     return ineligibleNanos < parts.settings.machine().timing().maxElectionNanos()
         || (early && awaitsReply);
   }

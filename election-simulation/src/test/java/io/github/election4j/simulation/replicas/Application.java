@@ -184,8 +184,8 @@ public final class Application {
   private void checkTerm(Pod pod, long term, long origin) {
     long now = site.timeline().now();
     // The design assumes that wall clocks are right to within the age of the last cluster. Here
-    // each
-    // drifts with its process, so two can differ by more than a cluster of a few moments has lived.
+    // each drifts with its process, so two can differ by more than a cluster of a few moments has
+    // lived.
     boolean clocksMayDecide = now - activeOriginNanos < 2 * ReplicaPlan.DRIFT * now;
     boolean excused =
         origin != activeOrigin
