@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /** Writes the starts and ends of runs into the records, and reports the runs that never ended. */
 final class RunRecorder {
@@ -47,10 +47,8 @@ final class RunRecorder {
     return replication.writer().filter(leader -> leader.term() == term);
   }
 
-  /**
-   * {@code continuesHere} tells the jobs whose run of an earlier term continues in this process.
-   */
-  void onRead(RecordLeader leader, Predicate<String> continuesHere) {
+  /** {@code runningHere} finds the run of a job that is under way in this process. */
+  void onRead(RecordLeader leader, Function<String, Optional<StartedRun>> runningHere) {
     for (JobRecord record : store.inOrder()) {
       // A leader that has reported a run has also rewritten its record, with a later term.
       Optional<Start> unreported =
@@ -58,10 +56,10 @@ final class RunRecorder {
               .start()
               .filter(run -> run.term() == record.version().term() && run.term() < leader.term());
       if (unreported.isPresent() && !unreported.get().ended()) {
-        reportUnfinished(
-            leader,
-            record,
-            continuesHere.test(record.name()) ? Outcome.INTERRUPTED : Outcome.UNKNOWN);
+        // The run in this process may be older than the recorded one, which has then crashed.
+        boolean continuesHere =
+            runningHere.apply(record.name()).filter(run -> isRunning(record, run)).isPresent();
+        reportUnfinished(leader, record, continuesHere ? Outcome.INTERRUPTED : Outcome.UNKNOWN);
       } else if (unreported.isPresent()
           && record.lastOutcome().equals(Optional.of(Outcome.INTERRUPTED))) {
         reportUnfinished(leader, record, Outcome.INTERRUPTED);

@@ -140,8 +140,7 @@ public final class Timetable {
   }
 
   private void reportUnfinishedRuns(RecordLeader leader) {
-    recorder.onRead(
-        leader, name -> running.containsKey(name) && running.get(name).term() < leader.term());
+    recorder.onRead(leader, name -> Optional.ofNullable(running.get(name)));
   }
 
   /** Begins a hand-over, which interrupts the remaining runs at {@code interruptNanos}. */

@@ -547,6 +547,23 @@ class TimetableTest {
   }
 
   @Test
+  @DisplayName("does not take another leader's crashed run for its own that still continues")
+  void crashBesideOwnRun() {
+    add("job", every(1_000), 60_000);
+    lead();
+    passTo(1_500);
+    timetable.stop(now());
+    JobRecord.Start other = new JobRecord.Start(now().wall(), now().wall(), "b", ++term, false);
+    replication.writeLate(store.find("job").orElseThrow().started(other), term);
+
+    lead();
+
+    assertEquals(
+        Optional.of(JobStatus.Outcome.UNKNOWN), store.find("job").orElseThrow().lastOutcome());
+    assertEquals(1, store.find("job").orElseThrow().plan().crashes());
+  }
+
+  @Test
   @DisplayName("repeats a tick after any number of interrupts, but gives up after three crashes")
   void atLeastOnce() {
     Schedule schedule = every(60_000).atLeastOnceWithin(Duration.ofSeconds(30));
