@@ -116,7 +116,7 @@ public final class JobHistory {
   void setClocks(long jumpNanos) {
     excuses.onClocksSet(jumpNanos);
     offsetNanos += jumpNanos;
-    processes.forEach(process -> process.platform.jumpWallClock(jumpNanos));
+    processes.forEach(process -> process.setClock(jumpNanos));
     note("all", "set their clocks by %d ms".formatted(jumpNanos / MILLISECOND));
   }
 

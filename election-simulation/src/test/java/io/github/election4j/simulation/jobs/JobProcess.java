@@ -57,6 +57,10 @@ public final class JobProcess implements TaskLauncher {
   private final String id;
   private final SplittableRandom random;
   private final long startWallNanos;
+
+  /** The earliest wall time that its start has had, under any setting of the clock. */
+  private long earliestStartWallNanos;
+
   private final SimulatedEnvelopes envelopes;
   private final TickPromise promise;
   private final JobTimes times;
@@ -82,6 +86,7 @@ public final class JobProcess implements TaskLauncher {
     this.random = random;
     startedAt = now();
     startWallNanos = wallNanos();
+    earliestStartWallNanos = startWallNanos;
     jobs = history.plan.drawDeployment(random, startedAt);
     envelopes = new SimulatedEnvelopes(this, random.nextInt(100) < history.plan.legacyPercent());
     promise = new TickPromise(this);
@@ -184,9 +189,14 @@ public final class JobProcess implements TaskLauncher {
     return JobPlan.nanosOf(platform.wallTime());
   }
 
+  void setClock(long jumpNanos) {
+    earliestStartWallNanos = earliestStartWallNanos();
+    platform.jumpWallClock(jumpNanos);
+  }
+
   /** The wall time of its start differs from this one if the clock was set since. */
   long earliestStartWallNanos() {
-    return Math.min(startWallNanos, wallNanos() - (now() - startedAt));
+    return Math.min(earliestStartWallNanos, wallNanos() - (now() - startedAt));
   }
 
   long latestStartWallNanos() {
