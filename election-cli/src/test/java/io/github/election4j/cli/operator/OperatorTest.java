@@ -113,7 +113,7 @@ class OperatorTest {
   @Test
   @DisplayName("that nobody takes ends with the reason and status 1")
   void nobody() throws Exception {
-    assertEquals(1, run("resign", "--timeout", "300ms"));
+    assertEquals(1, run("resign", "--timeout", "3s"));
     assertWording("admin: none reachable", withoutReason(messages()));
 
     assertTrue(messages.toString(StandardCharsets.UTF_8).lines().allMatch(this::fits), messages());

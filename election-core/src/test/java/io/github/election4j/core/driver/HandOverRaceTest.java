@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("A run that starts on one thread while another thread hands over")
+@Isolated("its threads spin, which can cost the members of other tests their leases")
 class HandOverRaceTest {
 
   @Test

@@ -22,10 +22,12 @@ import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("When a leadership with many runs ends,")
+@Isolated("its thousands of threads can cost the members of other tests their leases")
 class ManyRunsTest {
 
   private static final int RUNS = 2_000;

@@ -192,7 +192,7 @@ class JobsTest {
                 throw new IOException("after the close");
               },
               OnFailure.resign()));
-      Await.until("the task has thrown", () -> leader.tasks().failures() == 1);
+      Await.until("the task has thrown", () -> leader.tasks().failures() == 1, leader::status);
 
       // A task that is registered later starts only after the policy would have been applied.
       CompletableFuture<Boolean> later = new CompletableFuture<>();
