@@ -99,8 +99,15 @@
     <!-- A module with a fuzz target sets fuzzing.target, and sets this property to false. -->
     <fuzzing.skip>true</fuzzing.skip>
 
-    <!-- The default build skips tests with this JUnit tag. They run in the profile "thorough", which CI uses. -->
-    <left.out>thorough</left.out>
+    <!-- The default build skips tests with these JUnit tags. They run in the profile "thorough", which CI uses. -->
+    <left.out>thorough,real-time</left.out>
+
+    <!--
+      After test.timeout, JUnit prints all threads and interrupts the test. A test may set its own limit with @Timeout.
+      Surefire ends a JVM after surefire.timeout seconds, which stops a test that ignores the interrupt.
+    -->
+    <test.timeout>3m</test.timeout>
+    <surefire.timeout>1200</surefire.timeout>
 
     <!-- Whether Surefire prints the result and duration of each test class. Failures are always printed. -->
     <each.test.class>false</each.test.class>
@@ -276,6 +283,10 @@
           <configuration>
             <excludedGroups>${left.out}</excludedGroups>
             <printSummary>${each.test.class}</printSummary>
+            <systemPropertyVariables>
+              <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
+              <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
+            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -545,8 +556,8 @@
 
     <!--
       mvn -Pthorough verify: runs all checks of CI. In addition to the default build, it runs the tests tagged
-      "thorough", builds the examples, checks the format, and runs Error Prone with NullAway as part of each module's
-      compilation.
+      "thorough" or "real-time", builds the examples, checks the format, and runs Error Prone with NullAway as part of
+      each module's compilation.
     -->
     <profile>
       <id>thorough</id>
@@ -555,6 +566,8 @@
       </modules>
       <properties>
         <left.out>none</left.out>
+        <test.timeout>15m</test.timeout>
+        <surefire.timeout>3600</surefire.timeout>
         <each.test.class>true</each.test.class>
         <!--
           In this profile, simulation and exploration run long enough to benefit from the optimising JIT compiler. They

@@ -20,6 +20,11 @@
   -->
   <properties>
     <argLine>${proof.jvm} "${quiet.log}"</argLine>
+    <!--
+      Options can make a search run for hours, so the JVM has no limit, and such tests have their own @Timeout. A
+      simulation waits for nothing, so it cannot hang in an await.
+    -->
+    <surefire.timeout>0</surefire.timeout>
     <gpg.skip>true</gpg.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>

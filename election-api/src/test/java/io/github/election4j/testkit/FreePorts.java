@@ -22,9 +22,11 @@ import java.util.stream.Stream;
  */
 public final class FreePorts {
 
-  private static final int MIN_PORT = 11_000;
+  /** The lowest port of all blocks. The command {@code election demo} takes only lower ports. */
+  public static final int MIN_PORT = 16_000;
+
   private static final int BLOCK_SIZE = 1_000;
-  private static final int BLOCKS = 21;
+  private static final int BLOCKS = 16;
 
   /** Listens on the first port of the block until this JVM ends, so other JVMs skip the block. */
   private static final ServerSocket RESERVATION = reserveBlock();
@@ -41,7 +43,9 @@ public final class FreePorts {
         return port;
       }
     }
-    throw new IllegalStateException("no free port after " + RESERVATION.getLocalPort());
+    throw new IllegalStateException(
+        "all %d ports after %d are in use; close the members and sockets of finished tests"
+            .formatted(BLOCK_SIZE - 1, RESERVATION.getLocalPort()));
   }
 
   /** Returns {@code count} different ports. */

@@ -19,7 +19,10 @@ import java.util.TreeSet;
 public final class LoopbackPorts {
 
   private static final int MIN_PORT = 10_240;
-  private static final int MAX_PORT = 32_000;
+
+  /** The test kit's {@code FreePorts} reserves the ports from here up, without binding them. */
+  private static final int MAX_PORT = 16_000;
+
   private static final int MAX_ATTEMPTS = 1_000;
 
   private LoopbackPorts() {}

@@ -7,6 +7,7 @@ package io.github.election4j.cli.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.testkit.FreePorts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -22,5 +23,13 @@ class LoopbackPortsTest {
     List<Integer> ports = LoopbackPorts.find(15);
     assertEquals(15, Set.copyOf(ports).size());
     assertTrue(ports.stream().allMatch(port -> port < 32_768), ports::toString);
+  }
+
+  @Test
+  @DisplayName("are never in a block that the test kit may have reserved")
+  void avoidTheTestKit() throws IOException {
+    int highest = LoopbackPorts.find(500).getLast();
+
+    assertTrue(highest < FreePorts.MIN_PORT, () -> "found port " + highest);
   }
 }
