@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.simulation.bootstrap.BootstrapRun.BootstrapPlan;
+import io.github.election4j.simulation.checks.LongSearch;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
@@ -43,6 +44,7 @@ class BootstrapTest {
 
   @Test
   @Tag("thorough")
+  @LongSearch
   @DisplayName("four or five never lead twice, with lists and gaps drawn at random")
   void fourOrFive() {
     SplittableRandom random = new SplittableRandom(4);
@@ -55,6 +57,7 @@ class BootstrapTest {
   }
 
   @Test
+  @LongSearch
   @DisplayName("four never lead twice, whatever the lists; all of them with -Dbootstrap.every=1")
   void four() {
     SplittableRandom random = new SplittableRandom(4);
@@ -71,6 +74,7 @@ class BootstrapTest {
   }
 
   @Test
+  @LongSearch
   @DisplayName("any number never leads twice, where several have the same list")
   void anyNumber() {
     long beyondReach = 0;

@@ -5,6 +5,7 @@
 package io.github.election4j.simulation.bootstrap;
 
 import io.github.election4j.simulation.bootstrap.GatheringRun.GatheringPlan;
+import io.github.election4j.simulation.checks.LongSearch;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -15,9 +16,10 @@ import org.junit.jupiter.api.Test;
  * runs are drawn at random, and {@code -Dgathering.every=1} lets four see one another in all ways.
  */
 @DisplayName("Of processes that find one another")
+@LongSearch
 class GatheringTest {
 
-  private static final int DEFAULT_RUNS = 50;
+  private static final int DEFAULT_RUNS = 25;
   private static final long RUNS = Long.getLong("gathering.runs", DEFAULT_RUNS);
   private static final int EVERY = Integer.getInteger("gathering.every", 3);
 

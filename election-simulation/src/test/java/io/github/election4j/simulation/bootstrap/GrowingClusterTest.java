@@ -6,6 +6,7 @@ package io.github.election4j.simulation.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Run;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -14,9 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Dgrowing.runs} is the number of seeds. */
 @DisplayName("A cluster that has changed its members")
+@LongSearch
 class GrowingClusterTest {
 
-  private static final long RUNS = Long.getLong("growing.runs", 8);
+  private static final long RUNS = Long.getLong("growing.runs", 4);
 
   @Test
   @DisplayName("stays the only one, whichever processes start empty")

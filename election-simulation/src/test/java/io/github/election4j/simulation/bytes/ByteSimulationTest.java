@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Stretches;
 import io.github.election4j.simulation.checks.Summary;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
@@ -36,6 +37,7 @@ class ByteSimulationTest {
    * ones.
    */
   @Test
+  @LongSearch
   @DisplayName("keep every invariant under faults")
   void keepInvariants() {
     Long seed = Long.getLong("simulation.seed");

@@ -19,10 +19,12 @@ import io.github.election4j.simulation.faults.MutantLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("thorough")
 @Tag("planted")
 @DisplayName("A fault put into the machine is found by exploration:")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class ExplorationFaultsTest {
 
   private static final long MAX_STATES = 3_000_000;

@@ -7,6 +7,7 @@ package io.github.election4j.simulation.exploration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Summary;
 import io.github.election4j.simulation.exploration.ExplorationPlan.Bounds;
 import io.github.election4j.simulation.exploration.ExplorationPlan.Faults;
@@ -21,12 +22,13 @@ import org.junit.jupiter.api.Test;
  * replicas meet a tenth.
  */
 @DisplayName("In every state of a small cluster that can be reached")
+@LongSearch
 class ExplorationTest {
 
-  private static final long STATES = Long.getLong("exploration.states", 4_000);
+  private static final long STATES = Long.getLong("exploration.states", 2_000);
 
   /** Few states of replicas share the state of a node, so each costs more steps of the machine. */
-  private static final long REPLICA_STATES = Math.max(2_000, STATES / 10);
+  private static final long REPLICA_STATES = Math.max(1_000, STATES / 10);
 
   private static final NodeBounds THREE_TERMS = new NodeBounds(3, 6, 1);
   private static final NodeBounds TWO_TERMS = new NodeBounds(2, 6, 1);

@@ -14,6 +14,7 @@ import io.github.election4j.simulation.faults.Mutant.Ground;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -54,6 +56,7 @@ class PlantedFaultsTest {
   @MethodSource("selected")
   @Tag("thorough")
   @Tag("planted")
+  @Timeout(value = 3, unit = TimeUnit.HOURS)
   @DisplayName("is found by the simulation")
   void isFound(Mutant mutant, @TempDir Path directory) throws Exception {
     assertTrue(

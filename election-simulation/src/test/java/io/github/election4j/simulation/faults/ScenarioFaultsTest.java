@@ -14,10 +14,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("A rare fault put into the machine")
 @Tag("thorough")
 @Tag("planted")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class ScenarioFaultsTest {
 
   private static final Path FOLDER = Path.of("../election-core").resolve(ScenariosTest.FOLDER);

@@ -9,16 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.core.driver.HandOverRace;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fault that needs two real threads, so that no simulation can find it. */
 @DisplayName("A run that reads the lease before it registers")
 @Tag("thorough")
 @Tag("planted")
+@Timeout(value = 3, unit = TimeUnit.HOURS)
 class ThreadFaultsTest {
 
   @Test

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.simulation.hostile;
 
+import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.hostile.Attack.Intruder;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dhostile.runs} sets how many there are of each.
  */
 @DisplayName("Somebody who sends any message at any time")
+@LongSearch
 class HostileMemberTest {
 
   private static final long RUNS = Long.getLong("hostile.runs", 1);

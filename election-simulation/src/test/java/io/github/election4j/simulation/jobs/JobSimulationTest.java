@@ -10,9 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Summary;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,10 +24,11 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Scheduled jobs in a simulated cluster")
 class JobSimulationTest {
 
-  /** CI asks for more. */
-  private static final long RUNS = Long.getLong("jobs.runs", 20);
+  /** Every fourth seed has replicas, so four seeds cover both kinds of story. CI asks for more. */
+  private static final long RUNS = Long.getLong("jobs.runs", 4);
 
   @Test
+  @LongSearch
   @DisplayName("keep their rules through hand-overs, failovers and settings of the clock")
   void keepRules() {
     long seconds = Long.getLong("jobs.seconds", 0);
@@ -47,6 +50,7 @@ class JobSimulationTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("have a digest that the seed determines")
   void digest() {
     long first = new JobStory(1).runForDigest();

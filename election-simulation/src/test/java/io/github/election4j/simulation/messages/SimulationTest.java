@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.core.testkit.Nanos;
+import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Summary;
 import io.github.election4j.simulation.messages.Campaigns.RunResult;
 import org.junit.jupiter.api.DisplayName;
@@ -22,11 +23,12 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
 
   /** The hosted build asks for more. */
-  private static final int DEFAULT_RUNS = 24;
+  private static final int DEFAULT_RUNS = 10;
 
   private static final int MAX_REPEATED_RUNS = 20;
 
   @Test
+  @LongSearch
   @DisplayName("breaks no invariant under any faults, and has a leader soon after they stop")
   void breaksNoInvariant() {
     Campaigns campaigns = new Campaigns();

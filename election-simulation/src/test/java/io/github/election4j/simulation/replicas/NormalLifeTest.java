@@ -14,6 +14,7 @@ import io.github.election4j.simulation.replicas.ReplicaPlan.Source;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,7 +53,7 @@ class NormalLifeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FIXED, 0", "PODS, 0", "NAME, 2", "NAME, 70"})
+  @CsvSource({"FIXED, 0", "NAME, 2"})
   @DisplayName("start, restart and stop one after another without a warning")
   void normalLife(Source source, int stalenessSeconds) {
     ReplicaRun run = run(source, stalenessSeconds * SECOND);
@@ -66,6 +67,14 @@ class NormalLifeTest {
           scale(run, application, 2, 1, 0);
         });
     assertEquals(List.of(), warnings(run));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PODS, 0", "NAME, 70"})
+  @Tag("thorough")
+  @DisplayName("also start, restart and stop without a warning with pods or a very stale name")
+  void normalLifeWithOtherLists(Source source, int stalenessSeconds) {
+    normalLife(source, stalenessSeconds);
   }
 
   @Test

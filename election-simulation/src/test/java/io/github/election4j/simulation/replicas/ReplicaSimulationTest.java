@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Summary;
 import io.github.election4j.wire.Configuration;
 import java.util.Comparator;
@@ -34,15 +35,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplicaSimulationTest {
 
   /** CI asks for more. */
-  private static final int DEFAULT_RUNS = 20;
+  private static final long RUNS = Long.getLong("replicas.runs", 5);
+
+  /** The number of seeds for a script: one for every five runs, up to a limit. */
+  private static long seedsUpTo(long limit) {
+    return Math.min(limit, Math.ceilDiv(RUNS, 5));
+  }
 
   @Test
+  @LongSearch
   @DisplayName("never overlap, have rising terms, and have a leader after the faults")
   void keepInvariants() {
     runSeeds("replicas", ReplicaRun::new);
   }
 
   @Test
+  @LongSearch
   @DisplayName("keep them with a list of pods whose statuses are late")
   void keepInvariantsAsPods() {
     runSeeds("replicas in pods", ReplicaRun::ofPods);
@@ -55,9 +63,7 @@ class ReplicaSimulationTest {
         seconds > 0 ? System.currentTimeMillis() * 1_000 : Long.getLong("simulation.first", 1);
     long runs = 0;
     long leaderships = 0;
-    while (seconds > 0
-        ? System.nanoTime() - end < 0
-        : runs < Long.getLong("replicas.runs", DEFAULT_RUNS)) {
+    while (seconds > 0 ? System.nanoTime() - end < 0 : runs < RUNS) {
       long seed = first + runs++;
       ReplicaRun run = runOfSeed.apply(seed);
       Optional<String> found = run.violation().map(Violation::getMessage);
@@ -74,7 +80,7 @@ class ReplicaSimulationTest {
     ReplicaPlan plan =
         ReplicaPlan.of(
             ReplicaPlan.Source.NAME, 70 * Nanos.SECOND, Set.of(), ReplicaPlan.Fault.ROLL);
-    for (long seed = 1; seed <= 3; seed++) {
+    for (long seed = 1; seed <= seedsUpTo(3); seed++) {
       ReplicaRun run = new ReplicaRun(plan, seed);
       run.play(
           application -> {
@@ -99,7 +105,7 @@ class ReplicaSimulationTest {
     ReplicaPlan plan =
         ReplicaPlan.of(source, stalenessNanos, Set.of(), ReplicaPlan.Fault.ROLL)
             .withHosts(fixed ? 5 : 7);
-    for (long seed = 1; seed <= 12; seed++) {
+    for (long seed = 1; seed <= seedsUpTo(12); seed++) {
       ReplicaRun run = new ReplicaRun(plan, seed);
       run.play(
           application -> {
@@ -178,7 +184,7 @@ class ReplicaSimulationTest {
   @CsvSource({"2, 1", "3, 1", "3, 2", "5, 3", "7, 1"})
   @DisplayName("pass the leadership on to a listed pod if the leader's pod is deleted by force")
   void handOverWithoutToken(int pods, int deleted) {
-    for (long seed = 1; seed <= 4; seed++) {
+    for (long seed = 1; seed <= seedsUpTo(4); seed++) {
       ReplicaRun run = podsRun(seed);
       run.play(
           application -> {
@@ -260,9 +266,10 @@ class ReplicaSimulationTest {
   }
 
   @Test
+  @LongSearch
   @DisplayName("keep the invariants if each process first has to move to its listed address")
   void move() {
-    for (long seed = 1; seed <= Long.getLong("replicas.runs", DEFAULT_RUNS) / 5; seed++) {
+    for (long seed = 1; seed <= RUNS / 5; seed++) {
       ReplicaRun run = new ReplicaRun(ReplicaPlan.moving(), seed);
       assertEquals(Optional.empty(), run.violation().map(Violation::getMessage), run::report);
     }

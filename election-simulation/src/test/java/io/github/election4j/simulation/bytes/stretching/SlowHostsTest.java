@@ -18,11 +18,13 @@ import io.github.election4j.simulation.bytes.SimulatedMember;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code -Dslow.seeds} runs more seeds. */
+/** Repeats {@code SlowMembersTest} at the level of bytes. {@code -Dslow.seeds} runs more seeds. */
 @DisplayName("Hosts with a lasting delay in network and disk")
+@Tag("thorough")
 class SlowHostsTest {
 
   /**

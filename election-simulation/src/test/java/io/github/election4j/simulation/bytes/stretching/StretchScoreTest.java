@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.simulation.bytes.LoggedBugs;
+import io.github.election4j.simulation.checks.LongSearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @DisplayName("The score of stretching")
 @Tag("thorough")
 @Isolated("LoggedBugs watches the logs of the whole JVM")
+@LongSearch
 class StretchScoreTest {
 
   private static final Path FOLDER =
