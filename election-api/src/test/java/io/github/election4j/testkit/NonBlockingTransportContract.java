@@ -355,11 +355,11 @@ public abstract class NonBlockingTransportContract extends TransportContract {
     Member member = Member.of("kept", freshAddress());
     Transport answerer = open(new TransportContext(GROUP, member, 1));
     answerer.serve(kept);
-    // The next call has a short timeout, so it needs an existing connection.
+    // The next call has a shorter timeout, so it needs an existing connection.
     Told first = send(caller, member, heartbeat(0), LONG);
     kept.next().reply(granted(heartbeat(0)));
     assertEquals(0, first.awaitRound());
-    Told told = send(caller, member, heartbeat(1), Duration.ofSeconds(1));
+    Told told = send(caller, member, heartbeat(1), OUTLASTS_STALL);
     RequestHandler.Answer answer = kept.next();
     answerer.close();
     answer.reply(granted(heartbeat(1)));

@@ -68,6 +68,12 @@ public abstract class TransportHarness {
   /** The timeout of a call that should fail, or that the test repeats. */
   protected static final Duration SHORT = Duration.ofMillis(250);
 
+  /**
+   * The timeout of a call that must arrive, and whose failure the test then waits for. A stall of
+   * the machine must not use it up before the request is sent.
+   */
+  static final Duration OUTLASTS_STALL = Duration.ofSeconds(6);
+
   /** The default group of members. */
   protected static final String GROUP = "transport-contract";
 

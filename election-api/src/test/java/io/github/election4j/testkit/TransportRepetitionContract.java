@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,25 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
     }
   }
 
+  /** Stands for a handler's thread that is descheduled before it records the time. */
+  private static final class OvertakenExchange extends Exchange {
+    private final AtomicBoolean ended = new AtomicBoolean();
+
+    @Override
+    void hear() {
+      if (countedNanos.isPresent() && endByHandler.isPresent()) {
+        endOnce();
+      }
+      super.hear();
+    }
+
+    void endOnce() {
+      if (!ended.getAndSet(true)) {
+        endAtHandler();
+      }
+    }
+  }
+
   /** Offers to repeat each reply, whether or not the transport has asked for that. */
   private final class RepeatingHandler implements RequestHandler {
 
@@ -207,23 +227,12 @@ public abstract class TransportRepetitionContract extends TransportCallContract 
   void endOvertakesRepetition() throws Exception {
     Transport caller = serve("leader").transport();
     Member follower = serveRepeating();
-    Exchange overtaken =
-        new Exchange() {
-          private boolean ended;
-
-          // Stands for a thread that is descheduled before it records the time.
-          @Override
-          void hear() {
-            if (!ended && countedNanos.isPresent() && endByHandler.isPresent()) {
-              ended = true;
-              endAtHandler();
-            }
-            super.hear();
-          }
-        };
+    OvertakenExchange overtaken = new OvertakenExchange();
     begin(caller, follower, overtaken);
     Await.until("the caller knows the end", () -> overtaken.over);
     awaitLaterRepetition(caller, follower);
+    // After a stall, the caller may have given up before the handler could end the repetition.
+    overtaken.endOnce();
     overtaken.assertCountedOnlyIfHeard();
   }
 
