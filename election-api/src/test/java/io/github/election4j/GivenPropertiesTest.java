@@ -347,7 +347,11 @@ class GivenPropertiesTest {
   @DisplayName("passes the staleness and the first term on to the engine")
   void startOptions() {
     StartOptions replica =
-        options(builder("replicas=h:1,h:2,", "replica-address=h:1", "replica-staleness=5s"));
+        options(
+            builder(
+                "replicas=localhost:1,localhost:2,",
+                "replica-address=localhost:1",
+                "replica-staleness=5s"));
     assertEquals(Duration.ofSeconds(5), replica.replicas().orElseThrow().staleness());
     assertFalse(options(builder("id=a", "state=s", "member=a=h:1")).firstTermFromClock());
     assertTrue(

@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -53,7 +54,7 @@ class SpelledKeysTest {
           Map.entry("FILE", "other.pem"),
           Map.entry("SHA256", "00"),
           Map.entry("HOST:PORT", "h:3"),
-          Map.entry("NAME:PORT", "h:3"),
+          Map.entry("NAME:PORT", "localhost:3"),
           Map.entry("N", "2"),
           Map.entry("TIME", "PT3S"),
           Map.entry("MIN..MAX", "1s..2s"),
@@ -68,24 +69,35 @@ class SpelledKeysTest {
 
   @ParameterizedTest
   @MethodSource("keys")
+  @DisplayName("has an effect, and the same effect when spelled as an environment variable")
+  void hasEffect(String key) {
+    assertSameEffect(key, List.of(usual(names(key).getFirst()).getLast()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("keys")
+  @Tag("thorough")
   @DisplayName("has the same effect in each usual spelling, from a function and from a map")
   void usualSpellings(String key) {
+    assertSameEffect(key, names(key).stream().flatMap(words -> usual(words).stream()).toList());
+  }
+
+  private static void assertSameEffect(String key, List<String> spellings) {
     String expected = outcome(key, Optional.of(key), SpelledKeysTest::fromFunction);
     assertNotEquals(
         outcome(key, Optional.empty(), SpelledKeysTest::fromFunction), expected, "ignored");
 
-    for (List<String> words : names(key)) {
-      for (String spelling : usual(words)) {
-        assertEquals(
-            expected, outcome(key, Optional.of(spelling), SpelledKeysTest::fromFunction), spelling);
-        assertEquals(
-            expected, outcome(key, Optional.of(spelling), SpelledKeysTest::fromMap), spelling);
-      }
+    for (String spelling : spellings) {
+      assertEquals(
+          expected, outcome(key, Optional.of(spelling), SpelledKeysTest::fromFunction), spelling);
+      assertEquals(
+          expected, outcome(key, Optional.of(spelling), SpelledKeysTest::fromMap), spelling);
     }
   }
 
   @ParameterizedTest
   @MethodSource("keys")
+  @Tag("thorough")
   @DisplayName(
       "in a map has the same effect in any mix of cases and separators, and a typo is named")
   void anySpelling(String key) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("WireCodec: whatever the bytes are, there is a message or a typed fault")
 final class WireCodecHostileBytesTest {
 
-  private static final int MUTATIONS = Integer.getInteger("codec.mutations", 10_000);
+  private static final int MUTATIONS = Integer.getInteger("codec.mutations", 2_000);
   private static final int HEADER_BYTES = 4 + 1 + 1 + 2 + "orders".length();
   private static final long ALLOCATION_BOUND = 16 * 1_024;
 

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The format of records")
@@ -63,6 +64,7 @@ class RecordCodecTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("refuses changed bytes, or reads records that a store can keep and send")
   void survivesChangedBytes() {
     Random random = new Random(1);

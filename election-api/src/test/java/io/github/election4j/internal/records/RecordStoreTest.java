@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The store of records")
@@ -85,6 +86,7 @@ class RecordStoreTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("holds 10,000 jobs with the longest texts, and sends them in bounded messages")
   void holdsAllJobs() throws IOException {
     for (int job = 0; job < 10_000; job++) {

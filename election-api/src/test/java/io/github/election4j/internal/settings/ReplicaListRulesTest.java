@@ -34,9 +34,19 @@ class ReplicaListRulesTest {
 
   private final Map<String, List<InetAddress>> names = new ConcurrentHashMap<>();
   private final AtomicLong now = new AtomicLong();
+
+  /**
+   * The rules wait in real time until a lookup is two seconds old, and a stall of the machine can
+   * take that long. This clock goes back a minute at each reading, which extends the wait.
+   */
   private HostLookups lookups =
-      new HostLookups(name -> names.getOrDefault(name, List.of()), now::get);
+      new HostLookups(this::resolve, () -> now.addAndGet(-Await.TIMEOUT.toNanos()));
+
   private String hostName = "machine";
+
+  private List<InetAddress> resolve(String name) {
+    return names.getOrDefault(name, List.of());
+  }
 
   private void publish(String name, String... addresses) {
     names.put(name, Stream.of(addresses).map(ReplicaListRulesTest::literal).toList());
@@ -132,17 +142,22 @@ class ReplicaListRulesTest {
   @Test
   @DisplayName("refuse a fixed list for as long as a name has a second address")
   void laterSecondAddress() {
+    lookups = new HostLookups(this::resolve, now::get);
     publish("east", "192.0.2.1");
     ReplicaListRules rules = rules("east:1,west:1");
     assertEquals(Optional.empty(), rules.fault(false));
 
     publish("east", "192.0.2.1", "192.0.2.2");
-    now.addAndGet(Duration.ofSeconds(1).toNanos());
-    Await.until("it is refused", () -> rules.laterFault(List.of(), false).isPresent());
+    Await.until("it is refused", () -> faultASecondLater(rules).isPresent());
 
     publish("east");
+    Await.until("it is accepted", () -> faultASecondLater(rules).isEmpty());
+  }
+
+  /** Each poll advances the clock, because a lookup that was still running has the old answer. */
+  private Optional<String> faultASecondLater(ReplicaListRules rules) {
     now.addAndGet(Duration.ofSeconds(1).toNanos());
-    Await.until("it is accepted", () -> rules.laterFault(List.of(), false).isEmpty());
+    return rules.laterFault(List.of(), false);
   }
 
   @Test
