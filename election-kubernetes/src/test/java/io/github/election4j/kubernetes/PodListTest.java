@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +147,7 @@ class PodListTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("has at most 64 MiB in all its pages")
   void byteLimit() throws IOException {
     String page = page("next", POD.replace("owner\"", "x".repeat(2 << 20) + "\""));
