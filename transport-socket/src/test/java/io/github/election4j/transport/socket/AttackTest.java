@@ -63,8 +63,8 @@ class AttackTest {
   @Test
   @DisplayName("keep members out by holding connections, nor an operator once they are gone")
   void idleConnectionsDoNotKeepMembersOut() throws Exception {
-    Node a = serve("a", TransportOptions.DEFAULTS);
-    Node b = serve("b", TransportOptions.DEFAULTS);
+    Node a = serve("a", Patient.OPTIONS);
+    Node b = serve("b", Patient.OPTIONS);
     a.transport.peersChanged(List.of(b.member));
     List<RawConnection> strangers = new ArrayList<>();
     for (int i = 0; i < 520; i++) {
@@ -84,8 +84,8 @@ class AttackTest {
   @DisplayName(
       "hold the places of a member for good: what it used last stays, and it gets in again")
   void falseClaimsDoNotEvictTheConnectionInUse() throws Exception {
-    Node a = serve("a", TransportOptions.DEFAULTS);
-    Node b = serve("b", TransportOptions.DEFAULTS);
+    Node a = serve("a", Patient.OPTIONS);
+    Node b = serve("b", Patient.OPTIONS);
     a.transport.peersChanged(List.of(b.member));
     b.transport.peersChanged(List.of(a.member));
     for (int i = 0; i < 40; i++) {
@@ -99,7 +99,7 @@ class AttackTest {
   @Test
   @DisplayName("make a member remember each of their greetings on one connection")
   void repeatedHellosKeepOneStream() throws Exception {
-    Node a = serve("a", TransportOptions.DEFAULTS);
+    Node a = serve("a", Patient.OPTIONS);
     RawConnection ghost = greet(a, GHOST);
     assertEquals(Frame.Kind.HELLO, ghost.read().kind());
     for (long number = 1; number <= 100; number++) {
@@ -112,7 +112,7 @@ class AttackTest {
   @Test
   @DisplayName("learn from a hello what they do not need: no incarnation")
   void helloHidesIncarnationFromStrangers() throws Exception {
-    Node a = serve("a", TransportOptions.DEFAULTS);
+    Node a = serve("a", Patient.OPTIONS);
     a.transport.peersChanged(List.of(Member.of("b", FreePorts.nextAddress())));
     Hello untold = new Hello(Node.GROUP, "a", Hello.NO_INCARNATION);
     assertEquals(untold, Hello.read(greet(a, OPERATOR).read()));
@@ -124,7 +124,7 @@ class AttackTest {
   @Test
   @DisplayName("hold memory by halves of frames: the rest must come in time, and in bounds")
   void partialFramesAreBoundedInTimeAndSize() throws Exception {
-    Node a = serve("a", TransportOptions.DEFAULTS.with(Limit.FRAME_TIME, 100));
+    Node a = serve("a", Patient.OPTIONS.with(Limit.FRAME_TIME, 100));
     RawConnection slow = greet(a, GHOST);
     assertEquals(Frame.Kind.HELLO, slow.read().kind());
     slow.send(new byte[] {0, 1, 0, 0, 1});
@@ -133,7 +133,7 @@ class AttackTest {
     Await.until(
         "all is given back", () -> a.transport.port().connectionContext().bytes().held() == 0);
     // So many parts may take long on a busy machine.
-    Node patient = serve("b", TransportOptions.DEFAULTS);
+    Node patient = serve("b", Patient.OPTIONS);
     RawConnection orderly = greet(patient, GHOST);
     assertEquals(Frame.Kind.HELLO, orderly.read().kind());
     byte[] request = new Frame(Frame.Kind.REQUEST, 1, heartbeat(1)).toBytes();
@@ -149,7 +149,7 @@ class AttackTest {
   @Test
   @DisplayName("stay without asking anything, unless something is worked on for them")
   void idleOperatorIsDisconnected() throws Exception {
-    Node a = serve("a", TransportOptions.DEFAULTS.with(Limit.IDLE_TIME, 100));
+    Node a = serve("a", Patient.OPTIONS.with(Limit.IDLE_TIME, 100));
     RawConnection waiting = RawConnection.connect(a);
     opened.add(waiting);
     // At once: on a busy machine it would have been idle between the two.
@@ -167,7 +167,7 @@ class AttackTest {
   @Test
   @DisplayName("send an operator's request of any size, nor any number of them at a time")
   void operatorRequestsAreBounded() throws Exception {
-    Node a = serve("a", TransportOptions.DEFAULTS);
+    Node a = serve("a", Patient.OPTIONS);
     RawConnection large = greet(a, OPERATOR);
     assertEquals(Frame.Kind.HELLO, large.read().kind());
     large.send(new byte[] {0, 1, 0, 64});
@@ -187,11 +187,9 @@ class AttackTest {
   @DisplayName("make a member hold what they do not read, all of them together")
   void unreadRepliesAreBounded() throws Exception {
     TransportOptions few =
-        TransportOptions.DEFAULTS
-            .with(Limit.BYTES_OF_CONNECTION, 64 << 10)
-            .with(Limit.BYTES, 256 << 10);
+        Patient.OPTIONS.with(Limit.BYTES_OF_CONNECTION, 64 << 10).with(Limit.BYTES, 256 << 10);
     Node a = serve("a", few);
-    Node b = serve("b", TransportOptions.DEFAULTS);
+    Node b = serve("b", Patient.OPTIONS);
     a.transport.peersChanged(List.of(b.member));
     List<Thread> greedy = new ArrayList<>();
     for (int i = 0; i < 6; i++) {

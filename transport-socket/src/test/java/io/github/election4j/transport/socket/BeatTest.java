@@ -12,9 +12,9 @@ import io.github.election4j.Member;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
-import io.github.election4j.testkit.Await;
-import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.ConnectionInternals;
+import io.github.election4j.transport.socket.io.VirtualNetwork;
+import io.github.election4j.transport.socket.wiring.SocketProvider;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -22,22 +22,24 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
+/** Runs in virtual time, because a repetition ends after 20 intervals without an echo. */
 @DisplayName("A request that is repeated")
 class BeatTest {
 
-  /** A repetition ends after 20 intervals without an echo, which a busy machine must not reach. */
   private static final Duration INTERVAL = Duration.ofMillis(25);
 
-  private final List<Runnable> ends = new CopyOnWriteArrayList<>();
-  private final List<AtomicInteger> heard = new CopyOnWriteArrayList<>();
+  private final VirtualNetwork network = new VirtualNetwork(1);
+  private final SocketProvider serverProcess = SocketProvider.on(network);
+  private final List<Runnable> ends = new ArrayList<>();
+  private final List<AtomicInteger> heard = new ArrayList<>();
   private Node client;
   private Member server;
   private Transport serving;
@@ -64,9 +66,12 @@ class BeatTest {
 
   @BeforeEach
   void open() throws Exception {
-    client = Node.serve("client");
-    server = Member.of("server", FreePorts.nextAddress());
-    serving = new SocketTransport().open(new TransportContext(Node.GROUP, server, 1));
+    network.completeWrites();
+    client =
+        Node.serve(
+            new SocketTransport(SocketProvider.on(network)), Member.of("client", "127.0.0.1:1"), 1);
+    server = Member.of("server", "127.0.0.1:2");
+    serving = serverProcess.open(new TransportContext(Node.GROUP, server, 1));
     serving.serve(new Agreeing());
   }
 
@@ -82,15 +87,29 @@ class BeatTest {
     return receiver;
   }
 
-  private static void awaitRepetitions(RepeatingReceiver receiver, int count)
-      throws TimeoutException {
-    Await.until("%d repetitions".formatted(count), () -> receiver.sentNanos.size() >= count);
+  private Reply call(Member to, long round) throws IOException, InterruptedException {
+    ReplyFuture reply = new ReplyFuture();
+    client.transport.send(to, Node.heartbeat(round), Node.TIMEOUT, reply);
+    advanceUntil("the call has ended", () -> reply.state() != Future.State.RUNNING);
+    return reply.await();
+  }
+
+  private void advanceUntil(String what, BooleanSupplier condition) {
+    long end = network.nanoTime() + Node.TIMEOUT.toNanos();
+    while (!condition.getAsBoolean()) {
+      assertTrue(network.nanoTime() < end, () -> "waited in vain for: " + what);
+      network.advance(Duration.ofMillis(1));
+    }
+  }
+
+  private void awaitRepetitions(RepeatingReceiver receiver, int count) {
+    advanceUntil("%d repetitions".formatted(count), () -> receiver.sentNanos.size() >= count);
   }
 
   @Test
   @DisplayName("is heard and answered at each beat, and counts from when that was sent")
   void isConfirmedAtEachBeat() throws Exception {
-    long before = System.nanoTime();
+    long before = network.nanoTime();
     RepeatingReceiver receiver = send(1);
     awaitRepetitions(receiver, 5);
 
@@ -98,7 +117,7 @@ class BeatTest {
     assertTrue(heard.getFirst().get() >= 5);
     List<Long> sent = new ArrayList<>(receiver.sentNanos);
     assertEquals(sent.stream().distinct().sorted().toList(), sent);
-    assertTrue(sent.getFirst() - before > 0 && System.nanoTime() - sent.getLast() > 0);
+    assertTrue(sent.getFirst() - before > 0 && network.nanoTime() - sent.getLast() > 0);
   }
 
   @Test
@@ -110,7 +129,7 @@ class BeatTest {
     ends.getFirst().run();
     ends.getFirst().run();
 
-    Await.until("it is told", () -> receiver.news.contains("no more"));
+    advanceUntil("it is told", () -> receiver.news.contains("no more"));
     int count = receiver.sentNanos.size();
     awaitRepetitions(send(2), 3);
     assertEquals(count, receiver.sentNanos.size());
@@ -126,10 +145,10 @@ class BeatTest {
     receiver.end.run();
     receiver.end.run();
 
-    long answered = client.call(server, 2);
+    Reply answered = call(server, 2);
     int count = heard.getFirst().get();
     awaitRepetitions(send(3), 3);
-    assertEquals(2, answered);
+    assertEquals(Node.granted(Node.heartbeat(2)), answered);
     assertEquals(count, heard.getFirst().get());
     assertEquals(List.of("repeated"), receiver.news);
   }
@@ -144,12 +163,12 @@ class BeatTest {
 
     ends.getFirst().run();
 
-    Await.until("it is told", () -> first.news.contains("no more"));
+    advanceUntil("it is told", () -> first.news.contains("no more"));
     int count = heard.getLast().get();
     awaitRepetitions(second, second.sentNanos.size() + 3);
     assertEquals(List.of("repeated"), second.news);
     // An answer that was under way belongs to a beat that was heard before the count.
-    Await.until("it is still heard", () -> heard.getLast().get() - count >= 3);
+    advanceUntil("it is still heard", () -> heard.getLast().get() - count >= 3);
   }
 
   @Test
@@ -160,14 +179,14 @@ class BeatTest {
 
     serving.close();
 
-    Await.until("it is told", () -> receiver.news.contains("no more"));
+    advanceUntil("it is told", () -> receiver.news.contains("no more"));
   }
 
   @Test
   @DisplayName("shares its beats with those of other elections between the same processes")
   void groupsShareBeats() throws Exception {
     try (Node other = Node.serve(client.provider, "other", client.member, 1)) {
-      Transport otherServing = new SocketTransport().open(new TransportContext("other", server, 1));
+      Transport otherServing = serverProcess.open(new TransportContext("other", server, 1));
       otherServing.serve(new Agreeing());
       RepeatingReceiver first = send(1);
       awaitRepetitions(first, 1);
@@ -177,7 +196,7 @@ class BeatTest {
 
       assertTrue(first.sentNanos.containsAll(second.sentNanos.subList(0, 2)));
       otherServing.close();
-      Await.until("it is told", () -> second.news.contains("no more"));
+      advanceUntil("it is told", () -> second.news.contains("no more"));
       int count = first.sentNanos.size();
       awaitRepetitions(first, count + 2);
     }
@@ -190,7 +209,7 @@ class BeatTest {
     awaitRepetitions(receiver, 1);
 
     Member replaced = Member.of("replaced", server.address());
-    IOException refused = assertThrows(IOException.class, () -> client.call(replaced, 2));
+    IOException refused = assertThrows(IOException.class, () -> call(replaced, 2));
 
     awaitRepetitions(receiver, receiver.sentNanos.size() + 5);
     int counted = receiver.sentNanos.size();
@@ -205,7 +224,7 @@ class BeatTest {
   void shorterIntervalReschedulesTheBeat() throws Exception {
     RepeatingReceiver slow = new RepeatingReceiver(Duration.ofDays(36_500));
     client.transport.send(server, Node.heartbeat(1), Node.TIMEOUT, slow);
-    Await.until("its beat is scheduled", () -> slow.news.contains("repeated"));
+    advanceUntil("its beat is scheduled", () -> slow.news.contains("repeated"));
 
     awaitRepetitions(send(2), 2);
   }

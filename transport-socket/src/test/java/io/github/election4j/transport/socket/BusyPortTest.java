@@ -91,7 +91,8 @@ class BusyPortTest {
 
     @Override
     public Duration repeatEvery() {
-      return Duration.ofMillis(200);
+      // A repetition ends after 20 intervals without an echo, which a stall must not reach.
+      return Duration.ofMillis(300);
     }
 
     @Override
@@ -119,7 +120,7 @@ class BusyPortTest {
     played = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     peer = Member.of("b", "127.0.0.1:" + played.getLocalPort());
     Member self = Member.of("a", FreePorts.nextAddress());
-    endpoint = (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, self, 1));
+    endpoint = (Endpoint) Patient.transport().open(new TransportContext(Node.GROUP, self, 1));
     endpoint.peersChanged(List.of(peer));
     endpoint.serve(new Slow());
   }

@@ -51,7 +51,7 @@ class EchoAtFollowerTest {
   @BeforeEach
   void open() throws IOException {
     Member self = Member.of("b", FreePorts.nextAddress());
-    follower = (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, self, 1));
+    follower = (Endpoint) Patient.transport().open(new TransportContext(Node.GROUP, self, 1));
     follower.serve(
         new RequestHandler() {
           @Override

@@ -31,7 +31,9 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A leader's transport")
 class EchoAtLeaderTest {
 
-  private static final Duration INTERVAL = Duration.ofMillis(250);
+  /** A repetition ends after 20 intervals without an echo, which a stall must not reach. */
+  private static final Duration INTERVAL = Duration.ofMillis(300);
+
   private static final byte[] GRANTED =
       new WireCodec(Node.GROUP).encode(Node.granted(Node.heartbeat(1)));
 

@@ -22,6 +22,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -91,7 +92,7 @@ class EvidenceTest {
       Await.until("it refuses", () -> a.suspicions.contains("b CONNECT_REFUSED"));
       assertEquals(List.of(), List.copyOf(a.acquittals));
 
-      try (Node back = Node.serve(new SocketTransport(), Node.GROUP, b, 1)) {
+      try (Node back = Node.serve(Patient.transport(), Node.GROUP, b, 1)) {
         Await.until("it is acquitted", () -> a.acquittals.contains(back.member.id()));
       }
     }
@@ -137,7 +138,11 @@ class EvidenceTest {
   @Test
   @DisplayName("is not the end of the only connection if another one can be made, however often")
   void successfulReconnectIsNoEvidence() throws Exception {
-    try (Node a = Node.serve("a");
+    // Fast retries follow the loss of a connection that has outlived the longest pause. They would
+    // delay the evidence, so no stall may reach that pause.
+    SocketTransport transport =
+        Patient.builder().reconnectPause(Duration.ofMillis(20), Node.TIMEOUT).build();
+    try (Node a = Node.serve(transport, Member.of("a", FreePorts.nextAddress()), 1);
         ServerSocket b = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       a.transport.peersChanged(List.of(Member.of("b", "127.0.0.1:" + b.getLocalPort())));
       for (int connection = 0; connection < 4; connection++) {
@@ -229,7 +234,7 @@ class EvidenceTest {
   void newIncarnationCountsOnlyWhereDialled() throws Exception {
     Member b = Member.of("b", FreePorts.nextAddress());
     try (Node a = Node.serve("a")) {
-      Node before = Node.serve(new SocketTransport(), b, 1);
+      Node before = Node.serve(Patient.transport(), b, 1);
       a.transport.peersChanged(List.of(b));
       assertEquals(1, a.callUntilAnswered(b, 1));
       try (RawConnection later =
@@ -240,7 +245,7 @@ class EvidenceTest {
         assertEquals(List.of(), List.copyOf(a.suspicions));
       }
       before.close();
-      try (Node after = Node.serve(new SocketTransport(), b, 2)) {
+      try (Node after = Node.serve(Patient.transport(), b, 2)) {
         Await.until("it was reported", () -> a.suspicions.contains("b NEW_INCARNATION"));
         assertEquals(3, after.call(a.member, 3));
       }

@@ -28,7 +28,7 @@ class ForeignPeerTest {
     Member other = Member.of("c", FreePorts.nextAddress());
     try (Node a = Node.serve("a");
         Node b = Node.serve("b");
-        Transport elsewhere = new SocketTransport().open(new TransportContext("else", other, 1))) {
+        Transport elsewhere = Patient.transport().open(new TransportContext("else", other, 1))) {
       elsewhere.serve(b);
       ForeignPeerException stranger = met(a, Member.of("x", b.member.address()));
       assertFalse(stranger.isOfOtherGroup());

@@ -56,7 +56,7 @@ class HeartbeatCostTest {
   private static Endpoint open(String id, RequestHandler handler) throws Exception {
     Member member = Member.of(id, FreePorts.nextAddress());
     Endpoint endpoint =
-        (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, member, 1));
+        (Endpoint) Patient.transport().open(new TransportContext(Node.GROUP, member, 1));
     endpoint.serve(handler);
     return endpoint;
   }
@@ -73,7 +73,7 @@ class HeartbeatCostTest {
     Follower handler = new Follower();
     Member to = Member.of("b", FreePorts.nextAddress());
     Endpoint follower =
-        (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, to, 1));
+        (Endpoint) Patient.transport().open(new TransportContext(Node.GROUP, to, 1));
     follower.serve(handler);
     try (follower;
         Endpoint leader = open("a", new Follower())) {
@@ -145,8 +145,7 @@ class HeartbeatCostTest {
   }
 
   private static Endpoint open(String group, Member member) throws Exception {
-    Endpoint endpoint =
-        (Endpoint) new SocketTransport().open(new TransportContext(group, member, 1));
+    Endpoint endpoint = (Endpoint) Patient.transport().open(new TransportContext(group, member, 1));
     endpoint.serve(new Follower());
     return endpoint;
   }

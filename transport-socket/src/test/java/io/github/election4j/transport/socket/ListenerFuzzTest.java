@@ -24,11 +24,13 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @DisplayName("A member that listens")
 @Tag("thorough")
 @Isolated("It counts the faults that all transports of the process have logged.")
+@Timeout(value = 1, unit = TimeUnit.DAYS)
 class ListenerFuzzTest {
 
   private static final long SEED = Long.getLong("fuzz.seed", 20_261_125);

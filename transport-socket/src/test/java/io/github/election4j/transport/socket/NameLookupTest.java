@@ -12,7 +12,6 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.Address;
-import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -43,14 +42,14 @@ class NameLookupTest {
   @Test
   @DisplayName("serves all members at a port that wait for it")
   void membersShareOneLookup() throws Exception {
-    SocketTransport provider = Node.provider(TlsMember.PATIENT, this::make);
+    SocketTransport provider = Node.provider(Patient.OPTIONS, this::make);
     Member a = Member.of("a", FreePorts.nextAddress());
     Member b = Member.of("b", FreePorts.nextAddress());
     Member named = Member.of("b", "localhost:" + Address.parse(b.address()).port());
     try (Node x = Node.serve(provider, "x", a, 1);
         Node y = Node.serve(provider, "y", a, 1);
-        Node ofX = Node.serve(new SocketTransport(), "x", b, 1);
-        Node ofY = Node.serve(new SocketTransport(), "y", b, 1)) {
+        Node ofX = Node.serve(Patient.transport(), "x", b, 1);
+        Node ofY = Node.serve(Patient.transport(), "y", b, 1)) {
       x.transport.send(named, Node.heartbeat(1), Node.TIMEOUT, new ReplyFuture());
       y.transport.send(named, Node.heartbeat(2), Node.TIMEOUT, new ReplyFuture());
       CompletableFuture<Integer> asked = new CompletableFuture<>();
@@ -70,8 +69,7 @@ class NameLookupTest {
     Timeouts impatient =
         new Timeouts(
             Duration.ofMillis(20), Duration.ofMillis(1), Duration.ofMillis(1), Duration.ofHours(1));
-    SocketTransport provider =
-        Node.provider(TransportOptions.DEFAULTS.withTimeouts(impatient), this::make);
+    SocketTransport provider = Node.provider(Patient.OPTIONS.withTimeouts(impatient), this::make);
     try (Node b = Node.serve("b");
         Node a = Node.serve(provider, Member.of("a", FreePorts.nextAddress()), 1)) {
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());

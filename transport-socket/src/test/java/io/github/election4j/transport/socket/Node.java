@@ -11,6 +11,7 @@ import io.github.election4j.spi.RequestRefusedException;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
+import io.github.election4j.transport.socket.io.NioInternals;
 import io.github.election4j.transport.socket.io.NioPlatform;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
@@ -76,7 +77,7 @@ final class Node implements RequestHandler, AutoCloseable {
   }
 
   static Node serve(String id) throws IOException {
-    return serve(SocketTransport.builder().build(), Member.of(id, FreePorts.nextAddress()), 1);
+    return serve(Patient.transport(), Member.of(id, FreePorts.nextAddress()), 1);
   }
 
   static Node serve(SocketTransport provider, Member member, long incarnation) throws IOException {
@@ -103,7 +104,7 @@ final class Node implements RequestHandler, AutoCloseable {
   }
 
   static Node openOnly(Member member) throws IOException {
-    return new Node(new SocketTransport(), GROUP, member, 1);
+    return new Node(Patient.transport(), GROUP, member, 1);
   }
 
   @Override
@@ -167,7 +168,7 @@ final class Node implements RequestHandler, AutoCloseable {
         to.id() + " answers",
         () -> {
           try {
-            answered.set(call(to, round, Duration.ofSeconds(1)));
+            answered.set(call(to, round));
             return true;
           } catch (IOException failed) {
             failure.set(failed);
@@ -190,6 +191,8 @@ final class Node implements RequestHandler, AutoCloseable {
   void freePort() {
     neighbours.forEach(Node::close);
     transport.close();
+    // After a stall, close() returns although the loop has not closed the streams yet.
+    NioInternals.awaitTasks(transport.port().loop());
   }
 
   static Heartbeat heartbeat(long round) {

@@ -137,7 +137,7 @@ class OperatorCallTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("real-time")
   @DisplayName("learns from a wait in vain what failed last")
   void reportsTheLastFailureOfAnUnreachablePort() {
     TimeoutException late =

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 class OperatorConnectionTest {
 
   private final Member member = Member.of("a", FreePorts.nextAddress());
-  private final SocketTransport provider = new SocketTransport();
+  private final SocketTransport provider = Patient.transport();
   private final List<Node> nodes = new ArrayList<>();
   private final OperatorConnection connection = OperatorConnection.to(member);
 

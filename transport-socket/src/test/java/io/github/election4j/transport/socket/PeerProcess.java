@@ -62,7 +62,7 @@ final class PeerProcess {
 
   public static void main(String[] words) throws Exception {
     Member peer = Member.of(words[2], words[3]);
-    try (Node node = Node.serve(new SocketTransport(), Member.of(words[0], words[1]), 1)) {
+    try (Node node = Node.serve(Patient.transport(), Member.of(words[0], words[1]), 1)) {
       node.transport.peersChanged(List.of(peer));
       System.out.println("serving");
       int end = System.in.read();

@@ -14,7 +14,6 @@ import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.frame.Frames;
-import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -36,7 +35,7 @@ class ReconnectTest {
   private static final Duration FOR_EVER = Duration.ofHours(1);
 
   private static Node serveWithPause(Duration pause) throws IOException {
-    SocketTransport transport = SocketTransport.builder().reconnectPause(pause, pause).build();
+    SocketTransport transport = Patient.builder().reconnectPause(pause, pause).build();
     return Node.serve(transport, Member.of("a", FreePorts.nextAddress()), 1);
   }
 
@@ -46,7 +45,7 @@ class ReconnectTest {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", FreePorts.nextAddress());
       assertThrows(IOException.class, () -> a.call(b, 1));
-      try (Node there = Node.serve(new SocketTransport(), b, 1)) {
+      try (Node there = Node.serve(Patient.transport(), b, 1)) {
         IOException paused = assertThrows(IOException.class, () -> a.call(b, 2));
         assertTrue(paused.getMessage().contains("refused"), paused.getMessage());
         assertTrue(there.origins.isEmpty());
@@ -60,7 +59,7 @@ class ReconnectTest {
     try (Node a = serveWithPause(FOR_EVER)) {
       Member b = Member.of("b", FreePorts.nextAddress());
       assertThrows(IOException.class, () -> a.call(b, 1));
-      try (Node there = Node.serve(new SocketTransport(), b, 1)) {
+      try (Node there = Node.serve(Patient.transport(), b, 1)) {
         assertEquals(1, there.call(a.member, 1));
         assertEquals(2, a.callUntilAnswered(b, 2));
       }
@@ -74,7 +73,7 @@ class ReconnectTest {
       Member b = Member.of("b", FreePorts.nextAddress());
       a.transport.peersChanged(List.of(b));
       for (long incarnation = 1; incarnation <= 3; incarnation++) {
-        try (Node there = Node.serve(new SocketTransport(), b, incarnation)) {
+        try (Node there = Node.serve(Patient.transport(), b, incarnation)) {
           Await.until("b is connected", () -> there.provider.statistics().accepted() == 1);
         }
       }
@@ -121,8 +120,7 @@ class ReconnectTest {
   void absentGroupIsCountedOnlyAfterStartup() throws Exception {
     try (Node a = serveWithPause(Duration.ofMillis(1));
         Node other =
-            Node.serve(
-                new SocketTransport(), "other", Member.of("b", FreePorts.nextAddress()), 1)) {
+            Node.serve(Patient.transport(), "other", Member.of("b", FreePorts.nextAddress()), 1)) {
       assertThrows(IOException.class, () -> a.call(other.member, 1));
       assertEquals(0, a.provider.statistics().turnedAway());
       a.transport.peersChanged(List.of(other.member));
@@ -133,7 +131,7 @@ class ReconnectTest {
   @Test
   @DisplayName("is made anew when calls go unanswered on it and nothing else comes")
   void silentConnectionIsReplaced() throws Exception {
-    Timeouts usual = TransportOptions.DEFAULTS.timeouts();
+    Timeouts usual = Patient.TIMEOUTS;
     Timeouts impatient =
         new Timeouts(
             usual.connect(), usual.minBackoff(), usual.maxBackoff(), Duration.ofMillis(50));
@@ -143,7 +141,7 @@ class ReconnectTest {
     try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Node a =
             Node.serve(
-                new SocketTransport(TransportOptions.DEFAULTS.withTimeouts(impatient)),
+                new SocketTransport(Patient.OPTIONS.withTimeouts(impatient)),
                 Member.of("a", FreePorts.nextAddress()),
                 1)) {
       greeter = Thread.ofVirtual().start(() -> sayHelloOnly(silent, sockets, connections));

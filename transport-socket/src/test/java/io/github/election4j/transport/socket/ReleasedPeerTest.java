@@ -81,8 +81,7 @@ class ReleasedPeerTest {
   }
 
   private static Endpoint open(Member member, long incarnation) throws IOException {
-    return (Endpoint)
-        new SocketTransport().open(new TransportContext("orders", member, incarnation));
+    return (Endpoint) Patient.transport().open(new TransportContext("orders", member, incarnation));
   }
 
   @Test

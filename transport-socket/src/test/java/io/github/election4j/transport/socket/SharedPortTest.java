@@ -69,7 +69,7 @@ class SharedPortTest {
   private List<Node> serve(Member member) throws IOException {
     List<Node> nodes = new ArrayList<>();
     for (int group = 0; group < GROUPS; group++) {
-      nodes.add(Node.serve(new SocketTransport(), "group-" + group, member, 1));
+      nodes.add(Node.serve(Patient.transport(), "group-" + group, member, 1));
     }
     opened.addAll(nodes);
     return nodes;
@@ -94,7 +94,7 @@ class SharedPortTest {
     IOException taken =
         assertThrows(
             IOException.class,
-            () -> Node.serve(new SocketTransport(), "group-0", Member.of("c", first.address()), 1));
+            () -> Node.serve(Patient.transport(), "group-0", Member.of("c", first.address()), 1));
     assertTrue(taken.getMessage().contains("is in use"), taken::getMessage);
   }
 
@@ -144,14 +144,14 @@ class SharedPortTest {
   @Test
   @DisplayName("share a connection also if the first of them finds no peer there")
   void connectionIsSharedAfterTheFirstHelloIsRejected() throws Exception {
-    opened.add(Node.serve(new SocketTransport(), "group-9", second, 1));
+    opened.add(Node.serve(Patient.transport(), "group-9", second, 1));
     for (int group = 0; group < GROUPS; group++) {
-      opened.add(Node.serve(new SocketTransport(), "group-" + group, first, 1));
+      opened.add(Node.serve(Patient.transport(), "group-" + group, first, 1));
       opened.getLast().transport.peersChanged(List.of(second));
     }
     assertEquals(1, opened.getLast().callUntilAnswered(second, 1));
     for (int group = 0; group < GROUPS - 1; group++) {
-      opened.add(Node.serve(new SocketTransport(), "group-" + group, second, 1));
+      opened.add(Node.serve(Patient.transport(), "group-" + group, second, 1));
       assertEquals(2, opened.get(group + 1).callUntilAnswered(second, 2));
     }
     Await.until(
@@ -165,7 +165,7 @@ class SharedPortTest {
     try (ServerSocket older = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Member peer = Member.of("b", "127.0.0.1:" + older.getLocalPort());
       for (String group : List.of("x", "y")) {
-        opened.add(Node.serve(new SocketTransport(), group, first, 1));
+        opened.add(Node.serve(Patient.transport(), group, first, 1));
         opened.getLast().transport.peersChanged(List.of(peer));
       }
       Set<String> groups = new HashSet<>();
@@ -198,7 +198,7 @@ class SharedPortTest {
         assertEquals(List.of(), List.copyOf(there.get(other).suspicions));
       }
     }
-    Node.serve(new SocketTransport(), first, 2).close();
+    Node.serve(Patient.transport(), first, 2).close();
   }
 
   @Test
@@ -266,8 +266,8 @@ class SharedPortTest {
   @DisplayName("greet a member that is absent from its process once in the longest pause")
   void absentMemberGetsTheMaximumBackoff() throws Exception {
     SocketTransport patient =
-        SocketTransport.builder().reconnectPause(Duration.ofMillis(1), Duration.ofHours(1)).build();
-    Node there = Node.serve(new SocketTransport(), "x", second, 1);
+        Patient.builder().reconnectPause(Duration.ofMillis(1), Duration.ofHours(1)).build();
+    Node there = Node.serve(Patient.transport(), "x", second, 1);
     Node here = Node.serve(patient, "y", first, 1);
     opened.addAll(List.of(there, here));
     here.transport.peersChanged(List.of(second));
@@ -280,7 +280,7 @@ class SharedPortTest {
     assertTrue(later.await(Node.TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     assertEquals(1, there.provider.statistics().turnedAway());
 
-    Node started = Node.serve(new SocketTransport(), "y", second, 1);
+    Node started = Node.serve(Patient.transport(), "y", second, 1);
     opened.add(started);
     started.transport.peersChanged(List.of(first));
     Await.until(
@@ -292,7 +292,7 @@ class SharedPortTest {
   @DisplayName("report a member that closes its stream, without another attempt")
   void endOfStreamIsEvidenceWithoutARetry() throws Exception {
     SocketTransport patient =
-        SocketTransport.builder().reconnectPause(Duration.ofHours(1), Duration.ofHours(1)).build();
+        Patient.builder().reconnectPause(Duration.ofHours(1), Duration.ofHours(1)).build();
     List<Node> there = serve(second);
     for (String group : List.of("group-0", "group-1")) {
       opened.add(Node.serve(patient, group, first, 1));
@@ -335,9 +335,9 @@ class SharedPortTest {
   @Test
   @DisplayName("answer a greeting also if the member that was greeted closes before it serves")
   void deferredHelloIsRefusedOnClose() throws Exception {
-    opened.add(Node.serve(new SocketTransport(), "x", first, 1));
-    Endpoint silent = (Endpoint) new SocketTransport().open(new TransportContext("y", first, 1));
-    opened.add(Node.serve(new SocketTransport(), "y", second, 1));
+    opened.add(Node.serve(Patient.transport(), "x", first, 1));
+    Endpoint silent = (Endpoint) Patient.transport().open(new TransportContext("y", first, 1));
+    opened.add(Node.serve(Patient.transport(), "y", second, 1));
     ReplyFuture reply = new ReplyFuture();
     opened.getLast().transport.send(first, Node.heartbeat(1), Node.TIMEOUT, reply);
     Await.until("it has connected", () -> Resources.sockets(silent) == 2);
@@ -349,9 +349,9 @@ class SharedPortTest {
   @Test
   @DisplayName("know their peers from the first greeting on, however busy the port is")
   void peersAreKnownBeforeTheFirstHello() throws Exception {
-    Node busy = Node.serve(new SocketTransport(), "x", first, 1);
+    Node busy = Node.serve(Patient.transport(), "x", first, 1);
     opened.add(busy);
-    Endpoint next = (Endpoint) new SocketTransport().open(new TransportContext("y", first, 1));
+    Endpoint next = (Endpoint) Patient.transport().open(new TransportContext("y", first, 1));
     try (RawConnection peer = RawConnection.connect(busy)) {
       EventLoop loop = busy.transport.port().loop();
       loop.execute(
@@ -376,9 +376,9 @@ class SharedPortTest {
   @DisplayName("are found on a connection that all others have left")
   void connectionWithoutStreamsAcceptsNewOnes() throws Exception {
     WireCodec codec = new WireCodec("x");
-    Node node = Node.serve(new SocketTransport(), "x", first, 1);
+    Node node = Node.serve(Patient.transport(), "x", first, 1);
     opened.add(node);
-    opened.add(Node.serve(new SocketTransport(), "y", first, 1));
+    opened.add(Node.serve(Patient.transport(), "y", first, 1));
     try (RawConnection peer = RawConnection.connect(node)) {
       peer.send(new Hello("y", "b", 1).toFrame(Frames.SHARES), Frame.endOfStream(0, "it left"));
       assertEquals(Frames.SHARES, peer.read().correlation());
@@ -430,7 +430,7 @@ class SharedPortTest {
       ended.close();
       return;
     }
-    Node started = Node.serve(new SocketTransport(), group, member, incarnation);
+    Node started = Node.serve(Patient.transport(), group, member, incarnation);
     running.put(name, started);
     opened.add(started);
     started.transport.peersChanged(List.of(member.equals(first) ? second : first));

@@ -69,7 +69,7 @@ class SharedPortTlsTest {
     Path pair = certificate(member.id(), groups).write(folder.resolve(member.id() + ".pem"));
     Path trusted = TestAuthority.trust(folder.resolve(member.id() + "-ca.pem"), authority);
     SocketTransport provider =
-        new SocketTransport(TlsMember.PATIENT.withTls(TlsMember.tls(pair, trusted).config()));
+        new SocketTransport(Patient.OPTIONS.withTls(TlsMember.tls(pair, trusted).config()));
     List<Node> nodes = new ArrayList<>();
     for (int group = 0; group < groups; group++) {
       nodes.add(Node.serve(provider, "group-" + group, member, 1));

@@ -25,7 +25,7 @@ class SocketTransportContractTest extends NonBlockingTransportContract {
 
   private final List<Endpoint> opened = new CopyOnWriteArrayList<>();
 
-  private final SocketTransport plain = new SocketTransport();
+  private final SocketTransport plain = Patient.transport();
 
   private final TransportProvider provider =
       new TransportProvider() {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Whoever sends something else than a member is disconnected and counted:")
@@ -46,7 +47,7 @@ class StrangersTest {
   }
 
   private Node serve() throws IOException {
-    return serve(SocketTransport.builder());
+    return serve(Patient.builder());
   }
 
   private Node serve(TransportOptions limits) throws IOException {
@@ -195,9 +196,10 @@ class StrangersTest {
   }
 
   @Test
+  @Tag("real-time")
   @DisplayName("a hello that comes byte by byte, each within the timeout but not all")
   void rejectsASlowHello() throws Exception {
-    Node node = serve(SocketTransport.builder().handshakeTimeout(Duration.ofMillis(200)));
+    Node node = serve(Patient.builder().handshakeTimeout(Duration.ofMillis(200)));
     RawConnection slow = keep(RawConnection.connect(node));
     slow.drip(PEER.toFrame(0).toBytes());
     expectTurnedAway(node, 1);
@@ -209,7 +211,7 @@ class StrangersTest {
   void rejectsConnectionsOverTheLimit() throws Exception {
     Node node =
         serve(
-            TransportOptions.DEFAULTS
+            Patient.OPTIONS
                 .with(Limit.CONNECTIONS, 8)
                 .with(Limit.CONNECTIONS_OF_STRANGERS, 3)
                 .with(Limit.CONNECTIONS_OF_HOST, 8));
@@ -237,8 +239,7 @@ class StrangersTest {
   @Test
   @DisplayName("the oldest unfinished handshake when there are too many; members still get in")
   void evictsTheOldestHandshake() throws Exception {
-    Node node =
-        serve(SocketTransport.builder().maxHandshakes(2).handshakeTimeout(Duration.ofMinutes(1)));
+    Node node = serve(Patient.builder().maxHandshakes(2).handshakeTimeout(Duration.ofMinutes(1)));
     RawConnection oldest = keep(RawConnection.connect(node));
     for (int i = 0; i < 8; i++) {
       keep(RawConnection.connect(node));
@@ -251,7 +252,7 @@ class StrangersTest {
   @Test
   @DisplayName("requests beyond those that may be in flight are refused, and the rest answered")
   void refusesRequestsOverTheLimit() throws Exception {
-    Node node = serve(SocketTransport.builder().maxRequestsInFlight(2));
+    Node node = serve(Patient.builder().maxRequestsInFlight(2));
     RawConnection eager = keep(RawConnection.greet(node, PEER));
     assertEquals(Frame.Kind.HELLO, eager.read().kind());
     byte[] held = new WireCodec(Node.GROUP).encode(Node.heartbeat(Node.HELD_ROUND));

@@ -21,7 +21,6 @@ import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.io.NioInternals;
 import io.github.election4j.transport.socket.wiring.Endpoint;
 import io.github.election4j.transport.socket.wiring.Port;
-import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -58,7 +57,7 @@ class SurvivalTest {
           }
           return Thread.ofPlatform().daemon().unstarted(body);
         };
-    try (Node a = serve(Node.provider(TransportOptions.DEFAULTS, threads));
+    try (Node a = serve(Node.provider(Patient.OPTIONS, threads));
         Node b = Node.serve("b")) {
       // A name, for which a thread is needed that asks what it stands for.
       Member named = Member.of("b", "localhost:" + Address.parse(b.member.address()).port());
@@ -132,7 +131,7 @@ class SurvivalTest {
         };
     Member member = Member.of("a", FreePorts.nextAddress());
     Endpoint endpoint =
-        (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, member, 1));
+        (Endpoint) Patient.transport().open(new TransportContext(Node.GROUP, member, 1));
     try (endpoint;
         Node b = Node.serve("b")) {
       endpoint.serve(broken);
@@ -156,7 +155,7 @@ class SurvivalTest {
     AtomicBoolean listened = new AtomicBoolean();
     Member member = Member.of("a", FreePorts.nextAddress());
     Endpoint endpoint =
-        (Endpoint) new SocketTransport().open(new TransportContext(Node.GROUP, member, 1));
+        (Endpoint) Patient.transport().open(new TransportContext(Node.GROUP, member, 1));
     try (endpoint;
         Node b = Node.serve("b")) {
       endpoint.serve(
@@ -185,7 +184,7 @@ class SurvivalTest {
           IOException.class, () -> endpoint.call(b.member, Node.heartbeat(2), Node.TIMEOUT));
       assertThrows(IOException.class, () -> b.call(member, 2));
       Await.until("the port is free", () -> !isListening(member));
-      Node.serve(new SocketTransport(), member, 2).close();
+      Node.serve(Patient.transport(), member, 2).close();
     }
     assertEquals(1, reasons.size());
     assertTrue(listened.get(), "its port was closed before the member was told");

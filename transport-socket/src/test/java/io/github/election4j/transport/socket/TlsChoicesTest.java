@@ -78,7 +78,7 @@ class TlsChoicesTest {
 
   private Node pinning(String id, Issued own, Issued other) throws Exception {
     SocketTls tls = tls(own).pin(pin(other)).build();
-    return serve(id, new SocketTransport(TlsMember.PATIENT.withTls(tls.config())));
+    return serve(id, new SocketTransport(Patient.OPTIONS.withTls(tls.config())));
   }
 
   @Test
@@ -102,10 +102,9 @@ class TlsChoicesTest {
   void tls12IsUsedOnlyIfAllowed() throws Exception {
     Issued own = certificate("a");
     Issued other = certificate("b");
-    Node strict = serve("a", SocketTransport.builder().tls(tls(own).pin(pin(other)).build()));
+    Node strict = serve("a", Patient.builder().tls(tls(own).pin(pin(other)).build()));
     assertThrows(IOException.class, () -> shakeHands(strict, other));
-    Node lenient =
-        serve("a", SocketTransport.builder().tls(tls(own).pin(pin(other)).allowTls12().build()));
+    Node lenient = serve("a", Patient.builder().tls(tls(own).pin(pin(other)).allowTls12().build()));
     assertEquals(OLDER, shakeHands(lenient, other));
   }
 
@@ -133,7 +132,7 @@ class TlsChoicesTest {
     Node node =
         serve(
             "a",
-            SocketTransport.builder()
+            Patient.builder()
                 .tls(tls(own).pin(pin(own)).build())
                 .handshakeTimeout(Duration.ofMillis(200)));
     try (RawConnection slow = RawConnection.connect(node)) {

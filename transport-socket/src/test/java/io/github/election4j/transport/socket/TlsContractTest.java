@@ -7,15 +7,11 @@ package io.github.election4j.transport.socket;
 import io.github.election4j.spi.Speaker;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.testkit.TestAuthority;
-import io.github.election4j.transport.socket.connection.Timeouts;
-import io.github.election4j.transport.socket.limit.Limit;
 import io.github.election4j.transport.socket.tls.CertificateNames;
-import io.github.election4j.transport.socket.wiring.TransportOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,14 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 @DisplayName("The socket transport with TLS keeps the contract of a transport")
 @Tag("thorough")
 class TlsContractTest extends SocketTransportContractTest {
-
-  /** On a busy machine a handshake may take seconds. */
-  private static final Timeouts BUSY =
-      new Timeouts(
-          Duration.ofSeconds(20),
-          Duration.ofMillis(20),
-          Duration.ofMillis(500),
-          Duration.ofSeconds(1));
 
   @TempDir private static Path folder;
 
@@ -68,9 +56,6 @@ class TlsContractTest extends SocketTransportContractTest {
   SocketTransport transportFor(TransportContext context) {
     String name = CertificateNames.uri(context.group(), context.self().id());
     return new SocketTransport(
-        TransportOptions.DEFAULTS
-            .withTls(MADE.computeIfAbsent(name, TlsContractTest::make).config())
-            .withTimeouts(BUSY)
-            .with(Limit.HANDSHAKE_TIME, BUSY.connect().toMillis()));
+        Patient.OPTIONS.withTls(MADE.computeIfAbsent(name, TlsContractTest::make).config()));
   }
 }

@@ -7,9 +7,7 @@ package io.github.election4j.transport.socket;
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
-import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.Clock;
-import io.github.election4j.transport.socket.limit.Limit;
 import io.github.election4j.transport.socket.limit.Rejections;
 import io.github.election4j.transport.socket.log.LineLogger;
 import io.github.election4j.transport.socket.log.Log;
@@ -23,17 +21,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A member with TLS or without, and what it has logged. */
 final class TlsMember implements AutoCloseable {
-
-  /** The first handshakes of a process may take seconds on a busy machine. */
-  static final TransportOptions PATIENT =
-      TransportOptions.DEFAULTS
-          .with(Limit.HANDSHAKE_TIME, Node.TIMEOUT.toMillis())
-          .withTimeouts(
-              new Timeouts(
-                  Node.TIMEOUT,
-                  TransportOptions.DEFAULTS.timeouts().minBackoff(),
-                  TransportOptions.DEFAULTS.timeouts().maxBackoff(),
-                  TransportOptions.DEFAULTS.timeouts().silence()));
 
   final List<String> lines = new CopyOnWriteArrayList<>();
   final Node node;
@@ -50,11 +37,11 @@ final class TlsMember implements AutoCloseable {
   }
 
   static TlsMember plain(String id) throws IOException {
-    return new TlsMember(id, PATIENT);
+    return new TlsMember(id, Patient.OPTIONS);
   }
 
   static TlsMember with(String id, SocketTls tls) throws IOException {
-    return new TlsMember(id, PATIENT.withTls(tls.config()));
+    return new TlsMember(id, Patient.OPTIONS.withTls(tls.config()));
   }
 
   /** TLS whose certificate and key are in one file. */

@@ -15,7 +15,10 @@ import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.VirtualNetwork;
+import io.github.election4j.transport.socket.limit.Limit;
+import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
+import io.github.election4j.transport.socket.wiring.TransportOptions;
 import io.github.election4j.wire.PeerRequest.Heartbeat;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
@@ -156,6 +159,26 @@ class VirtualTimeTest {
     }
     assertEquals(Future.State.FAILED, calls.getLast().state());
     assertEquals(List.of(), events);
+  }
+
+  @Test
+  @DisplayName("rejects a hello that arrives too slowly, although its bytes keep coming")
+  void rejectsASlowHello() throws IOException {
+    VirtualNetwork network = new VirtualNetwork(1);
+    SocketProvider called =
+        SocketProvider.of(
+            new PortRegistry(network), TransportOptions.DEFAULTS.with(Limit.HANDSHAKE_TIME, 200));
+    serve(called, Node.GROUP, B);
+    network.limitBandwidth(150);
+    serve(SocketProvider.on(network), Node.GROUP, A, B);
+
+    network.advance(Duration.ofMillis(199));
+    assertEquals(0, called.rejections().turnedAway());
+    network.advance(Duration.ofMillis(2));
+
+    assertEquals(1, called.rejections().overLimit(Limit.HANDSHAKE_TIME));
+    assertEquals(1, called.rejections().turnedAway());
+    assertEquals(0, called.rejections().accepted());
   }
 
   /** Design, section 6 rule 7, Proof of death. */

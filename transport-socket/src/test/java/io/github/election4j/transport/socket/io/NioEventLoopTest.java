@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.testkit.Await;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
 import java.nio.channels.SelectionKey;
@@ -85,19 +84,13 @@ class NioEventLoopTest {
     }
   }
 
+  /** Before the loop starts. As tasks, the registrations could spread over several turns. */
   private void register(Busy busy) throws IOException {
     Pipe pipe = Pipe.open();
     pipes.add(pipe);
     pipe.source().configureBlocking(false);
     assertEquals(1, pipe.sink().write(ByteBuffer.allocate(1)));
-    loop.execute(
-        () -> {
-          try {
-            busy.key = pipe.source().register(loop.selector(), SelectionKey.OP_READ, busy);
-          } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-          }
-        });
+    busy.key = pipe.source().register(loop.selector(), SelectionKey.OP_READ, busy);
   }
 
   @Test

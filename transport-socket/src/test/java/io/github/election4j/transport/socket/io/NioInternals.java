@@ -4,12 +4,14 @@
  */
 package io.github.election4j.transport.socket.io;
 
+import io.github.election4j.testkit.Await;
 import java.io.IOException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /** Lets tests of other packages observe and break the real platform. */
@@ -37,6 +39,15 @@ public final class NioInternals {
         .filter(type::isInstance)
         .map(type::cast)
         .toList();
+  }
+
+  /** Waits until a real loop has run the tasks that it has now. The loop itself cannot wait. */
+  public static void awaitTasks(EventLoop loop) {
+    if (loop instanceof NioEventLoop real && !real.inEventLoop()) {
+      AtomicBoolean done = new AtomicBoolean();
+      real.execute(() -> done.set(true));
+      Await.until("the loop has run its tasks", () -> done.get() || real.runningThread().isEmpty());
+    }
   }
 
   /** Makes the loop fail. */

@@ -131,6 +131,7 @@ class PortTlsTest {
     for (int handshake = 0; handshake < 100; handshake++) {
       assertSame(first, port.keys());
     }
+    Await.until("the reload has reached the disk", () -> looks.get() > 1);
     assertEquals(2, looks.get());
     disk.countDown();
     Await.until("it is read again", () -> !port.keys().equals(first));
