@@ -258,7 +258,12 @@ class FlightObserverTest {
                   try (InMemoryCluster cluster =
                       InMemoryCluster.builder()
                           .members(3)
-                          .each((id, member) -> member.timing(Timing.WIDE))
+                          .each(
+                              (id, member) ->
+                                  member
+                                      .heartbeatInterval(Duration.ofMillis(500))
+                                      .electionTimeout(Duration.ofSeconds(6), Duration.ofSeconds(7))
+                                      .taskGrace(BOUND))
                           .start()) {
                     former.set(cluster.awaitLeader(BOUND));
                     assertNotNull(cluster.member(former.get().id()).resign(BOUND));

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.ElectionBuilder;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Leader;
 import io.github.election4j.testkit.Await;
@@ -40,9 +39,17 @@ class ElectionBeanTest {
       InMemoryCluster.builder().members(3).each(ElectionBeanTest::describe).start();
   private final List<Notification> notifications = new CopyOnWriteArrayList<>();
 
-  /** So calm that a busy machine costs no leader its lease. */
+  /**
+   * A stall of the process for 2 s reaches neither the lease nor a timeout. The first election is
+   * still immediate, because founders that have all answered campaign at once.
+   */
   private static void describe(String id, ElectionBuilder builder) {
-    builder.group(GROUP).timing(ElectionSettings.Timing.SHARED);
+    builder
+        .group(GROUP)
+        .heartbeatInterval(Duration.ofMillis(150))
+        .electionTimeout(Duration.ofSeconds(6), Duration.ofMillis(6_500))
+        .rpcTimeout(Duration.ofSeconds(6))
+        .taskGrace(BOUND);
   }
 
   @BeforeEach
@@ -89,7 +96,7 @@ class ElectionBeanTest {
     assertTrue(bean.isActive());
     assertTrue(bean.getLeaseRemaining() > 0);
     assertEquals(
-        List.of(0.15, 0.5, 1.0, 0.5),
+        List.of(0.15, 6.0, 6.5, 6.0),
         List.of(
             bean.getHeartbeatInterval(),
             bean.getMinElectionTimeout(),
