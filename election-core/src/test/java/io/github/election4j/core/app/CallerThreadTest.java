@@ -17,8 +17,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("A borrowed thread")
+@Isolated(
+    "its two threads spin for each other, which takes seconds if other tests need the processors")
 class CallerThreadTest {
 
   private static final int ROUNDS = 5_000;

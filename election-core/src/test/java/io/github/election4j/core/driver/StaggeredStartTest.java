@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Three persistent members")
@@ -37,6 +38,7 @@ class StaggeredStartTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("that start, restart and stop one after another warn only when a silence lasts long")
   void warnOnlyIfItLasts() {
     IDS.forEach(cluster::crash);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,6 +88,7 @@ class StretcherTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("stay stretched for a delay that comes once a minute")
   void recurringDelay() {
     for (int minute = 0; minute < 2; minute++) {

@@ -128,6 +128,7 @@ final class SharedFileDamageTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("is not reported for a sound file whose slots are reused and grow")
   void soundFiles() throws Exception {
     Disk disk = fileOf(2);

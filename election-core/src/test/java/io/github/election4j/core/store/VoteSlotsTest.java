@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 final class VoteSlotsTest {
 
   private static final Path PATH = Path.of("votes");
-  private static final int ROUNDS = Integer.getInteger("vote.slots.rounds", 12);
+  private static final int ROUNDS = Integer.getInteger("vote.slots.rounds", 3);
 
   private final Map<String, VoteRecord> durable = new HashMap<>();
 

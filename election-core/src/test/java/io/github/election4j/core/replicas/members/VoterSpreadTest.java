@@ -14,8 +14,10 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Design, section 8 rule 2. */
@@ -28,20 +30,34 @@ class VoterSpreadTest {
         .toList();
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
+  static List<String> forms() {
+    return List.of(
         "10.0.%d.%d:7400",
         "10.0.%d.%d",
         "[fd09:0:0:%x::%x]:7400",
         "[fd09:0:0:%x:0:0:0:%x]:7400",
         "10.0.0.%d:7%03d",
-        "host-%d:7%03d"
-      })
+        "host-%d:7%03d");
+  }
+
+  @ParameterizedTest
+  @MethodSource("forms")
   @DisplayName("are at most two on each of three nodes, whatever the nodes and addresses")
   void areSpread(String form) {
+    assertSpread(form, 4);
+  }
+
+  @ParameterizedTest
+  @MethodSource("forms")
+  @Tag("thorough")
+  @DisplayName("are at most two on each of three nodes in many more random clusters")
+  void areSpreadInManyClusters(String form) {
+    assertSpread(form, 50);
+  }
+
+  private static void assertSpread(String form, int rounds) {
     SplittableRandom random = new SplittableRandom(1);
-    for (int round = 0; round < 50; round++) {
+    for (int round = 0; round < rounds; round++) {
       Map<String, Integer> nodes = new TreeMap<>();
       for (int node : random.ints(1, 9).distinct().limit(3).toArray()) {
         random
