@@ -12,7 +12,10 @@ import io.github.election4j.NotLeaderException;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
+import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationMember;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,21 +24,33 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/** Clusters in memory, as the tests of the runtime need them. */
+/**
+ * Settings and clusters for tests with real members. A test must survive a stall of the whole
+ * process for 2 s at any moment, so it uses {@link #CALM} or {@link #QUICK} and not the defaults.
+ */
 final class Clusters {
 
   /**
-   * So slow that a machine that is busy with other tests does not cost a leader its lease: what is
-   * tested here is who leads, not how fast. Tests that wait for an election run side by side.
+   * For tests that rely on the leader staying the same: no stall reaches the lease or a timeout.
+   * The first election and a hand-over still take only milliseconds, because founders that have all
+   * answered campaign at once. A failover takes more than 6 s, and a sole voter's start takes 13 s.
    */
-  static final ElectionSettings CALM = settings(50, 2_000, 2_400, 2_000);
+  static final ElectionSettings CALM = settings(50, 6_000, 6_400, 6_000);
 
-  /** For what a member does after ten of the longest election timeouts and more. */
+  /**
+   * For tests that allow the leader to change at any moment, and for a sole voter. The lease of a
+   * sole voter never expires, but its first election waits for two election timeouts. Start all
+   * founders of a larger cluster: stalls can prolong the wait for a missing founder without limit.
+   */
   static final ElectionSettings QUICK = settings(30, 150, 200, 150);
 
   private Clusters() {}
 
-  /** Times in milliseconds. A lease is as long as the shortest election timeout. */
+  /**
+   * Times in milliseconds. A lease is as long as the shortest election timeout. The task grace and
+   * the close timeout are long, because a stall would exceed the defaults: the hand-over would then
+   * fail, and {@code close()} would return while the store and the address are still in use.
+   */
   static ElectionSettings settings(
       long heartbeat, long shortestElection, long longestElection, long rpc) {
     Duration shortest = Duration.ofMillis(shortestElection);
@@ -48,7 +63,20 @@ final class Clusters {
                 Duration.ofMillis(rpc)))
         .withLease(
             new ElectionSettings.Lease(
-                shortest, 0.1, ElectionSettings.DEFAULTS.lease().activation()));
+                shortest, 0.1, ElectionSettings.DEFAULTS.lease().activation()))
+        .withHandOver(
+            new ElectionSettings.HandOver(
+                Duration.ofSeconds(20),
+                Duration.ofSeconds(30),
+                false,
+                ElectionSettings.AllowAdmin.LOOPBACK));
+  }
+
+  static InMemoryCluster quick(int size) {
+    return InMemoryCluster.builder()
+        .members(size)
+        .each((id, builder) -> builder.settings(QUICK))
+        .start();
   }
 
   static InMemoryCluster calm(int size) {
@@ -67,7 +95,10 @@ final class Clusters {
         .start();
   }
 
-  /** Waits for an active leader that all members follow and have answered. */
+  /**
+   * Waits for an active leader that all members follow and have answered, and until all members
+   * {@linkplain #haveSettled have its configuration}.
+   */
   static Leader agreed(InMemoryCluster cluster) {
     AtomicReference<Optional<Leader>> found = new AtomicReference<>(Optional.empty());
     Await.until(
@@ -91,7 +122,25 @@ final class Clusters {
         && running.get(id).isLeader()
         && running.get(id).status().peers().stream()
             .filter(peer -> running.containsKey(peer.member().id()))
-            .allMatch(PeerStatus::isOfUse);
+            .allMatch(PeerStatus::isOfUse)
+        && haveSettled(cluster.members());
+  }
+
+  /**
+   * Whether all members have the same configuration, with the identities of all. The first leader
+   * writes a configuration for each identity that it learns. A hand-over waits only one heartbeat
+   * interval for its successor to receive a configuration, so a stall could make it fail.
+   */
+  static boolean haveSettled(Collection<Election> members) {
+    List<Configuration> known =
+        members.stream()
+            .map(
+                member ->
+                    ((DefaultElection) member).parts().view().current().cluster().configuration())
+            .distinct()
+            .toList();
+    return known.size() == 1
+        && known.getFirst().members().stream().allMatch(ConfigurationMember::isIdentified);
   }
 
   /** Hands over to a member as soon as it holds the leader's configuration, and can take over. */

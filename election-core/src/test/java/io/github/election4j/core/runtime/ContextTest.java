@@ -47,7 +47,7 @@ class ContextTest {
   @Test
   @DisplayName("that registers a task reaches each run, whatever earlier runs have set")
   void tasks() throws Exception {
-    try (InMemoryCluster cluster = Clusters.calm(1)) {
+    try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election member = cluster.member(Clusters.agreed(cluster).id());
       List<String> seen = new CopyOnWriteArrayList<>();
       as(
@@ -72,7 +72,7 @@ class ContextTest {
   @Test
   @DisplayName("that registers a listener or a supplier reaches it")
   void listenersAndSuppliers() throws Exception {
-    try (InMemoryCluster cluster = Clusters.calm(1)) {
+    try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election member = cluster.member(Clusters.agreed(cluster).id());
       Map<String, String> seen = new ConcurrentHashMap<>();
       as("green", () -> member.addListener((at, event) -> seen.put("listener", context())));

@@ -16,7 +16,6 @@ import io.github.election4j.ElectionStatus;
 import io.github.election4j.PeerStatus;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
-import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.PlainText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,11 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,8 +45,9 @@ class DiagnosisTest {
 
   @AfterEach
   void end() {
-    members.values().forEach(Election::close);
+    // First, because a leader would wait for the RPC timeout of each successor that is closed.
     network.close();
+    members.values().forEach(Election::close);
   }
 
   private Election start(String id) {
@@ -96,6 +95,7 @@ class DiagnosisTest {
   }
 
   @Test
+  @Tag("real-time")
   @DisplayName("has no diagnosis once a quorum has started, and has not warned of the wait")
   void silentPeers() throws Exception {
     Election first = start("a");
@@ -121,6 +121,7 @@ class DiagnosisTest {
   }
 
   @Test
+  @Tag("real-time")
   @DisplayName("tells a member that has moved why it hears no leader")
   void movedMember() throws Exception {
     for (String id : List.of("a", "b", "c")) {
@@ -173,7 +174,7 @@ class DiagnosisTest {
     }
     String leader = members.get("a").awaitLeader(Duration.ofSeconds(20)).id();
     String wiped = leader.equals("b") ? "c" : "b";
-    awaitDisksKnown(members.get(leader));
+    Await.until("the disks are known", () -> Clusters.haveSettled(members.values()));
     members.get(wiped).close();
     start(wiped, calm(wiped, directory.resolve("wiped")));
     Await.until(
@@ -236,25 +237,6 @@ class DiagnosisTest {
   /** Whose leader stays, so that it can be asked for what it alone knows. */
   private ElectionBuilder calm(String id, Path state) {
     return member(id, id).settings(Clusters.CALM).stateDirectory(state);
-  }
-
-  /**
-   * A leader writes a configuration each time that it learns of further disks; when all have
-   * answered for many heartbeats and it writes none, it knows all of them.
-   */
-  private static void awaitDisksKnown(Election leader) {
-    AtomicReference<ConfigurationId> last = new AtomicReference<>(ConfigurationId.NONE);
-    AtomicInteger looks = new AtomicInteger();
-    Await.until(
-        "the disks are known",
-        () -> {
-          boolean same = leader.status().configurationId().equals(last.get());
-          boolean allAnswer = leader.status().peers().stream().allMatch(PeerStatus::isOfUse);
-          last.set(leader.status().configurationId());
-          looks.set(same && allAnswer && confirmed(leader) ? looks.get() + 1 : 0);
-          return looks.get() > 300;
-        },
-        leader::status);
   }
 
   /** The first configuration of a leader is written again under its term. */

@@ -31,7 +31,12 @@ class DiscoveryTest {
 
   private final AtomicInteger asked = new AtomicInteger();
   private final Election election =
-      Election.builder("a").member(SELF).transport(new HangingTransport()).volatileVotes().start();
+      Election.builder("a")
+          .member(SELF)
+          .settings(Clusters.QUICK)
+          .transport(new HangingTransport())
+          .volatileVotes()
+          .start();
 
   @AfterEach
   void nothingIsLeft() {

@@ -38,7 +38,7 @@ class ElectionHealthTest {
   }
 
   private ElectionBuilder voter() {
-    return member("a").member(VOTER).member(OBSERVER);
+    return member("a").settings(Clusters.QUICK).member(VOTER).member(OBSERVER);
   }
 
   private static void awaitHealth(Election member, Condition expected) {
@@ -97,7 +97,8 @@ class ElectionHealthTest {
   @DisplayName("neither live nor ready after a failure")
   void failed() {
     TestStore disk = new TestStore();
-    try (Election member = member("a").voteStore(disk).member(VOTER).start()) {
+    try (Election member =
+        member("a").settings(Clusters.QUICK).voteStore(disk).member(VOTER).start()) {
       awaitHealth(member, Condition.WELL);
       disk.fail();
       member.reset();

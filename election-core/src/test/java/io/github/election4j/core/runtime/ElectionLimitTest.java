@@ -32,6 +32,7 @@ class ElectionLimitTest {
   private ElectionBuilder member(String name) {
     return Election.builder(name)
         .member(name, name)
+        .settings(Clusters.QUICK)
         .transport(network.transport())
         .rehearse(false)
         .engine(new CoreElectionEngine(hosts));

@@ -90,7 +90,7 @@ class FormerApiTest {
     List<Election> running = new ArrayList<>();
     try {
       for (Member member : MEMBERS) {
-        ElectionBuilder builder = Election.builder(member.id()).settings(Clusters.CALM);
+        ElectionBuilder builder = Election.builder(member.id()).settings(Clusters.QUICK);
         builder.members(MEMBERS).transport(network.transport()).rehearse(false);
         running.add(change.of(builder, member.id()).start());
       }
@@ -149,6 +149,7 @@ class FormerApiTest {
         Election election =
             Election.builder("a")
                 .members(ALONE)
+                .settings(Clusters.QUICK)
                 .transport(network.transport())
                 .stateDirectory(directory)
                 .start()) {

@@ -36,16 +36,16 @@ import org.junit.jupiter.api.Test;
 @DisplayName("A cluster in memory, as a user's own test starts it,")
 class InMemoryClusterTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Await.TIMEOUT;
 
   @Test
   @DisplayName("elects another member when the leader is cut off: the example of the documentation")
   void anotherMemberTakesOverWhenTheLeaderIsCutOff() throws Exception {
     try (InMemoryCluster cluster = InMemoryCluster.of(3)) {
-      Leader first = cluster.awaitLeader(Duration.ofSeconds(10));
+      Leader first = cluster.awaitLeader(PATIENCE);
 
       cluster.network().isolate(first.id());
-      Leader second = cluster.awaitLeaderOtherThan(first.id(), Duration.ofSeconds(10));
+      Leader second = cluster.awaitLeaderOtherThan(first.id(), PATIENCE);
 
       assertTrue(second.term() > first.term());
       assertFalse(cluster.member(first.id()).isLeader());
@@ -67,7 +67,7 @@ class InMemoryClusterTest {
     CountDownLatch interrupted = new CountDownLatch(1);
     CountDownLatch released = new CountDownLatch(1);
     try (InMemoryCluster cluster = Clusters.calm(3)) {
-      Leader first = cluster.awaitLeader(PATIENCE);
+      Leader first = Clusters.agreed(cluster);
       Election leader = cluster.member(first.id());
       leader.whileLeaderOnce(
           leadership -> {
@@ -92,7 +92,7 @@ class InMemoryClusterTest {
   @Test
   @DisplayName("elects another member when the leader is stopped, or killed")
   void stopAndCrash() throws Exception {
-    try (InMemoryCluster cluster = Clusters.calm(5)) {
+    try (InMemoryCluster cluster = Clusters.quick(5)) {
       Leader first = cluster.awaitLeader(PATIENCE);
       cluster.stop(first.id());
       Leader second = cluster.awaitLeaderOtherThan(first.id(), PATIENCE);
@@ -128,7 +128,7 @@ class InMemoryClusterTest {
   @Test
   @DisplayName("forgets no term when all members are restarted")
   void restartKeepsTheVoteRecord() throws Exception {
-    try (InMemoryCluster cluster = Clusters.calm(3)) {
+    try (InMemoryCluster cluster = Clusters.quick(3)) {
       Leader before = cluster.awaitLeader(PATIENCE);
       Election stopped = cluster.member("n1");
       for (String id : List.of("n1", "n2", "n3")) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionSettings.Timing;
+import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryNetwork;
@@ -18,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Replicas on the in-memory transport")
@@ -32,20 +34,31 @@ class InMemoryReplicasTest {
             .replicaAddress(address)
             .transport(network.transport())
             .timing(Timing.SHARED)
+            .closeTimeout(Await.TIMEOUT)
             .rehearse(false)
             .start());
   }
 
   /** The active leader, once each replica follows it as one of three voters. */
-  private Election awaitLeader() {
-    List<Election> leaders = new ArrayList<>();
+  private Leader awaitLeader() {
+    List<Leader> leaders = new ArrayList<>();
     Await.until(
         "three voters have an active leader",
         () ->
             running.stream().allMatch(InMemoryReplicasTest::isOneOfThreeVoters)
-                && leaders.addAll(running.stream().filter(Election::isLeader).toList()),
+                && leaders.addAll(
+                    running.stream()
+                        .filter(Election::isLeader)
+                        .flatMap(
+                            replica ->
+                                replica.leader().filter(leader -> isAt(replica, leader)).stream())
+                        .toList()),
         () -> running.stream().map(Election::health).toList());
     return leaders.getFirst();
+  }
+
+  private static boolean isAt(Election replica, Leader leader) {
+    return replica.status().memberId().equals(leader.id());
   }
 
   private static boolean isOneOfThreeVoters(Election replica) {
@@ -59,12 +72,15 @@ class InMemoryReplicasTest {
     try (InMemoryNetwork network = new InMemoryNetwork()) {
       try {
         List.of("a", "b", "c").forEach(address -> start(network, address));
-        Election first = awaitLeader();
-        long term = first.status().term();
-        first.close();
-        running.remove(first);
-        start(network, first.status().memberId());
-        assertTrue(awaitLeader().status().term() > term);
+        Leader first = awaitLeader();
+        Election closed =
+            running.stream().filter(each -> isAt(each, first)).findAny().orElseThrow();
+
+        closed.close();
+        running.remove(closed);
+        start(network, first.id());
+
+        assertTrue(awaitLeader().term() > first.term());
       } finally {
         Election.closeAll(running);
       }
@@ -72,6 +88,7 @@ class InMemoryReplicasTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("interrupt a supplier that never returns, and elect by its next answer")
   void surviveHangingSupplier() {
     AtomicBoolean first = new AtomicBoolean(true);

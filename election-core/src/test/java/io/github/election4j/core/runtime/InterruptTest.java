@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.Election;
-import io.github.election4j.PeerStatus;
 import io.github.election4j.Role;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
@@ -24,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -36,20 +34,6 @@ class InterruptTest {
 
   private InMemoryCluster cluster;
 
-  @BeforeEach
-  void start() {
-    cluster =
-        InMemoryCluster.builder()
-            .members(3)
-            .each(
-                (id, builder) ->
-                    builder
-                        .settings(Clusters.CALM)
-                        .taskGrace(PATIENCE)
-                        .closeTimeout(PATIENCE.multipliedBy(2)))
-            .start();
-  }
-
   @AfterEach
   void close() {
     cluster.close();
@@ -58,6 +42,7 @@ class InterruptTest {
   @Test
   @DisplayName("ends awaitLeader, and the member goes on")
   void duringAwaitLeader() throws Exception {
+    cluster = Clusters.quick(3);
     cluster.awaitLeader(PATIENCE);
     cluster.crash("n2");
     cluster.crash("n3");
@@ -72,7 +57,8 @@ class InterruptTest {
   @Test
   @DisplayName("ends resign while a task keeps it waiting; the member leads no more")
   void duringResign() throws Exception {
-    Election leader = leader();
+    cluster = Clusters.calm(3);
+    Election leader = cluster.member(Clusters.agreed(cluster).id());
     CountDownLatch end = leadUntil(leader);
     assertInterruptEnds(() -> leader.resign(FOR_EVER), () -> !leader.isLeader());
     assertFalse(leader.isLeader());
@@ -83,7 +69,8 @@ class InterruptTest {
   @Test
   @DisplayName("that came before a blocking call ends it at once")
   void beforeTheCall() throws Exception {
-    Election leader = leader();
+    cluster = Clusters.quick(3);
+    Election leader = cluster.member(cluster.awaitLeader(PATIENCE).id());
     cluster.network().isolate("n1");
     cluster.network().isolate("n2");
     cluster.network().isolate("n3");
@@ -101,7 +88,8 @@ class InterruptTest {
   @Test
   @DisplayName("does not keep close from closing, and is still there afterwards")
   void duringClose() throws Exception {
-    Election leader = leader();
+    cluster = Clusters.calm(3);
+    Election leader = cluster.member(Clusters.agreed(cluster).id());
     CountDownLatch end = leadUntil(leader);
     FutureTask<Boolean> closing =
         new FutureTask<>(
@@ -116,15 +104,6 @@ class InterruptTest {
     assertTrue(closing.get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
     assertFalse(leader.isLeader());
     Await.until("the member is closed", () -> leader.status().role() == Role.CLOSED);
-  }
-
-  private Election leader() throws Exception {
-    Election leader = cluster.member(cluster.awaitLeader(PATIENCE).id());
-    Await.until(
-        "any other one could take over",
-        () -> leader.status().peers().stream().allMatch(PeerStatus::isOfUse),
-        leader::status);
-    return leader;
   }
 
   /** Runs a task that does not heed its interrupt, so that nothing can be handed over. */

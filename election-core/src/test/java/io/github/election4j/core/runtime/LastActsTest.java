@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leadership;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
@@ -30,11 +31,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 7: a member gives up being active before it stops listening. */
 @DisplayName("A member whose task goes on after its interrupt")
 class LastActsTest {
+
+  /**
+   * Longer than the close timeout. If a stall ends the lease early, the expectation still holds.
+   */
+  private static final ElectionSettings SHORT_LEASE = Clusters.settings(100, 1_000, 1_250, 1_000);
 
   private final AtomicLong leaseUntilNanos = new AtomicLong();
   private final AtomicBoolean acting = new AtomicBoolean();
@@ -105,8 +112,10 @@ class LastActsTest {
     acting.set(false);
   }
 
-  private static ElectionBuilder member(String id, InMemoryNetwork network) {
+  private static ElectionBuilder member(
+      String id, InMemoryNetwork network, ElectionSettings settings) {
     return Election.builder(id)
+        .settings(settings)
         .member("a", "a")
         .member("b", "b")
         .member("c", "c")
@@ -115,9 +124,9 @@ class LastActsTest {
         .rehearse(false);
   }
 
-  private Election leading(InMemoryNetwork network) {
+  private Election leading(InMemoryNetwork network, ElectionSettings settings) {
     Election election =
-        member("a", network)
+        member("a", network, settings)
             .transport(new Watched(network.transport()))
             .taskGrace(Duration.ZERO)
             .closeTimeout(Duration.ofMillis(500))
@@ -131,6 +140,7 @@ class LastActsTest {
   @DisplayName("listens until its lease would be over, when it is closed")
   void closed() throws Exception {
     ends(
+        SHORT_LEASE,
         election -> {
           election.close();
           assertTrue(ended.get(10, TimeUnit.SECONDS), "nobody listened, and the lease went on");
@@ -141,6 +151,7 @@ class LastActsTest {
   @DisplayName("lets its transport go only when that is so, when that has failed")
   void failed() throws Exception {
     ends(
+        SHORT_LEASE,
         election -> {
           handler.join().failed("for the test");
           noteEnd();
@@ -149,9 +160,12 @@ class LastActsTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("has ended when its failed transport may close, although a step is stuck")
   void failedDuringStep() throws Exception {
+    // The member must stay the leader, because the steps of a follower publish no view.
     ends(
+        Clusters.CALM,
         election -> {
           CompletableFuture<Void> stuck = new CompletableFuture<>();
           CompletableFuture<Void> resumed = new CompletableFuture<>();
@@ -195,11 +209,13 @@ class LastActsTest {
     void of(Election election) throws Exception;
   }
 
-  private void ends(End end) throws Exception {
+  private void ends(ElectionSettings settings, End end) throws Exception {
     InMemoryNetwork network = new InMemoryNetwork();
     List<Election> witnesses =
-        List.of(member("b", network).priority(0).start(), member("c", network).priority(0).start());
-    Election election = leading(network);
+        List.of(
+            member("b", network, settings).priority(0).start(),
+            member("c", network, settings).priority(0).start());
+    Election election = leading(network, settings);
     try {
       end.of(election);
     } finally {

@@ -70,6 +70,8 @@ class LifeLineTest {
           "the event has come", () -> !recorders.get(self).events(LeadershipLost.class).isEmpty());
       assertTrue(change.isAlive() || !leader.isLeader());
       store.release();
+    } finally {
+      // After the network, or a leader would wait for a successor that cannot answer.
       members.forEach(Election::close);
     }
   }

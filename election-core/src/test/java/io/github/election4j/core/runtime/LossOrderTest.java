@@ -60,7 +60,7 @@ class LossOrderTest {
         Election election =
             Election.builder("only")
                 .member("only", "only")
-                .settings(Clusters.CALM)
+                .settings(Clusters.QUICK)
                 .transport(network.transport())
                 .volatileVotes()
                 .platformThreads()

@@ -73,8 +73,9 @@ class ObservationsTest {
 
   @AfterEach
   void close() {
-    members.values().forEach(Election::close);
+    // First, because a leader would wait for the RPC timeout of each successor that is closed.
     network.close();
+    members.values().forEach(Election::close);
   }
 
   private ElectionPlan plan(String id, Observed observed) {
@@ -135,7 +136,7 @@ class ObservationsTest {
     CountDownLatch release = new CountDownLatch(1);
     Observed late = new Observed();
     ElectionSettings settings =
-        Clusters.CALM.withHandOver(
+        Clusters.QUICK.withHandOver(
             new HandOver(Duration.ZERO, Duration.ofMillis(500), false, AllowAdmin.NONE));
     Election alone =
         new CoreElectionEngine()

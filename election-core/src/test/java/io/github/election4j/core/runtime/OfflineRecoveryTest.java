@@ -127,6 +127,7 @@ class OfflineRecoveryTest {
       ElectionBuilder builder =
           Election.builder("a")
               .members(alone)
+              .settings(Clusters.QUICK)
               .transport(network.transport())
               .stateDirectory(directory);
       for (int round = 0; round < 5; round++) {

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent.LeadershipGained;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.ElectionStatus;
 import io.github.election4j.Member;
 import io.github.election4j.Recovered;
@@ -45,15 +44,6 @@ class RehearsalTest {
 
   private static final Member SELF = Member.of("a", "a");
 
-  /** A leader that is known for a tenth of a second is known for a while. */
-  private static final ElectionSettings SETTINGS =
-      Clusters.CALM.withTiming(
-          new ElectionSettings.Timing(
-              Duration.ofMillis(10),
-              Duration.ofMillis(600),
-              Duration.ofMillis(900),
-              Duration.ofMillis(200)));
-
   private final AtomicBoolean taken = new AtomicBoolean();
   private final Recorder recorder = new Recorder();
   private final HangingTransport network = new HangingTransport();
@@ -63,13 +53,13 @@ class RehearsalTest {
           new Host(SystemPlatform.INSTANCE),
           new ElectionMachine(
               new NodeIdentity(SELF, 1, 7),
-              MachineSettings.of(SETTINGS),
+              MachineSettings.of(Clusters.QUICK),
               Optional.empty(),
               Configurations.bootstrap(List.of(SELF)),
               new SplittableRandom(1)),
           new NonBlockingVoteStore.Volatile(),
           transport,
-          SETTINGS,
+          Clusters.QUICK,
           users(true));
 
   /** The member of the rehearsal, once it has started. */
@@ -92,7 +82,7 @@ class RehearsalTest {
     return new ElectionPlan(
         SELF,
         List.of(SELF),
-        SETTINGS,
+        Clusters.QUICK,
         new ElectionPlan.Seams(network, new ElectionPlan.Storage.Volatile()),
         users);
   }

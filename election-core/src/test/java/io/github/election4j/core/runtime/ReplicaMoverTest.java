@@ -56,6 +56,7 @@ class ReplicaMoverTest {
         .replicaStaleness(Duration.ZERO)
         .transport(network.transport())
         .timing(Timing.SHARED)
+        .closeTimeout(Await.TIMEOUT)
         .rehearse(false);
   }
 

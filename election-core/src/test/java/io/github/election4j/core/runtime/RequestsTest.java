@@ -76,7 +76,8 @@ class RequestsTest {
   private final HangingTransport transport = new HangingTransport();
 
   private ElectionBuilder member(String... ids) {
-    ElectionBuilder builder = Election.builder("a").transport(transport).volatileVotes();
+    ElectionBuilder builder =
+        Election.builder("a").settings(Clusters.QUICK).transport(transport).volatileVotes();
     List.of(ids).forEach(id -> builder.member(id, id));
     return builder;
   }
@@ -284,7 +285,12 @@ class RequestsTest {
   void answersPeers() throws Exception {
     TestStore store = new TestStore();
     Election election =
-        Election.builder("a").transport(transport).voteStore(store).member("a", "a").start();
+        Election.builder("a")
+            .settings(Clusters.QUICK)
+            .transport(transport)
+            .voteStore(store)
+            .member("a", "a")
+            .start();
     Await.until("it leads", election::isLeader);
     PreVoteRequest request = preVoteOf("b", status(HERE).configuration());
     assertInstanceOf(PeerReply.class, transport.handler().handle(request, MEMBER));

@@ -89,7 +89,7 @@ class RunIfLeaderTest {
   @Test
   @DisplayName("that fails throws to its caller, and counts once also through nested calls")
   void fails() throws Exception {
-    try (InMemoryCluster cluster = Clusters.calm(1)) {
+    try (InMemoryCluster cluster = Clusters.quick(1)) {
       Election leader = leader(cluster);
       IOException failure = new IOException("on purpose");
       assertSame(

@@ -35,20 +35,17 @@ import org.junit.jupiter.api.function.Executable;
 class RuntimeEndTest {
 
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final ElectionSettings QUICK = Clusters.settings(5, 20, 40, 20);
 
   private static ElectionSettings quick(Duration taskGrace, Duration closeTimeout) {
-    return Clusters.settings(5, 20, 40, 20)
-        .withHandOver(
-            new ElectionSettings.HandOver(
-                taskGrace, closeTimeout, false, ElectionSettings.AllowAdmin.LOOPBACK));
+    return QUICK.withHandOver(
+        new ElectionSettings.HandOver(
+            taskGrace, closeTimeout, false, ElectionSettings.AllowAdmin.LOOPBACK));
   }
 
   private static ElectionBuilder member(HangingTransport transport, String... ids) {
     ElectionBuilder builder =
-        Election.builder(ids[0])
-            .settings(quick(Duration.ofSeconds(5), Duration.ofSeconds(10)))
-            .transport(transport)
-            .volatileVotes();
+        Election.builder(ids[0]).settings(QUICK).transport(transport).volatileVotes();
     List.of(ids).forEach(id -> builder.member(id, id));
     return builder;
   }
@@ -232,7 +229,7 @@ class RuntimeEndTest {
     HangingTransport transport = new HangingTransport();
     Election election =
         Election.builder("failing")
-            .settings(quick(Duration.ofSeconds(1), Duration.ofSeconds(5)))
+            .settings(QUICK)
             .member("failing", "failing")
             .transport(transport)
             .voteStore(store)
@@ -283,7 +280,7 @@ class RuntimeEndTest {
     TestStore store = new TestStore();
     try (Election election =
         Election.builder("calm")
-            .settings(quick(Duration.ofSeconds(1), Duration.ofSeconds(5)))
+            .settings(QUICK)
             .member("calm", "calm")
             .transport(new HangingTransport())
             .voteStore(store)

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("Members over a network")
 class RuntimeScenariosTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Await.TIMEOUT;
 
   @Test
   @DisplayName("Resigning on a follower is refused with the name of the leader")

@@ -93,6 +93,7 @@ class ShutdownHookTest {
     static ElectionBuilder member() {
       return Election.builder("a")
           .member("a", "a")
+          .settings(Clusters.QUICK)
           .transport(new HangingTransport())
           .volatileVotes()
           .handOverOnShutdown(true);

@@ -73,6 +73,7 @@ class ShutdownLogTest {
   }
 
   @Test
+  @Tag("real-time")
   @DisplayName("a close in the program's hook is logged, and no other logger is changed")
   void ownHook() throws Exception {
     List<String> lines = terminate(Hook.OWN, logging(CONSOLE));

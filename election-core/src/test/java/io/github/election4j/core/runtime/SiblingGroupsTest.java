@@ -70,9 +70,14 @@ class SiblingGroupsTest {
   void syncRanks() {
     List<Member> supplied = members("a", "b", "d");
     for (String group : GROUPS) {
-      for (String id : List.of("a", "b")) {
-        elections.add(
-            builder(id, group).members(Member.rankedFor(group, members("a", "b", "c"))).start());
+      List<Member> founders = Member.rankedFor(group, members("a", "b", "c"));
+      List<Election> staying =
+          Stream.of("a", "b").map(id -> builder(id, group).members(founders).start()).toList();
+      elections.addAll(staying);
+      try (Election leaving = builder("c", group).members(founders).start()) {
+        Await.until(
+            "the cluster is bootstrapped",
+            () -> Clusters.haveSettled(List.of(staying.getFirst(), staying.getLast(), leaving)));
       }
       elections.add(builder("d", group).joining(member("d").address()).start());
     }

@@ -13,6 +13,7 @@ import io.github.election4j.ConfigurationException;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
+import io.github.election4j.ElectionSettings;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.spi.NonBlockingTransport;
@@ -53,6 +54,11 @@ class SideBySideTest {
   private static final int GROUPS = 12;
   private static final List<String> ALL = List.of("a", "b", "c");
 
+  /**
+   * Any leader may change. With shorter timeouts, so many members would overload a slow machine.
+   */
+  private static final ElectionSettings SETTINGS = Clusters.settings(50, 500, 700, 500);
+
   @TempDir private Path directory;
 
   /** Each group has its own, so that all can use the same addresses. */
@@ -71,7 +77,7 @@ class SideBySideTest {
   private ElectionBuilder member(String id, int group, List<String> ids) {
     return Election.builder(id)
         .members(ids.stream().map(each -> Member.of(each, each)).toList())
-        .settings(Clusters.CALM)
+        .settings(SETTINGS)
         .group("g" + group)
         .transport(networks.get(group).transport())
         .stateDirectory(directory.resolve(id))

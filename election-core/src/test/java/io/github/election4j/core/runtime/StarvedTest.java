@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("While the JDK's scheduler of virtual threads has no carrier left,")
-@Tag("thorough")
+@Tag("real-time")
 @Isolated("a lease must outlast what takes the carriers alone")
 class StarvedTest {
 

@@ -34,7 +34,7 @@ class UserCallsTest {
   private ElectionBuilder only() {
     return Election.builder("only")
         .member("only", "only")
-        .settings(Clusters.CALM)
+        .settings(Clusters.QUICK)
         .transport(network.transport())
         .volatileVotes();
   }
@@ -87,7 +87,7 @@ class UserCallsTest {
     AtomicBoolean whileEnding = new AtomicBoolean();
     AtomicBoolean valid = new AtomicBoolean();
     try (InMemoryCluster cluster = Clusters.calm(3)) {
-      Election leader = cluster.member(cluster.awaitLeader(PATIENCE).id());
+      Election leader = cluster.member(Clusters.agreed(cluster).id());
       leader.whileLeaderOnce(
           leadership -> {
             before.set(leadership.isHandingOver());
