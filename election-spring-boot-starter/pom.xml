@@ -145,6 +145,13 @@
         <configuration>
           <!-- These tests run on Spring Boot 3.5 alone. .ci/spring runs applications on both versions. -->
           <classpathDependencyExcludes>org.springframework.boot:spring-boot-health</classpathDependencyExcludes>
+          <systemPropertyVariables>
+            <!--
+              The tests count threads and share Spring's logging system. Before the phase "package", the class path has
+              the junit-platform.properties of election-api, which would run them in parallel.
+            -->
+            <junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
