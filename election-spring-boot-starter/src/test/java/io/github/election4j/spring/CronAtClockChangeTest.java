@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,8 @@ class CronAtClockChangeTest {
   private static final Instant FROM = Instant.parse("2027-01-01T00:00:00Z");
   private static final Instant UNTIL = Instant.parse("2029-01-01T00:00:00Z");
   private static final Duration MARGIN = Duration.ofHours(50);
+
+  private static final Collection<ZoneId> ZONES = zones();
 
   /** One zone for each set of rules in those years. */
   private static Collection<ZoneId> zones() {
@@ -85,26 +88,36 @@ class CronAtClockChangeTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"30, 2", "0, *"})
+  @DisplayName("runs each time of day once, and hourly ticks throughout, in all zones")
+  void agreesWithModel(String minutes, String hours) {
+    assertAgreesWithModel(minutes, hours);
+  }
+
+  @ParameterizedTest
+  @Tag("thorough")
   @CsvSource(
       delimiter = '|',
       value = {
         "0|0",
         "0|2",
-        "30|2",
         "0|1,2",
         "0,30|2",
         "0,45|2,3",
         "30|23",
         "0|0,6,12,18",
-        "0|*",
         "5,20|*",
         "0,15,30,45|*"
       })
-  @DisplayName("runs each time of day once, and hourly ticks throughout, in all zones")
-  void agreesWithModel(String minutes, String hours) {
+  @DisplayName("agrees with the model at other times of day, and with several ticks in an hour")
+  void agreesAtOtherTimes(String minutes, String hours) {
+    assertAgreesWithModel(minutes, hours);
+  }
+
+  private static void assertAgreesWithModel(String minutes, String hours) {
     CronExpression cron = CronExpression.parse("0 %s %s * * *".formatted(minutes, hours));
-    assertTrue(zones().size() > 20);
-    for (ZoneId zone : zones()) {
+    assertTrue(ZONES.size() > 20);
+    for (ZoneId zone : ZONES) {
       Schedule schedule = Schedule.of(cron::next, zone);
       for (ZoneOffsetTransition change : changesOf(zone)) {
         Instant at = change.getInstant();

@@ -36,7 +36,6 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -53,7 +52,7 @@ class ElectionAutoConfigurationTest {
   private final List<ServerSocket> silentPeers = new ArrayList<>();
   private final List<String> members = new ArrayList<>();
   private final Map<String, Object> variables = new HashMap<>();
-  private final List<Class<?>> sources = new ArrayList<>(List.of(Application.class));
+  private final List<Class<?>> sources = new ArrayList<>(List.of(JobApplication.Small.class));
   private Consumer<SpringApplication> change = application -> {};
   @TempDir private Path folder;
 
@@ -158,6 +157,7 @@ class ElectionAutoConfigurationTest {
   @Test
   @DisplayName("standalone applications all lead when they are ready, and open no port")
   void standalone() throws IOException {
+    sources.set(0, JobApplication.Complete.class);
     String file = list(3) + "election.standalone=true";
     int port = Integer.parseInt(members.getFirst().replaceFirst(".*:", ""));
     try (ConfigurableApplicationContext first = run(file, "");
@@ -368,6 +368,7 @@ class ElectionAutoConfigurationTest {
   @Test
   @DisplayName("the application's own Election bean wins, and is left alone")
   void ownBean() throws IOException {
+    sources.set(0, JobApplication.Complete.class);
     sources.add(OwnElection.class);
     try (ConfigurableApplicationContext application = run("", "")) {
       Election election = application.getBean(Election.class);
@@ -376,9 +377,6 @@ class ElectionAutoConfigurationTest {
       assertEquals(Map.of(), application.getBeansOfType(HealthIndicator.class));
     }
   }
-
-  @EnableAutoConfiguration
-  static class Application {}
 
   static class OwnElection {
 

@@ -92,6 +92,7 @@ class ElectionLifecycleTest {
 
   private String[] arguments(String kind) throws IOException {
     List<String> all = new ArrayList<>(List.of("--election.task-grace=1m"));
+    all.addAll(JobApplication.SOLE_VOTER);
     String address = FreePorts.nextAddress();
     if (kind.equals("replica")) {
       all.add("--election.replicas=" + address);

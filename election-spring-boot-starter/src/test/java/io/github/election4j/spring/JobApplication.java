@@ -28,12 +28,21 @@ final class JobApplication {
   /** Starts several times faster than {@link Complete}. */
   @ImportAutoConfiguration({
     ElectionAutoConfiguration.class,
+    LeaderScheduledAutoConfiguration.class,
     PropertyPlaceholderAutoConfiguration.class
   })
   static class Small {}
 
   @EnableAutoConfiguration
   static class Complete {}
+
+  /**
+   * The arguments for a real member that is the only voter. Its lease never ends, even in a stall,
+   * so it can have short timeouts, which shorten the contact wait at its start. A rehearsal would
+   * take a second of processor time.
+   */
+  static final List<String> SOLE_VOTER =
+      List.of("--election.timing=local", "--election.rehearse=false");
 
   private final List<Consumer<GenericApplicationContext>> steps = new ArrayList<>();
   private Class<?> source = Small.class;
@@ -55,7 +64,7 @@ final class JobApplication {
 
   /** The bean has no destroy method, so only the starter can close it. */
   JobApplication withElection(Election own) {
-    return complete().with(context -> context.getBeanFactory().registerSingleton("own", own));
+    return with(context -> context.getBeanFactory().registerSingleton("own", own));
   }
 
   /** Collects the warnings of a class. Boot resets all loggers before it runs this step. */

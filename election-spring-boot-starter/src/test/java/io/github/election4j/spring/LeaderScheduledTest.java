@@ -97,7 +97,7 @@ class LeaderScheduledTest {
   @DisplayName("follows the application's own election, and a direct call is an ordinary call")
   void ownElection() throws Exception {
     try (ConfigurableApplicationContext application =
-        new JobApplication(Once.class).withElection(manual).run()) {
+        new JobApplication(Once.class).complete().withElection(manual).run()) {
       Work work = application.getBean(Work.class);
       work.work(null);
       manual.grant();
@@ -333,11 +333,10 @@ class LeaderScheduledTest {
   @Tag("thorough")
   @DisplayName("of a real member finishes with the default settings")
   void realMember(@TempDir Path folder) throws IOException {
-    int port = FreePorts.next();
     assertFinishes(
         new JobApplication(Finishing.class)
             .run(
-                "--election.members=a=127.0.0.1:" + port,
+                "--election.members=a=" + FreePorts.nextAddress(),
                 "--election.id=a",
                 "--election.state=" + folder,
                 "--spring.threads.virtual.enabled=true"));
@@ -351,10 +350,7 @@ class LeaderScheduledTest {
       parent.refresh();
       for (int child = 0; child < 2; child++) {
         try (ConfigurableApplicationContext application =
-            new JobApplication(Once.class)
-                .complete()
-                .with(context -> context.setParent(parent))
-                .run()) {
+            new JobApplication(Once.class).with(context -> context.setParent(parent)).run()) {
           awaitSeen(application.getBean(Work.class), 1L);
           application.stop();
           application.start();

@@ -140,10 +140,11 @@ class SameAsScheduledTest {
     for (String member :
         List.of(
             "--election.group=standalone",
-            "--election.members=a=127.0.0.1:"
-                + FreePorts.next()
-                + ";--election.id=a;--election.state="
-                + folder)) {
+            "--election.members=a=%s;--election.id=a;--election.state=%s;%s"
+                .formatted(
+                    FreePorts.nextAddress(),
+                    folder,
+                    String.join(";", JobApplication.SOLE_VOTER)))) {
       Poller poller;
       try (ConfigurableApplicationContext application =
           new JobApplication(Poller.class).run((arguments + ";" + member).split(";"))) {
@@ -153,7 +154,7 @@ class SameAsScheduledTest {
           Set.of(virtual),
           poller.threads.stream().map(Thread::isVirtual).collect(Collectors.toSet()));
       assertEquals(virtual, poller.threads.size() > 1);
-      assertTrue(poller.threads.iterator().next().join(Duration.ofSeconds(10)));
+      assertTrue(poller.threads.iterator().next().join(Await.TIMEOUT));
     }
   }
 
@@ -289,7 +290,7 @@ class SameAsScheduledTest {
     List<String> lines = new CopyOnWriteArrayList<>();
     String own = FreePorts.nextAddress();
     String[] arguments = {
-      "--election.replicas=" + own + ",127.0.0.1:" + FreePorts.next(),
+      "--election.replicas=" + own + "," + FreePorts.nextAddress(),
       "--election.replica-address=" + own
     };
     try (ConfigurableApplicationContext application =
