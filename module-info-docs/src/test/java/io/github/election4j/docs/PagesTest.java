@@ -157,9 +157,13 @@ class PagesTest {
     int citations = 0;
     for (String ending : List.of(".java", ".txt", ".md", ".properties")) {
       for (Path file : Project.files(ending)) {
+        String content = Files.readString(file);
+        if (!content.contains("design") && !content.contains("Design")) {
+          // Most files cite nothing, and the regular expressions below are slow.
+          continue;
+        }
         // Comments and literals go on over the ends of lines.
-        String text =
-            Files.readString(file).replaceAll("\"\\s*\\+\\s*\"|\\n\\s*(\\*|//|#)?(?=\\s)", "");
+        String text = content.replaceAll("\"\\s*\\+\\s*\"|\\n\\s*(\\*|//|#)?(?=\\s)", "");
         for (MatchResult citation : results(CITATION, text)) {
           citations++;
           cited(citation.group(1)).stream()
