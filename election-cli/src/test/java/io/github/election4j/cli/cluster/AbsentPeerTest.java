@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A leader whose heartbeats the transport repeats to a quorum")
-@Tag("thorough")
 class AbsentPeerTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
@@ -30,6 +29,7 @@ class AbsentPeerTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("thorough")
   @DisplayName("reports a member that stays away")
   void reportsAbsence() throws Exception {
     try (ThreeMembers cluster =
@@ -65,6 +65,7 @@ class AbsentPeerTest {
   }
 
   @Test
+  @Tag("real-time")
   @DisplayName("reaches a member that starts long after it was added")
   void reachesLateMember() throws Exception {
     try (ThreeMembers cluster = ThreeMembers.start(folder)) {

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Without TLS anybody who reaches a member can speak in the name of another. */
 @DisplayName("A stranger who reaches the members of a cluster")
-@Tag("thorough")
+@Tag("real-time")
 class AttackedClusterTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();

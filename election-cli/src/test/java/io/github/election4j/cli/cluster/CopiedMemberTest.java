@@ -25,9 +25,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @DisplayName("A second process on a copy of the state directory of a member that lives")
-@Tag("thorough")
+@Tag("real-time")
+@Isolated("reads the log of the whole JVM")
 class CopiedMemberTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The image gives each process a heap of 64 MB; {@code -Dflood.seconds} makes the flood longer. */
 @DisplayName("Under all floods at once, with a heap of 64 MB, the leader stays,")
-@Tag("thorough")
+@Tag("real-time")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU env, sh and signals")
 class FloodProcessTest {
 

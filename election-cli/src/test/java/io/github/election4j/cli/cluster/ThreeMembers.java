@@ -24,7 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A cluster on loopback whose members are in this process, with times that a busy machine keeps.
+ * A cluster on loopback whose members are in this process, with times that a busy machine keeps. A
+ * stall of a second ends the lease, so a test that expects one leader throughout has the tag {@code
+ * real-time}.
  */
 final class ThreeMembers implements AutoCloseable {
 
@@ -63,10 +65,7 @@ final class ThreeMembers implements AutoCloseable {
   /** Returns when one is active, and the others follow it. */
   static ThreeMembers start(Path folder, Choice choice) throws Exception {
     ThreeMembers cluster = new ThreeMembers(folder, choice);
-    List<Integer> ports = FreePorts.next(IDS.size());
-    for (int at = 0; at < IDS.size(); at++) {
-      cluster.members.add(Member.of(IDS.get(at), "127.0.0.1:" + ports.get(at)));
-    }
+    IDS.forEach(id -> cluster.members.add(Member.of(id, FreePorts.nextAddress())));
     try {
       cluster.startAll();
     } catch (Exception | AssertionError incomplete) {

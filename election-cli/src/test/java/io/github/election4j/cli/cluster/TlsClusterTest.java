@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("A cluster with TLS")
-@Tag("thorough")
+@Tag("real-time")
 class TlsClusterTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
