@@ -15,10 +15,6 @@
   <description>The command election.</description>
 
   <properties>
-    <!-- The tests wait more than they compute. -->
-    <forkCount>3</forkCount>
-    <!-- This order starts ShardsLifeProcessTest, the longest class, early and ends with short classes, so that no fork idles. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
     <fuzzing.skip>false</fuzzing.skip>
     <fuzzing.target>io.github.election4j.cli.supervision.LinesFuzzTarget</fuzzing.target>
   </properties>
@@ -115,4 +111,17 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The default build uses one JVM, because each further JVM would load and compile the same classes again. -->
+    <profile>
+      <id>thorough</id>
+      <properties>
+        <!-- The tests with processes wait more than they compute. -->
+        <forkCount>3</forkCount>
+        <!-- This order starts ShardsLifeProcessTest, the longest class, early and ends with short classes, so that no fork idles. -->
+        <surefire.runOrder>alphabetical</surefire.runOrder>
+      </properties>
+    </profile>
+  </profiles>
 </project>

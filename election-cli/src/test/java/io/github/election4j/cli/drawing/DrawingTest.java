@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +135,7 @@ class DrawingTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("of twice as many events is twice as long, and no more")
   void isLinear() throws IOException {
     int one = Logs.page(Logs.read(Logs.longLog(1_000, 5))).length();

@@ -122,6 +122,7 @@ class PictureTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("keeps the newest events by their times, not the last files")
   void severalFiles() throws IOException {
     Logs all = new Logs();

@@ -7,6 +7,7 @@ package io.github.election4j.cli.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,15 +27,16 @@ class GatedProgramTest {
   private static final List<String> ARGUMENTS =
       List.of("*", "", "two words", "{\"k\":\"v w\"}", "\"quoted\"", "a b\\", "a\\\"b", "$HOME");
 
-  private static final String ECHO =
-      """
-      class Echo {
-        public static void main(String[] words) throws Exception {
-          System.out.println("input " + System.in.read());
-          java.util.List.of(words).forEach(System.out::println);
-        }
-      }
-      """;
+  /** Prints the first byte of its input, and its arguments. */
+  static final class Echo {
+
+    private Echo() {}
+
+    public static void main(String[] words) throws IOException {
+      System.out.println("input " + System.in.read());
+      List.of(words).forEach(System.out::println);
+    }
+  }
 
   @TempDir private Path folder;
 
@@ -43,7 +45,7 @@ class GatedProgramTest {
   void arguments() throws Exception {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.add(Files.writeString(folder.resolve("Echo.java"), ECHO).toString());
+    words.addAll(List.of("-cp", "target/test-classes", Echo.class.getName()));
     words.addAll(ARGUMENTS);
     List<String> output = run(words, HostSystem.CURRENT);
     assertEquals("input -1", output.getFirst());
