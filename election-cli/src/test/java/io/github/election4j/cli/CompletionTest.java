@@ -12,6 +12,7 @@ import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.member.RunSubcommand;
 import io.github.election4j.cli.operator.StatusSubcommand;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.ElectionImage;
 import io.github.election4j.internal.settings.Settings;
 import java.io.ByteArrayOutputStream;
@@ -117,8 +118,9 @@ class CompletionTest {
   private static int print(
       ByteArrayOutputStream output, ByteArrayOutputStream messages, String shell) throws Exception {
     Subcommand completion = new CompletionSubcommand();
-    return new CommandLine(List.of(completion), new Terminal(output, messages), Map.of())
-        .run(List.of("completion", shell));
+    return Commands.run(
+        new CommandLine(List.of(completion), new Terminal(output, messages), Map.of()),
+        List.of("completion", shell));
   }
 
   private static boolean isInstalled(String shell) {

@@ -8,18 +8,18 @@ import static io.github.election4j.cli.testkit.Golden.assertWording;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.ElectionSettings;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.event.EventKind;
 import io.github.election4j.cli.event.EventLine;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.Golden;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -208,7 +208,9 @@ class GoldenTest {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     int status =
-        new CommandLine(Main.subcommands(), new Terminal(output, messages), environment).run(words);
+        Commands.run(
+            new CommandLine(Main.subcommands(), new Terminal(output, messages), environment),
+            words);
     transcript.append("$ ").append(line).append("  => ").append(status).append('\n');
     for (ByteArrayOutputStream stream : List.of(output, messages)) {
       // Only a module knows its version.
@@ -240,15 +242,9 @@ class GoldenTest {
 
   private void adminCommands() throws Exception {
     String address = FreePorts.nextAddress();
-    List<String> member = List.of("--member", "a=" + address, "--timeout", "5s");
+    List<String> member = List.of("--member", "a=" + address, "--timeout", "1m");
     try (Election election =
-        Election.builder("a")
-            .member("a", address)
-            .transport("socket")
-            .volatileVotes()
-            .timing(ElectionSettings.Timing.SHARED)
-            .closeTimeout(Duration.ofMillis(700)) // resigning takes longer, and is not waited for
-            .start()) {
+        StallProof.soleVoter("a").member("a", address).volatileVotes().start()) {
       for (String line : ADMIN_COMMANDS.lines().toList()) {
         Await.until("it leads", election::isLeader);
         run(line.replace("ADDRESS", address), member, true);

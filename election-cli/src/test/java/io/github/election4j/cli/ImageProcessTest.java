@@ -116,7 +116,7 @@ class ImageProcessTest {
   @DisplayName("starts a member without the parts of the JDK that take long to load")
   void startsWithoutSlowClasses() throws Exception {
     Path log = folder.resolve("classes");
-    String member = "a=127.0.0.1:" + FreePorts.next();
+    String member = "a=" + FreePorts.nextAddress();
     List<String> words =
         List.of(
             ElectionImage.image().resolve("bin/java").toString(),
@@ -167,7 +167,7 @@ class ImageProcessTest {
         Files.write(
             folder.resolve("groups.txt"),
             IntStream.range(0, 10_000).mapToObj(n -> "g" + n).toList());
-    String member = "--member=a=127.0.0.1:" + FreePorts.next();
+    String member = "--member=a=" + FreePorts.nextAddress();
     String state = "--state=" + folder.resolve("state");
     ProcessBuilder builder =
         new ProcessBuilder(

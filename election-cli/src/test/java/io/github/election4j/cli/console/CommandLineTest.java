@@ -6,6 +6,7 @@ package io.github.election4j.cli.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.github.election4j.cli.testkit.Commands;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -40,16 +41,16 @@ class CommandLineTest {
 
   @Test
   @DisplayName("runs the subcommand and ends with its status")
-  void runs() throws InterruptedException {
-    assertEquals(1, commandLine.run(List.of("echo")));
+  void runs() {
+    assertEquals(1, Commands.run(commandLine, List.of("echo")));
     assertEquals("echo\n", output());
     assertEquals("", messages());
   }
 
   @Test
   @DisplayName("reports in one line what a subcommand refuses, with status 2")
-  void refuses() throws InterruptedException {
-    assertEquals(2, commandLine.run(List.of("echo", "--loud")));
+  void refuses() {
+    assertEquals(2, Commands.run(commandLine, List.of("echo", "--loud")));
     assertEquals("", output());
     assertEquals("election echo: too loud: be; quiet (see election echo --help)\n", messages());
   }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.cli.testkit.UnreadStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -102,7 +103,7 @@ class LineQueueTest {
       messages.println("some");
     }
     stream.read();
-    assertTrue(terminal.flushMessages());
+    Commands.awaitMessages(terminal);
     String text = stream.text();
     assertTrue(text.startsWith("é 😀\ntwo\nthree\nlines and more\nsome\n"), text);
     assertWording(

@@ -5,8 +5,8 @@
 package io.github.election4j.cli.console;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.cli.testkit.Commands;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -53,7 +53,7 @@ class TerminalTest {
     Terminal terminal = new Terminal(output, messages);
     terminal.print("result");
     terminal.printMessage("message");
-    assertTrue(terminal.flushMessages());
+    Commands.awaitMessages(terminal);
     assertEquals("result\n", output.toString(StandardCharsets.UTF_8));
     assertEquals("message\n", messages.toString(StandardCharsets.UTF_8));
   }
@@ -66,7 +66,7 @@ class TerminalTest {
     Terminal terminal = new Terminal(output, messages);
     terminal.print("a\u001b[2J\nb\tc");
     terminal.printMessage("\u001b]0;title\u0007 d");
-    assertTrue(terminal.flushMessages());
+    Commands.awaitMessages(terminal);
     assertEquals("a?[2J\nb\tc\n", output.toString(StandardCharsets.UTF_8));
     assertEquals("?]0;title? d\n", messages.toString(StandardCharsets.UTF_8));
   }
@@ -86,7 +86,7 @@ class TerminalTest {
     Terminal terminal = new Terminal(broken, broken);
     terminal.print("x");
     terminal.printMessage("y");
-    assertTrue(terminal.flushMessages());
+    Commands.awaitMessages(terminal);
     assertEquals(List.of("write", "write"), tried);
   }
 
@@ -96,7 +96,7 @@ class TerminalTest {
     ByteArrayOutputStream messages = new ByteArrayOutputStream();
     Terminal terminal = new Terminal(OutputStream.nullOutputStream(), messages);
     terminal.messageStream().print("one\r\ntwo\r\n");
-    assertTrue(terminal.flushMessages());
+    Commands.awaitMessages(terminal);
     assertEquals("one\ntwo\n", messages.toString(StandardCharsets.UTF_8));
   }
 }

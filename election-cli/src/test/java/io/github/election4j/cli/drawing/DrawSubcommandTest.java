@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.event.EventKind;
+import io.github.election4j.cli.testkit.Commands;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -127,7 +128,7 @@ class DrawSubcommandTest {
     Terminal terminal = new Terminal(results, messages);
     List<String> all = new ArrayList<>(List.of("draw"));
     all.addAll(List.of(words));
-    return new CommandLine(List.of(new DrawSubcommand()), terminal, Map.of()).run(all);
+    return Commands.run(new CommandLine(List.of(new DrawSubcommand()), terminal, Map.of()), all);
   }
 
   private static String text(ByteArrayOutputStream stream) {

@@ -13,6 +13,7 @@ import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Options.Option;
 import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
 import java.io.ByteArrayOutputStream;
@@ -137,9 +138,9 @@ class RunConfigTest {
   private int check(Map<String, String> environment, String... more) throws Exception {
     List<String> words = new ArrayList<>(List.of("run", "--config", file.toString(), "--check"));
     words.addAll(List.of(more));
-    return new CommandLine(
-            List.of(new RunSubcommand()), new Terminal(output, messages), environment)
-        .run(words);
+    return Commands.run(
+        new CommandLine(List.of(new RunSubcommand()), new Terminal(output, messages), environment),
+        words);
   }
 
   @ParameterizedTest

@@ -41,7 +41,7 @@ class RunReplicasProcessTest {
   @DisplayName(
       "takes a free address as its id, and on SIGTERM passes the program to the only other")
   void leavesGracefully() throws Exception {
-    List<String> addresses = FreePorts.next(2).stream().map(port -> "127.0.0.1:" + port).toList();
+    List<String> addresses = List.of(FreePorts.nextAddress(), FreePorts.nextAddress());
     String list = String.join(",", addresses);
     try (ElectionImage first = start(list)) {
       EventLine started = EventLine.fromJson(first.awaitLine(line -> true));

@@ -76,7 +76,7 @@ class StateDirectoryProcessTest {
   }
 
   private static List<String> member(Path state) throws Exception {
-    String address = "only=127.0.0.1:" + FreePorts.next();
+    String address = "only=" + FreePorts.nextAddress();
     return new ArrayList<>(
         List.of("run", "--id", "only", "--member", address, "--state", state.toString()));
   }

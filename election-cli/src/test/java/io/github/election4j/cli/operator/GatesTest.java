@@ -17,13 +17,13 @@ import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +63,8 @@ class GatesTest {
 
   @BeforeEach
   void choosePorts() throws Exception {
-    List<Integer> ports = new ArrayList<>(FreePorts.next(3));
     for (String id : List.of("a", "b", "c")) {
-      addresses.put(id, "127.0.0.1:" + ports.removeFirst());
+      addresses.put(id, FreePorts.nextAddress());
     }
   }
 
@@ -263,11 +262,7 @@ class GatesTest {
   private int run(String id, String words) {
     output.reset();
     String line = "%s --member %s=%s --timeout 1m".formatted(words, id, addresses.get(id));
-    try {
-      return commandLine.run(List.of(line.split(" ")));
-    } catch (InterruptedException unexpected) {
-      throw new IllegalStateException(unexpected);
-    }
+    return Commands.run(commandLine, List.of(line.split(" ")));
   }
 
   /** Without the line breaks that fit it to the terminal. */

@@ -52,7 +52,7 @@ class HealthProcessTest {
   @DisplayName(
       "learns by the exit status whether a member is live and ready, stands still, or ended")
   void probes() throws Exception {
-    String member = "only=127.0.0.1:" + FreePorts.next();
+    String member = "only=" + FreePorts.nextAddress();
     try (ElectionImage running =
         ElectionImage.start(
             "run", "--id", "only", "--member", member, "--state", folder.toString())) {

@@ -10,10 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
-import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
@@ -58,11 +59,8 @@ class HealthSubcommandTest {
     CommandLine commandLine =
         new CommandLine(
             List.of(new HealthSubcommand()), new Terminal(output, messages), environment);
-    try {
-      return commandLine.run(Stream.concat(Stream.of("health"), Stream.of(options)).toList());
-    } catch (InterruptedException interrupted) {
-      throw new IllegalStateException(interrupted);
-    }
+    return Commands.runPatiently(
+        commandLine, Stream.concat(Stream.of("health"), Stream.of(options)).toList());
   }
 
   private String line() {
@@ -72,7 +70,7 @@ class HealthSubcommandTest {
   }
 
   private static Election start(String id, Map<String, String> members) {
-    var builder = Election.builder(id).transport("socket").volatileVotes().timing(Timing.LOCAL);
+    var builder = StallProof.soleVoter(id).volatileVotes();
     members.forEach(builder::member);
     return builder.start();
   }
@@ -82,14 +80,15 @@ class HealthSubcommandTest {
       "reports that a leader is live and ready, also where the environment names the members")
   void leader() {
     try (Election member = start("a", Map.of("a", first))) {
-      Await.until("it is ready", () -> health("--member", "a=" + first, "--ready") == 0);
+      Await.until("it leads", member::isLeader);
+      assertEquals(0, health("--member", "a=" + first, "--ready"), this::line);
       assertWording("health: ready", line());
-      assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
+      assertEquals(0, health("--member", "a=" + first));
       assertWording("health: live", line());
 
       String members = "a=%s,b=%s".formatted(first, second);
       Map<String, String> environment = Map.of("ELECTION_MEMBERS", members, "ELECTION_ID", "a");
-      assertEquals(0, health(environment, "--timeout", "5s"));
+      assertEquals(0, health(environment));
       assertEquals(2, health(Map.of("ELECTION_MEMBERS", members)));
       assertTrue(messages.toString(StandardCharsets.UTF_8).contains("--id"), messages::toString);
       assertTrue(member.health().ready());
@@ -100,10 +99,10 @@ class HealthSubcommandTest {
   @DisplayName("reports that a member without a leader is live, and why it is not ready")
   void noLeader() {
     try (Election member = start("a", Map.of("a", first, "b", second))) {
-      assertEquals(0, health("--member", "a=" + first, "--timeout", "5s"));
-      assertEquals(1, health("--member", "a=" + first, "--ready", "--timeout", "5s"));
+      assertEquals(0, health("--member", "a=" + first));
+      assertEquals(1, health("--member", "a=" + first, "--ready"));
       assertTrue(line().matches("not ready: .*1 of 2.*"), line());
-      assertEquals(1, health("--member", "a=" + first, "--ready-or-stalled", "--timeout", "5s"));
+      assertEquals(1, health("--member", "a=" + first, "--ready-or-stalled"));
       assertFalse(member.namedCounters().byName().containsKey("replica-stalled"));
       assertTrue(member.health().live());
     }
@@ -118,11 +117,11 @@ class HealthSubcommandTest {
     assertEquals(1, health("--member", "a=" + first, "--ready"));
     assertTrue(line().startsWith("not ready: 'a': "), line());
     try (Election other = start("b", Map.of("b", second))) {
-      assertEquals(0, health("--member", "a=" + second, "--timeout", "5s"));
+      assertEquals(0, health("--member", "a=" + second));
       assertWording("health: other member", line());
-      assertEquals(0, health("--member", "b=" + second, "--group", "other", "--timeout", "5s"));
+      assertEquals(0, health("--member", "b=" + second, "--group", "other"));
       assertWording("health: other group", line());
-      assertEquals(1, health("--member", "a=" + second, "--ready", "--timeout", "5s"));
+      assertEquals(1, health("--member", "a=" + second, "--ready"));
       assertTrue(other.health().live());
     }
     try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -139,7 +138,8 @@ class HealthSubcommandTest {
       "queries members of the default group, too, if the group is that of a program's leader")
   void groupOfTheEnvironment() {
     try (Election member = start("a", Map.of("a", first))) {
-      Await.until("it is ready", () -> health("--member", "a=" + first, "--ready") == 0);
+      Await.until("it leads", member::isLeader);
+      assertEquals(0, health("--member", "a=" + first, "--ready"), this::line);
       assertEquals(0, health(Map.of("ELECTION_GROUP", "other"), "--member", "a=" + first));
       assertEquals(1, health("--ready", "--group", "other", "--member", "a=" + first));
       assertTrue(member.health().ready());

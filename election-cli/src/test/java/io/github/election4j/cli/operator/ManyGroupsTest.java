@@ -10,11 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionSettings.AllowAdmin;
-import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.Member;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
@@ -59,9 +60,8 @@ class ManyGroupsTest {
 
   @BeforeEach
   void chooseAddresses() throws Exception {
-    for (int port : FreePorts.next(4)) {
-      String id = Character.toString('a' + members.size());
-      members.put(id, Member.of(id, "127.0.0.1:" + port));
+    for (String id : List.of("a", "b", "c", "d")) {
+      members.put(id, Member.of(id, FreePorts.nextAddress()));
     }
     Files.write(folder.resolve("groups"), GROUPS);
   }
@@ -86,7 +86,7 @@ class ManyGroupsTest {
               Election.builder(id)
                   .group(group)
                   .transport("socket")
-                  .timing(Timing.SHARED)
+                  .timing(StallProof.TIMING)
                   .stateDirectory(state)));
     }
     running.put(id, Election.startAll(builders));
@@ -231,12 +231,8 @@ class ManyGroupsTest {
     if (!all.contains("--group")) {
       all.addAll(List.of("--groups", folder.resolve("groups").toString()));
     }
-    try {
-      return new CommandLine(
-              List.of(new MembersSubcommand()), new Terminal(output, output), Map.of())
-          .run(all);
-    } catch (InterruptedException unexpected) {
-      throw new IllegalStateException(unexpected);
-    }
+    return Commands.run(
+        new CommandLine(List.of(new MembersSubcommand()), new Terminal(output, output), Map.of()),
+        all);
   }
 }

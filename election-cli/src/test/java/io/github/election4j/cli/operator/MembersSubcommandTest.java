@@ -18,20 +18,23 @@ import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +46,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class MembersSubcommandTest {
 
   @RegisterExtension static final CapturedLog LOG = new CapturedLog();
-
-  private static final Duration LEASE = Duration.ofMillis(600);
 
   private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
@@ -64,25 +65,22 @@ class MembersSubcommandTest {
 
   @AfterEach
   void closeAll() {
-    running.values().forEach(Election::close);
+    Election.closeAll(List.copyOf(running.values()));
   }
 
   private void start(String id, ElectionBuilder builder) {
     running.put(
         id,
         builder
-            .transport("socket")
             .stateDirectory(folder.resolve(id))
             .allowAdmin(allowAdmin)
             .minimumQuorum(minimumQuorum)
-            .electionTimeout(LEASE, LEASE.multipliedBy(2))
-            .lease(LEASE)
             .start());
   }
 
   private void bootstrap(String... ids) {
     for (String id : ids) {
-      ElectionBuilder builder = Election.builder(id);
+      ElectionBuilder builder = StallProof.member(id);
       for (String member : List.of("a", "b", "c")) {
         builder.member(member, addresses.get(member));
       }
@@ -92,7 +90,7 @@ class MembersSubcommandTest {
   }
 
   private void join(String id) {
-    start(id, Election.builder(id).joining(addresses.get(id)));
+    start(id, StallProof.member(id).joining(addresses.get(id)));
   }
 
   /** The leader, when all that run know it. */
@@ -104,7 +102,7 @@ class MembersSubcommandTest {
   private boolean isKnownLeader(Election election) {
     return election.isLeader()
         && running.values().stream()
-            .filter(other -> other.status().role() == Role.FOLLOWER)
+            .filter(other -> !Set.of(Role.OBSERVER, Role.CLOSED).contains(other.status().role()))
             .allMatch(other -> other.leader().equals(election.leader()));
   }
 
@@ -147,7 +145,7 @@ class MembersSubcommandTest {
     bootstrap("a", "b", "c");
     join("d");
     Election leader = leader();
-    assertEquals(0, run("add", text("d"), "--observer", "--timeout", "60s"), this::messages);
+    assertEquals(0, run("add", text("d"), "--observer"), this::messages);
     assertEquals(List.of("a", "b", "c", "d (observer)"), members(leader));
     assertTrue(
         output()
@@ -160,13 +158,13 @@ class MembersSubcommandTest {
 
     output.reset();
     refused("replace an observer", "replace", "d", text("d"));
-    assertEquals(0, run("add", text("d"), "--priority", "7", "--timeout", "60s"), this::messages);
+    assertEquals(0, run("add", text("d"), "--priority", "7"), this::messages);
     assertEquals(List.of("a", "b", "c", "d"), members(leader));
     assertTrue(
         leader.status().members().contains(Member.of("d", addresses.get("d")).withPriority(7)));
 
     output.reset();
-    assertEquals(0, run("remove", "d", "--json", "--timeout", "60s"), this::messages);
+    assertEquals(0, run("remove", "d", "--json"), this::messages);
     assertEquals(List.of("a", "b", "c"), members(leader));
     assertTrue(
         output().lines().allMatch(line -> line.startsWith("{\"subcommand\":\"members\",")),
@@ -179,7 +177,7 @@ class MembersSubcommandTest {
   void removesTheLeader() throws Exception {
     bootstrap("a", "b", "c");
     Election old = leader();
-    assertEquals(0, run("remove", id(old), "--timeout", "60s"), this::messages);
+    assertEquals(0, run("remove", id(old)), this::messages);
     assertFalse(old.isLeader());
     // Its successor has said that it is done; it learns of it by the next heartbeat.
     Await.until("it is an observer", () -> old.status().role() == Role.OBSERVER);
@@ -199,7 +197,7 @@ class MembersSubcommandTest {
                 .members()
                 .contains(Member.of("c", addresses.get("c")).withPriority(2)));
     for (String old : List.of("c", "c", "d")) {
-      assertEquals(0, run("replace", old, text("d"), "--timeout", "60s"), this::messages);
+      assertEquals(0, run("replace", old, text("d")), this::messages);
       assertEquals(List.of("a", "b", "d"), members(leader()));
       assertEquals(2, leader().status().members().getLast().priority());
     }
@@ -212,17 +210,15 @@ class MembersSubcommandTest {
     Election leader = leader();
     join("d");
     String moved = id(leader).equals("b") ? "c" : "b";
-    assertEquals(
-        0,
-        run("set", text(id(leader)), moved + "=127.0.0.1:9", text("d"), "--timeout", "60s"),
-        this::messages);
+    String unused = FreePorts.nextAddress();
+    assertEquals(0, run("set", text(id(leader)), moved + "=" + unused, text("d")), this::messages);
     assertEquals(3, members(leader).size());
     Member there =
         leader.status().members().stream()
             .filter(member -> member.id().equals(moved))
             .findFirst()
             .orElseThrow();
-    assertEquals("127.0.0.1:9", there.address());
+    assertEquals(unused, there.address());
     assertTrue(there.voter());
     assertTrue(members(leader).contains("d"));
     assertTrue(leader.isLeader());
@@ -238,10 +234,10 @@ class MembersSubcommandTest {
         "the record has the priority that each was given",
         () -> leader.status().members().stream().allMatch(member -> member.priority() > 1));
     List<Member> before = leader.status().members();
-    assertEquals(0, run("move", moved + "=127.0.0.1:9", "--timeout", "60s"), this::messages);
+    String unused = FreePorts.nextAddress();
+    assertEquals(0, run("move", moved + "=" + unused), this::messages);
     assertEquals(
-        before.stream().map(each -> at(each, moved, "127.0.0.1:9")).toList(),
-        leader.status().members());
+        before.stream().map(each -> at(each, moved, unused)).toList(), leader.status().members());
     assertTrue(leader.isLeader());
   }
 
@@ -258,7 +254,7 @@ class MembersSubcommandTest {
     Election leader = leader();
     awaitRefusal("not finished", "add", text("d"));
 
-    assertEquals(0, run("remove", "d", "--timeout", "60s"), this::messages);
+    assertEquals(0, run("remove", "d"), this::messages);
     assertEquals(List.of("a", "b", "c"), members(leader));
   }
 
@@ -279,7 +275,12 @@ class MembersSubcommandTest {
     assertStays("a", "b", "c");
   }
 
+  /**
+   * The command asks the leader whether c is healthy, and waits at most 2 s for the answer. Without
+   * an answer it requests the removal. {@link RemovalTest} has the rule without a clock.
+   */
   @Test
+  @Tag("real-time")
   @DisplayName("requests the removal of a healthy voter only when its replacement votes")
   void addsFirst() throws Exception {
     bootstrapLedByA();
@@ -289,7 +290,7 @@ class MembersSubcommandTest {
 
     Await.until("d votes", () -> members(leader()).contains("d"));
     assertStays("a", "b", "c", "d");
-    assertEquals(0, run("replace", "c", text("d"), "--timeout", "60s"), this::messages);
+    assertEquals(0, run("replace", "c", text("d")), this::messages);
     assertEquals(List.of("a", "b", "d"), members(leader()));
   }
 
@@ -321,13 +322,15 @@ class MembersSubcommandTest {
     awaitWording("members: " + entry, () -> refusal(withTimeout));
   }
 
-  /** A leader takes a waiting step at the first reply that allows it, so two leases are enough. */
+  /**
+   * A leader takes a waiting step at the first reply that allows it, so a few heartbeats suffice.
+   */
   private void assertStays(String... ids) {
     Await.until(
         "all follow", () -> running.values().stream().allMatch(one -> one.health().ready()));
     Election a = running.get("a");
     Await.holdsFor(
-        LEASE.multipliedBy(2),
+        StallProof.TIMING.heartbeatInterval().multipliedBy(6),
         "the members stay",
         () -> members(a).equals(List.of(ids)),
         a::status);
@@ -352,14 +355,10 @@ class MembersSubcommandTest {
   /** The exit status and the messages, without what differs between runs and systems. */
   private String refusal(String... words) {
     messages.reset();
-    try {
-      return "exit %d: %s"
-          .formatted(run(words), messages())
-          .replaceAll("(?<![\\d.])\\d+\\.\\d+(?!\\.?\\d)", "N.N")
-          .replaceAll("(member '.': )[^;\n]*", "$1...");
-    } catch (InterruptedException interrupted) {
-      throw new IllegalStateException(interrupted);
-    }
+    return "exit %d: %s"
+        .formatted(run(words), messages())
+        .replaceAll("(?<![\\d.])\\d+\\.\\d+(?!\\.?\\d)", "N.N")
+        .replaceAll("(member '.': )[^;\n]*", "$1...");
   }
 
   private void refused(String entry, String... words) {
@@ -397,11 +396,11 @@ class MembersSubcommandTest {
     refused("none reachable", "remove", "c");
   }
 
-  private int run(String... words) throws InterruptedException {
+  private int run(String... words) {
     List<String> all = new ArrayList<>(List.of("members"));
     all.addAll(List.of(words));
     all.addAll(List.of("--member", text("a")));
-    return commandLine.run(all);
+    return Commands.runPatiently(commandLine, all);
   }
 
   private String output() {

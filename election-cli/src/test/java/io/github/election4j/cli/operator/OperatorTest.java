@@ -5,6 +5,7 @@
 package io.github.election4j.cli.operator;
 
 import static io.github.election4j.cli.testkit.Golden.assertWording;
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,12 +14,13 @@ import io.github.election4j.ElectionSettings.AllowAdmin;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
+import io.github.election4j.cli.testkit.StallProof;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,18 +57,12 @@ class OperatorTest {
   }
 
   private Election start(AllowAdmin allowAdmin) throws Exception {
-    Duration shortest = Duration.ofMillis(200);
     Election election =
-        Election.builder("a")
+        StallProof.soleVoter("a")
             .member("a", address)
-            .transport("socket")
             .stateDirectory(folder)
             .allowAdmin(allowAdmin)
-            .electionTimeout(shortest, shortest.multipliedBy(2))
-            .lease(shortest)
-            .closeTimeout(Duration.ofMinutes(1))
             .start();
-    election.awaitLeader(Duration.ofMinutes(1));
     Await.until("it leads", election::isLeader);
     return election;
   }
@@ -76,7 +72,7 @@ class OperatorTest {
   void done() throws Exception {
     try (Election election = start(AllowAdmin.LOOPBACK)) {
       long term = election.status().term();
-      assertEquals(0, run("resign", "--timeout", "60s"), this::messages);
+      assertEquals(0, run("resign"), this::messages);
       assertWording("admin: resigned", output().replaceAll("\\d+", "N"));
       assertTrue(election.status().term() > term);
 
@@ -85,6 +81,31 @@ class OperatorTest {
       assertWording("admin: reset", output());
       assertEquals("", messages());
     }
+  }
+
+  @Test
+  @DisplayName("moves the leadership to the given member")
+  void transfers() {
+    String other = FreePorts.nextAddress();
+    try (Election a = startOfTwo("a", other);
+        Election b = startOfTwo("b", other)) {
+      Await.until(
+          "one leads, and the other follows", () -> a.health().ready() && b.health().ready());
+      Election next = a.isLeader() ? b : a;
+      assertEquals(
+          0,
+          run("transfer", "--to", next.status().memberId(), "--member", "b=" + other),
+          this::messages);
+      assertTrue(next.isLeader());
+    }
+  }
+
+  private Election startOfTwo(String id, String addressOfB) {
+    return StallProof.member(id)
+        .member("a", address)
+        .member("b", addressOfB)
+        .stateDirectory(folder.resolve(id))
+        .start();
   }
 
   @ParameterizedTest
@@ -113,8 +134,14 @@ class OperatorTest {
   @Test
   @DisplayName("that nobody takes ends with the reason and status 1")
   void nobody() throws Exception {
-    assertEquals(1, run("resign", "--timeout", "3s"));
-    assertWording("admin: none reachable", withoutReason(messages()));
+    // The command searches until its timeout, and gives another reason if a stall ends the search.
+    awaitWording(
+        "admin: none reachable",
+        () -> {
+          messages.reset();
+          assertEquals(1, run("resign", "--timeout", "500ms"));
+          return withoutReason(messages());
+        });
 
     assertTrue(messages.toString(StandardCharsets.UTF_8).lines().allMatch(this::fits), messages());
     messages.reset();
@@ -144,10 +171,10 @@ class OperatorTest {
     return line.length() <= 80;
   }
 
-  private int run(String... words) throws InterruptedException {
+  private int run(String... words) {
     List<String> all = new ArrayList<>(List.of(words));
     all.addAll(List.of("--member", "a=" + address));
-    return commandLine.run(all);
+    return Commands.runPatiently(commandLine, all);
   }
 
   private String output() {

@@ -13,6 +13,7 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
@@ -44,6 +45,8 @@ class RecoverSubcommandTest {
   private final CommandLine commandLine =
       new CommandLine(List.of(new RecoverSubcommand()), new Terminal(output, messages), Map.of());
 
+  private final List<String> gone = List.of(FreePorts.nextAddress(), FreePorts.nextAddress());
+
   @TempDir private Path folder;
   private Path state;
   private String a;
@@ -59,18 +62,21 @@ class RecoverSubcommandTest {
   /** A founder of three, whose others are gone. */
   private Election survivor() {
     return start(
-        Election.builder("a").member("a", a).member("b", "127.0.0.1:8").member("c", "127.0.0.1:9"),
+        Election.builder("a")
+            .member("a", a)
+            .member("b", gone.getFirst())
+            .member("c", gone.getLast()),
         "a");
   }
 
   private Election start(ElectionBuilder builder, String id) {
-    return builder.transport("socket").stateDirectory(folder.resolve(id)).start();
+    return builder.transport("socket").rehearse(false).stateDirectory(folder.resolve(id)).start();
   }
 
-  private int recover(String... more) throws InterruptedException {
+  private int recover(String... more) {
     List<String> words = new ArrayList<>(List.of("recover", "--state", state.toString(), CONSENT));
     words.addAll(List.of(more));
-    return commandLine.run(words);
+    return Commands.run(commandLine, words);
   }
 
   @Test
@@ -125,9 +131,10 @@ class RecoverSubcommandTest {
                 group ->
                     Election.builder("a")
                         .member("a", a)
-                        .member("b", "127.0.0.1:8")
+                        .member("b", gone.getFirst())
                         .group(group)
                         .transport("socket")
+                        .rehearse(false)
                         .stateDirectory(state))
             .toList();
     Election.closeAll(Election.startAll(groups));

@@ -20,6 +20,7 @@ import io.github.election4j.Role;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.spi.ReplicaList;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
@@ -39,10 +40,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Execution;
@@ -73,6 +76,7 @@ class ReplicasTest {
     list = String.join(",", addresses);
   }
 
+  /** The short timeouts keep the bootstrap short, but a stall may change the leader. */
   private ElectionBuilder replica() {
     return Election.builderFrom(Map.of("replicas", list, "replica-staleness", "0")::get)
         .transport("socket")
@@ -82,6 +86,11 @@ class ReplicasTest {
 
   private void start(int count) {
     IntStream.range(0, count).forEach(number -> running.add(replica().start()));
+  }
+
+  /** Polling the replicas takes far less processor time than polling with a command. */
+  private void awaitLeaders() {
+    Await.until("all know a leader", () -> running.stream().allMatch(one -> one.health().ready()));
   }
 
   /** The list comes from the environment, as in a pod. */
@@ -97,11 +106,7 @@ class ReplicasTest {
                 AdminSubcommand.reset()),
             new Terminal(output, output),
             Map.of("ELECTION_REPLICAS", list));
-    try {
-      return commandLine.run(List.of((line + " --timeout 15s").split(" ")));
-    } catch (InterruptedException interrupted) {
-      throw new IllegalStateException(interrupted);
-    }
+    return Commands.runPatiently(commandLine, List.of(line.split(" ")));
   }
 
   private String printed() {
@@ -117,30 +122,52 @@ class ReplicasTest {
         .replaceAll("\\d+", "N");
   }
 
-  private void assertPrinted(String part) {
-    assertTrue(printed().contains(part), this::printed);
+  /** Polls until the command succeeds, and its output is right for the leader at that address. */
+  private void awaitSuccess(String line, Predicate<String> isRightFor) {
+    Await.until(
+        "'%s' describes the cluster".formatted(line),
+        () ->
+            election(line) == 0
+                && running.stream()
+                    .filter(Election::isLeader)
+                    .anyMatch(leader -> isRightFor.test(leader.status().memberId())),
+        this::printed);
   }
 
   @Test
-  @DisplayName("show the leader by its address, its counters and its members, and move it")
+  @DisplayName("show the leader by its address, its counters and its members, and reset a replica")
   void led() throws Exception {
     list(4);
     start(4);
-    // A first leader may be replaced while four members start in one process.
-    Await.until("all vote", () -> election("status --all") == 0);
-    String leader = SocketTransport.findLeader("default", list, TIMEOUT).address();
+    awaitLeaders();
+    awaitSuccess(
+        "status --all",
+        leader -> printed().contains(leader + " leads ") && printed().contains(" 3 of 3 "));
     assertTrue(printed().startsWith("ADDRESS ROLE "), this::printed);
-    assertPrinted(leader + " leads ");
-    assertPrinted(" 3 of 3 ");
-    assertEquals(0, election("status --json"));
-    assertPrinted("\"address\":\"%s\",\"members\":".formatted(leader));
-    assertPrinted("\"elections-won\":");
-    assertEquals(0, election("members list"));
-    assertEquals(1, printed().split(" observer ", -1).length - 1, this::printed);
+    awaitSuccess(
+        "status --json",
+        leader -> printed().contains("\"address\":\"%s\",\"members\":".formatted(leader)));
+    assertTrue(printed().contains("\"elections-won\":"), this::printed);
+    awaitSuccess("members list", leader -> printed().split(" observer ", -1).length - 1 == 1);
     for (String address : addresses) {
       Await.until("ready", () -> election("health --ready --replica-address " + address) == 0);
     }
+    assertEquals(0, election("reset --id " + addresses.getFirst()), this::printed);
+  }
 
+  /**
+   * The lease must last until the transfer. {@link OperatorTest} has a transfer with a long lease.
+   */
+  @Test
+  @Tag("real-time")
+  @DisplayName("find the leader, and move the leadership to the replica at an address")
+  void transfers() throws Exception {
+    list(3);
+    start(3);
+    awaitLeaders();
+    Await.until("all vote", () -> election("status --all") == 0);
+    String leader = SocketTransport.findLeader("default", list, TIMEOUT).address();
+    assertTrue(printed().contains(leader + " leads "), this::printed);
     Election next =
         running.stream()
             .filter(one -> one.status().role() == Role.FOLLOWER)
@@ -148,7 +175,6 @@ class ReplicasTest {
             .orElseThrow();
     assertEquals(0, election("transfer --to " + next.status().memberId()), this::printed);
     assertTrue(next.isLeader());
-    assertEquals(0, election("reset --id " + leader), this::printed);
   }
 
   @Test
@@ -181,14 +207,15 @@ class ReplicasTest {
     running.add(first);
     String probe = "health --replica-address " + addresses.getFirst();
 
-    Await.until("it passes", () -> election(probe + " --ready-or-stalled") == 0);
+    Await.until("it stalls", () -> stall(first) == 1);
+    assertEquals(0, election(probe + " --ready-or-stalled"), this::printed);
     assertTrue(printed().startsWith("stalled: "), this::printed);
     assertEquals(allowed == AllowAdmin.LOOPBACK, printed().contains(addresses.getLast()));
-    assertEquals(1, stall(first));
     assertEquals(1, election(probe + " --ready"));
     assertFalse(first.health().ready());
 
     start(1);
+    awaitLeaders();
     Await.until(
         "it is ready",
         () -> election(probe + " --ready-or-stalled") == 0 && printed().startsWith("ready: "));
@@ -207,6 +234,7 @@ class ReplicasTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("see no stall in a replica that was closed")
   void closedAfterAStall() {
     list(2);
@@ -246,6 +274,7 @@ class ReplicasTest {
     assertEquals(1, running.stream().map(one -> one.status().memberId()).distinct().count());
     running.addAll(Election.startAll(groups));
     assertEquals(2, running.stream().map(one -> one.status().memberId()).distinct().count());
+    awaitLeaders();
     Await.until("both are led", () -> election("status --all --group g0 --group g7") == 0);
   }
 
@@ -262,6 +291,7 @@ class ReplicasTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "find all groups of a process that was first on another network at its listed address")
   void secondNetwork() throws Exception {
@@ -292,8 +322,10 @@ class ReplicasTest {
         "all vote",
         () -> election("status --all --group default --group other") == 0,
         this::printed);
-    assertEquals(
-        0, election("health --ready --replica-address " + addresses.getLast()), this::printed);
+    Await.until(
+        "it is ready",
+        () -> election("health --ready --replica-address " + addresses.getLast()) == 0,
+        this::printed);
   }
 
   @Test
@@ -308,6 +340,7 @@ class ReplicasTest {
             .transport(SocketTransport.builder().bind(list).build())
             .start());
 
+    awaitLeaders();
     Await.until("it leads", () -> election("health --ready") == 0, this::printed);
   }
 

@@ -13,6 +13,7 @@ import io.github.election4j.Election;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -56,15 +57,15 @@ class RetireSubcommandTest {
                 .toList()));
   }
 
-  private int retire(String... more) throws InterruptedException {
+  private int retire(String... more) {
     output.reset();
     messages.reset();
     List<String> words = new ArrayList<>(List.of("retire", "--state", state.toString()));
     words.addAll(List.of(more));
     Terminal terminal = new Terminal(output, messages);
-    return new CommandLine(
-            List.of(new RetireSubcommand()), terminal, Map.of("ELECTION_GROUP", "g1"))
-        .run(words);
+    return Commands.run(
+        new CommandLine(List.of(new RetireSubcommand()), terminal, Map.of("ELECTION_GROUP", "g1")),
+        words);
   }
 
   @Test

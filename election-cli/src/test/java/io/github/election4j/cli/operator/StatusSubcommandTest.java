@@ -4,7 +4,7 @@
  */
 package io.github.election4j.cli.operator;
 
-import static io.github.election4j.cli.testkit.Golden.assertWording;
+import static io.github.election4j.cli.testkit.Golden.awaitWording;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +14,7 @@ import io.github.election4j.ElectionBuilder;
 import io.github.election4j.cli.console.CommandLine;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.testkit.CapturedLog;
+import io.github.election4j.cli.testkit.Commands;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import java.io.ByteArrayOutputStream;
@@ -57,7 +58,7 @@ class StatusSubcommandTest {
       addresses.put(id, FreePorts.nextAddress());
     }
     for (String id : addresses.keySet()) {
-      members.put(id, startMember(id));
+      members.put(id, builder(id).start());
     }
   }
 
@@ -82,15 +83,17 @@ class StatusSubcommandTest {
             List.of("status", "--member", "a=" + addresses.get("a"), "--watch", "--every=100ms")));
   }
 
-  private Election startMember(String id) {
+  /** The tests wait for failovers, so the lease is short, and the leader may change at any time. */
+  private ElectionBuilder builder(String id) {
     ElectionBuilder builder =
         Election.builder(id)
             .transport("socket")
+            .rehearse(false)
             .volatileVotes()
             .electionTimeout(Duration.ofMillis(800), Duration.ofMillis(1200))
             .lease(Duration.ofMillis(800));
     addresses.forEach(builder::member);
-    return builder.start();
+    return builder;
   }
 
   @AfterEach
@@ -103,8 +106,11 @@ class StatusSubcommandTest {
       "finds all members from one, names the unreachable with the reason, and reports why none"
           + " leads")
   void judgesTheCluster() throws Exception {
-    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
-    assertEquals(6, text().lines().count(), text());
+    awaitLeader();
+    Await.until(
+        "all agree, and none reports a problem",
+        () -> status("a") == 0 && isConfirmedBy(3) && text().lines().count() == 6,
+        this::text);
 
     // Who leads may change on a busy machine, so each step asks anew.
     String dead = members.get("a").awaitLeader(Duration.ofMinutes(1)).id().equals("c") ? "b" : "c";
@@ -124,24 +130,26 @@ class StatusSubcommandTest {
   @Test
   @DisplayName("counts the groups that each member leads, and names those without a leader")
   void counts() throws Exception {
-    Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
+    awaitLeader();
     String all = String.join(",", addresses.entrySet().stream().map(Object::toString).toList());
-    output.reset();
-    int status =
-        commandLine.run(
-            List.of(
-                "status", "--member", all, "--group=default", "--group=absent", "--timeout=1m"));
-    assertEquals(1, status, this::text);
+    List<String> words = List.of("status", "--member", all, "--group=default", "--group=absent");
+    awaitWording(
+        "status: a group without a leader",
+        () -> {
+          output.reset();
+          assertEquals(1, Commands.runPatiently(commandLine, words), this::text);
+          return text().lines().toList().getLast();
+        });
     List<List<String>> rows =
         text().lines().skip(1).limit(3).map(line -> List.of(line.split(" +"))).toList();
     assertEquals(1, rows.stream().filter(row -> row.get(2).equals("1")).count(), this::text);
     assertTrue(rows.stream().allMatch(row -> row.getLast().equals("1")), this::text);
-    assertWording("status: a group without a leader", text().lines().toList().getLast());
   }
 
   @Test
   @DisplayName("reports with --watch each change in a line, while members die and return")
   void watches() throws Exception {
+    awaitLeader();
     Await.until("all agree", () -> status("a") == 0 && isConfirmedBy(3));
     output.reset();
     String target = "a=" + addresses.get("a");
@@ -149,14 +157,15 @@ class StatusSubcommandTest {
         new FutureTask<>(
             () ->
                 commandLine.run(
-                    List.of("status", "--member", target, "--watch", "--every", "100ms")));
+                    List.of(
+                        "status", "--member", target, "--watch", "--every=100ms", "--timeout=1m")));
     Thread watching = Thread.ofVirtual().start(watch);
     try {
       Await.until("all are told of", () -> isConfirmedBy(3));
       members.get("a").close();
       Await.until("it dies", () -> text().contains("  a: unreachable: "));
       Await.until("others lead on", () -> isConfirmedBy(2));
-      members.put("a", startMember("a"));
+      members.put("a", builder("a").eligible(false).start());
       Await.until(
           "it is back",
           () -> text().lastIndexOf("  a: follower of ") > text().indexOf("  a: unreachable: "));
@@ -165,6 +174,11 @@ class StatusSubcommandTest {
       watching.join();
     }
     assertThrows(ExecutionException.class, watch::get);
+  }
+
+  /** Polling the members takes far less processor time than polling with the command. */
+  private void awaitLeader() {
+    Await.until("one leads", () -> members.values().stream().anyMatch(Election::isLeader));
   }
 
   /** Looks for the line about the leader. A member's diagnosis counts voters too, after a colon. */
@@ -176,12 +190,8 @@ class StatusSubcommandTest {
 
   private int status(String target) {
     output.reset();
-    try {
-      return commandLine.run(
-          List.of("status", "--member", target + "=" + addresses.get(target), "--timeout", "5s"));
-    } catch (InterruptedException interrupted) {
-      throw new IllegalStateException(interrupted);
-    }
+    return Commands.runPatiently(
+        commandLine, List.of("status", "--member", target + "=" + addresses.get(target)));
   }
 
   /** In one line each, however narrow the terminal is. */

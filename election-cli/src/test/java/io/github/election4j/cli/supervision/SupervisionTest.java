@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.election4j.cli.process.ControlGroup;
+import io.github.election4j.cli.process.ProgramProcesses;
 import io.github.election4j.cli.supervision.SupervisorMessage.Kind;
 import io.github.election4j.cli.testkit.Processes;
 import io.github.election4j.testkit.Await;
@@ -150,8 +151,15 @@ class SupervisionTest {
     instruct(new SupervisorMessage(Kind.RUN, "g", 7, inAnHour(), ""));
     long pid = started().number();
     awaitReady();
+    long start = System.nanoTime();
     instruct(new SupervisorMessage(Kind.END, "g", 0, 0, ""));
-    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 137, Supervision.LOSS), next());
+    SupervisorMessage report = next();
+    if (report.kind() == Kind.STUCK) {
+      // After a stall, the supervision first reports that the kill takes long.
+      assertTrue(System.nanoTime() - start >= ProgramProcesses.KILL_TIMEOUT.toNanos());
+      report = next();
+    }
+    assertEquals(new SupervisorMessage(Kind.ENDED, "g", 7, 137, Supervision.LOSS), report);
     assertTrue(!Processes.isRunning(pid));
   }
 

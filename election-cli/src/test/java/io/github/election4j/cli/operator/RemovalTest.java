@@ -1,0 +1,64 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.github.election4j.Member;
+import io.github.election4j.wire.ControlReply.PeersReply;
+import io.github.election4j.wire.PeerReport;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The removal of a voter")
+class RemovalTest {
+
+  private static final MemberAnswer LEADER = Answers.leader("a", 4);
+
+  @Test
+  @DisplayName("that is healthy is postponed until its replacement votes")
+  void addsFirst() {
+    assertEquals(
+        Optional.of(members("a", "b", "d", "c")),
+        removalFor("a", "b", "d").preparation(leaderWith(Optional.empty())));
+  }
+
+  @Test
+  @DisplayName("that is unreachable does not wait for its replacement")
+  void unreachable() {
+    assertEquals(
+        Optional.empty(),
+        removalFor("a", "b", "d").preparation(leaderWith(Optional.of("connection refused"))));
+  }
+
+  @Test
+  @DisplayName("is not postponed if all remaining members vote already")
+  void nothingToAdd() {
+    assertEquals(Optional.empty(), removalFor("a", "b").preparation(leaderWith(Optional.empty())));
+  }
+
+  /** The current voters are a, b and c. */
+  private static Removal removalFor(String... wanted) {
+    return new Removal(LEADER.status().orElseThrow().configuration(), members(wanted));
+  }
+
+  private static List<Member> members(String... ids) {
+    return Stream.of(ids).map(id -> Member.of(id, "h:" + id)).toList();
+  }
+
+  private static MemberAnswer leaderWith(Optional<String> troubleOfC) {
+    PeerReport.Contact recent = new PeerReport.Contact(OptionalLong.of(1), OptionalLong.of(1));
+    List<PeerReport> peers =
+        List.of(
+            new PeerReport("b", "h:b", recent, Optional.empty(), false),
+            new PeerReport("c", "h:c", recent, troubleOfC, false));
+    return LEADER.with(new PeersReply("a", Optional.empty(), peers, Map.of()));
+  }
+}

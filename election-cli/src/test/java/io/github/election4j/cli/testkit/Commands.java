@@ -1,0 +1,48 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.cli.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.cli.console.CommandLine;
+import io.github.election4j.cli.console.Terminal;
+import io.github.election4j.testkit.Await;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Runs commands in this JVM, so that a stall of the machine does not change their result. */
+public final class Commands {
+
+  private Commands() {}
+
+  /** Returns the exit status when all messages are written. */
+  public static int run(CommandLine commandLine, List<String> words) {
+    try {
+      int status = commandLine.run(words);
+      awaitMessages(commandLine.terminal());
+      return status;
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(interrupted);
+    }
+  }
+
+  /**
+   * Runs a command that calls members. Unless the words have a {@code --timeout}, it is a minute,
+   * because a stall exceeds the default timeout of a request.
+   */
+  public static int runPatiently(CommandLine commandLine, List<String> words) {
+    if (words.stream().anyMatch(word -> word.startsWith("--timeout"))) {
+      return run(commandLine, words);
+    }
+    String timeout = "--timeout=%ds".formatted(Await.TIMEOUT.toSeconds());
+    return run(commandLine, Stream.concat(words.stream(), Stream.of(timeout)).toList());
+  }
+
+  /** Another thread writes the messages, and {@link Terminal#flushMessages} waits only 1 s. */
+  public static void awaitMessages(Terminal terminal) throws InterruptedException {
+    assertTrue(terminal.messageQueue().awaitWritten(Await.TIMEOUT), "the messages are written");
+  }
+}
