@@ -15,6 +15,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ class RankedMembersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5, 7})
+  @Tag("thorough")
   @DisplayName("lead their shares within 10%, and so do the others when one is dead")
   void shares(int count) {
     List<Member> members = members(count);
@@ -104,6 +106,7 @@ class RankedMembersTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5, 7})
+  @Tag("thorough")
   @DisplayName("evenly get first and second choices that differ by at most one group")
   void evenShares(int count) {
     List<Member> members = members(count);

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("WireCodec: whatever the bytes are, there is a message or a typed fault")
@@ -44,6 +45,7 @@ final class WireCodecHostileBytesTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "each byte with a bit flipped, one more or less, or at an end of its range gives a message or"
           + " a fault")
@@ -175,6 +177,7 @@ final class WireCodecHostileBytesTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("other bytes than those of a vote record are a fault, and each kind has its name")
   void voteRecords() {
     byte[] bytes = GoldenFramesTest.frames("record").get("voted");

@@ -200,6 +200,7 @@ class ReplicasTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LOOPBACK", "NONE"})
+  @Tag("thorough")
   @DisplayName("pass --ready-or-stalled for a stalled replica, whatever allow-admin says")
   void stalled(AllowAdmin allowed) {
     list(2);
@@ -265,6 +266,7 @@ class ReplicasTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("find the groups of one process at one address of the list")
   void groups() throws Exception {
     list(2);

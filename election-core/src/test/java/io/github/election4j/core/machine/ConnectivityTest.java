@@ -47,6 +47,7 @@ class ConnectivityTest {
   private static final long STAYS = 3 * MachineDriver.MAX_ELECTION;
 
   @Test
+  @Tag("thorough")
   @DisplayName(
       "A cluster that starts in any of the 64 graphs has a leader within three"
           + " election timeouts, exactly if a quorum is connected")

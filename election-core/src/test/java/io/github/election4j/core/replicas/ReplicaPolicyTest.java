@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -351,6 +352,7 @@ class ReplicaPolicyTest extends PlayedReplicas {
     "abcde, bcde, x, ''",
     "abcdeFGHIJ, bcdefghij, abcdefgh, ''"
   })
+  @Tag("thorough")
   @DisplayName("keeps an odd number of live voters, and does not shrink to a minority by a lookup")
   void keepsMembers(String members, String answering, String list, String wanted) {
     listed = list;

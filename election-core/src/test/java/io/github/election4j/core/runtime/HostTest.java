@@ -181,6 +181,7 @@ class HostTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("is another one for each class loader that has the library")
   void twoLoaders() throws Exception {
     try (URLClassLoader first = loader();

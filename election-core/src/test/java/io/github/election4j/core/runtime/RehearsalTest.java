@@ -36,6 +36,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Design, section 6 rule 8. */
@@ -150,6 +151,7 @@ class RehearsalTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("does not rehearse if it must not")
   void doesNot() {
     HostRegistry hosts = new HostRegistry(SystemPlatform.INSTANCE);
@@ -161,6 +163,7 @@ class RehearsalTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("leaves the rehearsal to another member if this one ends before a leader is known")
   void leftToAnother() {
     prepare(() -> {});
@@ -170,6 +173,7 @@ class RehearsalTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("stops when an election of its own begins")
   void stops() {
     prepare(() -> parts.blocking().submit(new Input.ResetRequested()));

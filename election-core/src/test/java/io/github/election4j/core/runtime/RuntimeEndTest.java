@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -75,6 +76,7 @@ class RuntimeEndTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("at any instant of an election, with every request hanging")
   void atAnyInstant() {
     HangingTransport transport = new HangingTransport();

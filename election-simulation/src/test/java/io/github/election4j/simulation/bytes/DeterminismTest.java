@@ -26,12 +26,6 @@ class DeterminismTest {
   private static final long TIMEOUT_MINUTES = 5;
 
   @Test
-  @DisplayName("for a few seeds")
-  void fewSeeds(@TempDir Path directory) throws Exception {
-    compare(2, directory);
-  }
-
-  @Test
   @Tag("thorough")
   @DisplayName("for enough seeds to meet every kind of fault")
   void manySeeds(@TempDir Path directory) throws Exception {

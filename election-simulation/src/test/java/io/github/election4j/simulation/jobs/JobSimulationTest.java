@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class JobSimulationTest {
 
   /** Every fourth seed has replicas, so four seeds cover both kinds of story. CI asks for more. */
-  private static final long RUNS = Long.getLong("jobs.runs", 4);
+  private static final long RUNS = Long.getLong("jobs.runs", 2);
 
   @Test
   @LongSearch

@@ -25,6 +25,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -220,6 +221,7 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("thorough")
   @DisplayName(
       "loses at most two leaderships if each leader pauses now and then, also after a crash")
   void lossesTeachAll(long seed) {
@@ -263,6 +265,7 @@ class SlowMembersTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("thorough")
   @DisplayName("shrinks its times after a loss although leaders keep changing")
   void shrinksWhileLeadersChange(long seed) {
     DefaultCluster cluster = new DefaultCluster(3, seed);

@@ -53,7 +53,8 @@ class NormalLifeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"FIXED, 0", "NAME, 2"})
+  @CsvSource({"FIXED, 0", "NAME, 2", "PODS, 0", "NAME, 70"})
+  @Tag("thorough")
   @DisplayName("start, restart and stop one after another without a warning")
   void normalLife(Source source, int stalenessSeconds) {
     ReplicaRun run = run(source, stalenessSeconds * SECOND);
@@ -69,15 +70,8 @@ class NormalLifeTest {
     assertEquals(List.of(), warnings(run));
   }
 
-  @ParameterizedTest
-  @CsvSource({"PODS, 0", "NAME, 70"})
-  @Tag("thorough")
-  @DisplayName("also start, restart and stop without a warning with pods or a very stale name")
-  void normalLifeWithOtherLists(Source source, int stalenessSeconds) {
-    normalLife(source, stalenessSeconds);
-  }
-
   @Test
+  @Tag("thorough")
   @DisplayName("warn once if the third never starts")
   void neverStarts() {
     ReplicaRun run = run(Source.FIXED, 0);
@@ -91,6 +85,7 @@ class NormalLifeTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("warn once of each caution if the third does not return")
   void neverReturns() {
     ReplicaRun run = run(Source.FIXED, 0);

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ class ReplicaSimulationTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PODS", "NAME", "FIXED"})
+  @Tag("thorough")
   @DisplayName("move the leadership at most twice in a rolling update of five")
   void rollWithFewMoves(ReplicaPlan.Source source) {
     boolean fixed = source == ReplicaPlan.Source.FIXED;
@@ -131,6 +133,7 @@ class ReplicaSimulationTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("with a list of pods, make a few requests a minute at rest, and elect without any")
   void restWithoutApiServer() {
     ReplicaRun run = podsRun(1);
@@ -182,6 +185,7 @@ class ReplicaSimulationTest {
 
   @ParameterizedTest
   @CsvSource({"2, 1", "3, 1", "3, 2", "5, 3", "7, 1"})
+  @Tag("thorough")
   @DisplayName("pass the leadership on to a listed pod if the leader's pod is deleted by force")
   void handOverWithoutToken(int pods, int deleted) {
     for (long seed = 1; seed <= seedsUpTo(4); seed++) {
@@ -209,6 +213,7 @@ class ReplicaSimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7})
+  @Tag("thorough")
   @DisplayName("keep their cluster, with at most one hand-over by each, while all tokens are late")
   void outlastLateTokens(int pods) {
     ReplicaRun run = podsRun(1);
@@ -233,6 +238,7 @@ class ReplicaSimulationTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5})
+  @Tag("thorough")
   @DisplayName("hand over again if the leader's pod is deleted while all tokens are late")
   void handOverAfterLateTokens(int pods) {
     ReplicaRun run = podsRun(1);

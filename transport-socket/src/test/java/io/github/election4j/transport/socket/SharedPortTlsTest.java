@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +157,7 @@ class SharedPortTlsTest {
   }
 
   @Test
+  @Tag("thorough")
   @DisplayName("reach a group that only renewed certificates name, and end up on one connection")
   void groupAddedAfterARenewal() throws Exception {
     Node here = serve(first, 1).getFirst();
@@ -187,6 +189,7 @@ class SharedPortTlsTest {
 
   @ParameterizedTest(name = "the caller is renewed last: {0}")
   @ValueSource(booleans = {true, false})
+  @Tag("thorough")
   @DisplayName("reach a new group if only one certificate of their connection has lacked it")
   void oneSideIsRenewedLater(boolean caller) throws Exception {
     List<Node> here = serve(first, caller ? 1 : 2);
