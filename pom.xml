@@ -72,6 +72,8 @@
       pays off, so the options disable that compiler.
     -->
     <quick.jvm>-XX:VMOptionsFile=${maven.multiModuleProjectDirectory}/.mvn/quick.options</quick.jvm>
+    <!-- The execution "prepare-tools" writes into this folder. -->
+    <build.tools>${maven.multiModuleProjectDirectory}/target/tools</build.tools>
     <quiet.log>-Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/logging.properties</quiet.log>
     <tests.jvm>"${quick.jvm}" "${quiet.log}"</tests.jvm>
     <argLine>${tests.jvm}</argLine>
@@ -268,6 +270,9 @@
               <!-- The "path" warning is disabled because the module module-info-docs has no main classes. -->
               <arg>-Xlint:all,-path</arg>
               <arg>-J${quick.jvm}</arg>
+              <!-- The JVM ignores an archive that is missing or does not fit, and must not log that as a warning. -->
+              <arg>-J-XX:SharedArchiveFile=${build.tools}/javac.jsa</arg>
+              <arg>-J-Xlog:disable</arg>
               <!--
                 Compile string concatenation without invokedynamic. Otherwise each concatenation is linked when it first
                 runs, which can slow down a failover.
@@ -477,6 +482,31 @@
                 <argument>.mvn/Format.java</argument>
                 <argument>${format.goal}</argument>
                 <argument>.</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <!--
+            Compiles AddDescriptor once for all modules, and archives the classes that javac has loaded. The archive
+            saves each of the following 25 compilations a second.
+          -->
+          <execution>
+            <id>prepare-tools</id>
+            <phase>initialize</phase>
+            <inherited>false</inherited>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>javac</executable>
+              <arguments>
+                <argument>-J${quick.jvm}</argument>
+                <argument>-J-XX:ArchiveClassesAtExit=${build.tools}/javac.jsa</argument>
+                <argument>-J-Xlog:disable</argument>
+                <argument>-Xlint:all</argument>
+                <argument>--release=${maven.compiler.release}</argument>
+                <argument>-d</argument>
+                <argument>${build.tools}</argument>
+                <argument>.mvn/AddDescriptor.java</argument>
               </arguments>
             </configuration>
           </execution>
@@ -840,7 +870,8 @@
                   <executable>java</executable>
                   <arguments>
                     <argument>${quick.jvm}</argument>
-                    <argument>${maven.multiModuleProjectDirectory}/.mvn/AddDescriptor.java</argument>
+                    <argument>--class-path=${build.tools}</argument>
+                    <argument>AddDescriptor</argument>
                     <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
                     <argument>${project.build.outputDirectory}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
