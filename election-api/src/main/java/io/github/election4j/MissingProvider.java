@@ -5,11 +5,18 @@
 package io.github.election4j;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A provider of this project that was not found, with advice. */
 record MissingProvider(String artifact, String module, String type) {
+
+  private static final Module API = MissingProvider.class.getModule();
+
+  private static final String MERGE_SERVICES =
+      "if this is a fat jar, build it with merged service files (Maven Shade:"
+          + " ServicesResourceTransformer; Gradle Shadow: mergeServiceFiles())";
 
   static final MissingProvider ENGINE =
       new MissingProvider(
@@ -43,11 +50,35 @@ record MissingProvider(String artifact, String module, String type) {
     return SOCKET;
   }
 
+  /**
+   * Whether a provider of this project cannot work, because the API exports its internal packages
+   * only to modules of its own layer.
+   */
+  static boolean isInOtherLayer(Class<?> provider) {
+    Module module = provider.getModule();
+    return module.isNamed()
+        && API.isNamed()
+        && !Objects.equals(module.getLayer(), API.getLayer())
+        && Stream.concat(Stream.of(ENGINE), TRANSPORTS.values().stream())
+            .anyMatch(own -> own.module.equals(module.getName()));
+  }
+
+  /** Tells the user how to install a transport that is not part of this project. */
+  static String adviceForOthers() {
+    return "its module must provide TransportProvider, or on the class path META-INF/services must"
+        + " name it; "
+        + MERGE_SERVICES;
+  }
+
   /** Tells the user how to install the provider. */
   String advice() {
+    if (API.isNamed() && !ModuleLayer.boot().equals(API.getLayer())) {
+      return "resolve the artifact %s (module %s) in the same module layer as election-api; the library's modules cannot be split among layers"
+          .formatted(artifact, module);
+    }
     return isLoadable()
-        ? "its class %s is on the class path, but no META-INF/services names it; if this is a fat jar, build it with merged service files (Maven Shade: ServicesResourceTransformer; Gradle Shadow: mergeServiceFiles())"
-            .formatted(type)
+        ? "its class %s is on the class path, but no META-INF/services names it; %s"
+            .formatted(type, MERGE_SERVICES)
         : "put the artifact %s (module %s) on the module path or class path, and name it with --add-modules %s when you link an image with jlink, or when nothing requires it"
             .formatted(artifact, module, module);
   }

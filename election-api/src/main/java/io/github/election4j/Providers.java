@@ -137,7 +137,9 @@ final class Providers {
             wanted ->
                 MissingProvider.transport(wanted)
                     .map(missing -> "expected an installed transport: " + missing.advice())
-                    .orElse("expected the name of an installed transport"))
+                    .orElse(
+                        "expected the name of an installed transport: "
+                            + MissingProvider.adviceForOthers()))
         .orElseGet(
             () ->
                 "expected one, for example the TCP transport: %s; or pass an instance to the builder"
@@ -186,6 +188,12 @@ final class Providers {
   private static <S> void make(
       ServiceLoader.Provider<S> provider, Function<S, String> nameOf, Found<S> found) {
     String origin = origin(provider.type());
+    if (MissingProvider.isInOtherLayer(provider.type())) {
+      found
+          .broken()
+          .add(origin + " is in another module layer than election-api; put both into one layer");
+      return;
+    }
     try {
       S instance = provider.get();
       String name = requireNonNull(nameOf.apply(instance), "its name() is null");

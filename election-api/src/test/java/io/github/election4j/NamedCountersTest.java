@@ -162,7 +162,7 @@ class NamedCountersTest {
                 Optional.of(TIMES),
                 List.of("task-hangs"),
                 List.of("minority-bootstrap"))
-            .encode();
+            .encode(Integer.MAX_VALUE);
     assertEquals(
         "writes 1, heartbeat-interval-micros 150000, election-timeout-min-micros 500000,"
             + " election-timeout-max-micros 1000000, rpc-timeout-micros 500000,"
@@ -186,7 +186,7 @@ class NamedCountersTest {
                 Optional.empty(),
                 List.of(),
                 List.of())
-            .encode());
+            .encode(Integer.MAX_VALUE));
   }
 
   private static <K extends Enum<K>> Map<K, Long> all(Class<K> type) {
@@ -217,7 +217,7 @@ class NamedCountersTest {
     Map<String, Long> sent =
         new MemberReport(
                 named(counters).byName(), Optional.of(TIMES), List.of("task-hangs"), List.of("x"))
-            .encode();
+            .encode(Integer.MAX_VALUE);
     assertEquals(WireLimits.MAX_COUNTERS, sent.size());
     assertTrue(sent.containsKey("of-transport-20"), sent::toString);
     assertEquals(List.of("task-hangs"), MemberReport.decode(sent).ineligibility());

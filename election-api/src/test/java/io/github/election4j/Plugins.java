@@ -121,17 +121,20 @@ record Plugins(Path folder) {
 
   /** Compiles the providers as a module, and returns a loader that finds them. */
   ClassLoader installAsModule(String... provides) throws IOException {
+    return installAsModuleNamed("plugins", provides);
+  }
+
+  ClassLoader installAsModuleNamed(String name, String... provides) throws IOException {
     String services = String.join(" ", provides);
     write(
-        "module-info", "module plugins { requires io.github.election4j; %s }".formatted(services));
+        "module-info", "module %s { requires io.github.election4j; %s }".formatted(name, services));
     Configuration configuration =
         ModuleLayer.boot()
             .configuration()
-            .resolve(
-                ModuleFinder.of(compile("--module-path")), ModuleFinder.of(), Set.of("plugins"));
+            .resolve(ModuleFinder.of(compile("--module-path")), ModuleFinder.of(), Set.of(name));
     return ModuleLayer.boot()
         .defineModulesWithOneLoader(configuration, Plugins.class.getClassLoader())
-        .findLoader("plugins");
+        .findLoader(name);
   }
 
   /** Compiles the providers for the class path, and returns a loader that finds the named ones. */

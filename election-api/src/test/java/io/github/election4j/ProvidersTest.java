@@ -52,6 +52,23 @@ class ProvidersTest {
     assertEquals("a over alpha", builder().start().toString());
     Fault fault = onlyFault(builder().transport("beta"));
     assertTrue(fault.rule().contains("its name() is null"), fault.rule());
+    assertTrue(fault.rule().contains("merged service files"), fault.rule());
+  }
+
+  @Test
+  @DisplayName("refuses the library's engine in a child layer, and says that one layer is needed")
+  void engineInAnotherLayer() throws IOException {
+    plugins.transport("Alpha", "\"alpha\"");
+    Thread.currentThread()
+        .setContextClassLoader(
+            plugins.installAsModuleNamed(
+                "io.github.election4j.core",
+                ENGINE_PROVIDED,
+                TRANSPORTS_PROVIDED + "plugins.Alpha;"));
+
+    String message = assertThrows(ConfigurationException.class, builder()::start).getMessage();
+
+    assertTrue(message.contains("another module layer"), message);
   }
 
   @Test
@@ -80,7 +97,8 @@ class ProvidersTest {
     assertTrue(fault.rule().contains("out of order"), fault.rule());
     Fault unknown = onlyFault(builder().transport("gamma"));
     assertEquals(
-        "transport is 'gamma'; expected the name of an installed transport",
+        "transport is 'gamma'; expected the name of an installed transport: "
+            + MissingProvider.adviceForOthers(),
         before(unknown, "; found"));
     assertTrue(unknown.rule().contains("'alpha' (module plugins)"), unknown.rule());
   }

@@ -6,6 +6,7 @@ package io.github.election4j.spi;
 
 import io.github.election4j.Member;
 import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,7 +14,9 @@ import java.util.concurrent.CompletableFuture;
  * A transport that also carries {@linkplain Envelope envelopes}. This interface is optional: the
  * election works without it. But members whose transport lacks it keep no records of their
  * {@linkplain io.github.election4j.Election#schedule scheduled jobs}, so a failover can lose or
- * repeat a tick.
+ * repeat a tick, and each hand-over repeats a finished job with {@code atLeastOnceWithin}. Such a
+ * member warns when it gets its first job. A {@link ByteTransport} has envelopes without
+ * implementing this interface.
  *
  * <p>Such a transport passes the envelopes of other members to {@link RequestHandler#exchange},
  * with the same {@link RequestHandler.Origin} as their requests. It must not let a request wait for
@@ -36,4 +39,15 @@ public interface EnvelopeTransport extends Transport {
    *     with another exception
    */
   CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout);
+
+  /**
+   * Returns the size of the largest result of {@link io.github.election4j.wire.WireCodec} that this
+   * transport can carry. The engine makes its envelopes fit. A wrapper around a transport must
+   * return the wrapped transport's value.
+   *
+   * @return at least 1,000, always the same; by default {@link WireLimits#MAX_MESSAGE_BYTES}
+   */
+  default int maxMessageBytes() {
+    return WireLimits.MAX_MESSAGE_BYTES;
+  }
 }

@@ -15,6 +15,10 @@ import java.util.Map;
  * Carries requests to other members and delivers their requests. Requests may be lost, delayed,
  * duplicated or reordered, and some get no answer. All methods are thread-safe.
  *
+ * <p>A {@link ByteTransport} is easier to write. Implement this interface only for more speed or to
+ * report {@linkplain Evidence evidence} of a crash. In that case, and in a wrapper around another
+ * transport, also implement {@link EnvelopeTransport}, which scheduled jobs need.
+ *
  * <p>A transport retries an unreachable peer on the next call, at the latest half a second after
  * the failed attempt. A member that bootstraps a cluster relies on this bound. Such a member may
  * have lost the record of an earlier cluster, so it waits for half a second plus a lengthened

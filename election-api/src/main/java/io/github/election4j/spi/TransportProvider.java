@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Creates transports. A provider is either found by {@code ServiceLoader}, or passed to {@link
+ * Creates transports. Most authors implement the subinterface {@link ByteTransport}. A provider is
+ * either found by {@code ServiceLoader}, or passed to {@link
  * io.github.election4j.ElectionBuilder#transport(TransportProvider)}.
  *
  * <p>To be found by {@code ServiceLoader}, an implementation needs a public constructor without

@@ -7,9 +7,14 @@
  *
  * <h2>For transports</h2>
  *
- * <p>Implement {@link io.github.election4j.spi.TransportProvider}, and either {@link
- * io.github.election4j.spi.Transport}, whose calls block, or {@link
- * io.github.election4j.spi.NonBlockingTransport}.
+ * <p>Implement {@link io.github.election4j.spi.ByteTransport}: one method sends bytes, and one
+ * receives them. No other type of this package is needed.
+ *
+ * <p>A transport that needs more speed, or that reports evidence of a crash, handles the messages
+ * itself. It implements {@link io.github.election4j.spi.TransportProvider}, {@link
+ * io.github.election4j.spi.EnvelopeTransport} and optionally {@link
+ * io.github.election4j.spi.NonBlockingTransport}, which both extend {@link
+ * io.github.election4j.spi.Transport}.
  *
  * <ul>
  *   <li>The library passes in a {@link io.github.election4j.spi.TransportContext}, a {@link

@@ -29,6 +29,9 @@ import org.junit.jupiter.api.Test;
  * transport's side, {@link io.github.election4j.spi.RequestHandler}: a test for each sentence of
  * their documentation.
  *
+ * <p>For a {@link io.github.election4j.spi.ByteTransport}, use {@link ByteTransportContract}
+ * instead.
+ *
  * <p>To check that an election can run on your transport, add the test-jar of {@code election-api}
  * with scope {@code test}, extend this class, and implement the abstract methods of {@link
  * TransportHarness}. All tests must pass; do not override or disable any. A transport may lose,

@@ -4,11 +4,12 @@
  */
 package io.github.election4j.testkit;
 
-import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.github.election4j.Member;
 import io.github.election4j.spi.EnvelopeTransport;
@@ -18,6 +19,7 @@ import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
+import io.github.election4j.wire.WireCodec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,14 +28,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link TransportContract} about {@link EnvelopeTransport}. A transport that does not
- * implement that interface skips it. Extend {@link TransportContract}, which includes it.
+ * The part of {@link TransportContract} about {@link EnvelopeTransport}. A transport without that
+ * interface fails one test, unless {@link #carriesEnvelopes} acknowledges the loss. Extend {@link
+ * TransportContract}, which includes it.
  */
 public abstract class TransportEnvelopeContract extends TransportRepetitionContract {
   /** One call of {@link RequestHandler#exchange}, which the test answers. */
@@ -56,6 +58,34 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     }
   }
 
+  /**
+   * Whether the transport is meant to carry envelopes. Return false only if no member over this
+   * transport schedules jobs.
+   *
+   * @return true by default
+   */
+  protected boolean carriesEnvelopes() {
+    return true;
+  }
+
+  @Test
+  @DisplayName("The transport carries envelopes and declares its limit, which scheduled jobs need")
+  void hasWhatJobsNeed() throws Exception {
+    Transport transport = serve("caller").transport();
+
+    assertEquals(
+        carriesEnvelopes(),
+        transport instanceof EnvelopeTransport,
+        "without EnvelopeTransport, members keep no records of their scheduled jobs. Implement that"
+            + " interface or ByteTransport, or override carriesEnvelopes()");
+    if (transport instanceof EnvelopeTransport envelopes) {
+      assertTrue(
+          envelopes.maxMessageBytes() <= largestMessageBytes(),
+          "the transport must declare its limit of %d bytes in maxMessageBytes(), or the engine sends larger envelopes and no job runs"
+              .formatted(largestMessageBytes()));
+    }
+  }
+
   private Member serveAnswerer() throws IOException {
     Member member = Member.of("answerer", freshAddress());
     open(new TransportContext(GROUP, member, 1)).serve(new CollectingHandler());
@@ -69,9 +99,13 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     return (EnvelopeTransport) transport;
   }
 
-  private Arrival nextArrival() throws InterruptedException {
-    return requireNonNull(
-        arrivals.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS), "no envelope has arrived");
+  /** Reports the cause if the exchange fails before its envelope has arrived. */
+  private Arrival arrivalOf(Future<Envelope> reply) throws Exception {
+    Await.until("the envelope has arrived or failed", () -> !arrivals.isEmpty() || reply.isDone());
+    if (arrivals.isEmpty()) {
+      fail("the handler was not called, and the reply is " + get(reply));
+    }
+    return arrivals.remove();
   }
 
   private static Envelope envelope(String sender, int kind, int length) {
@@ -87,14 +121,19 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
   }
 
   @Test
-  @DisplayName("An envelope of any size and its reply arrive unchanged, with the caller's identity")
+  @DisplayName(
+      "An envelope up to the limit and its reply arrive unchanged, with the caller's identity")
   void envelopeArrives() throws Exception {
     EnvelopeTransport caller = serveCaller();
     Member answerer = serveAnswerer();
-    for (int length : List.of(0, 1, 70_000, Envelope.MAX_BODY_BYTES)) {
+    int headerBytes = new WireCodec(GROUP).encodeEnvelope(envelope("answerer", 0, 0)).length;
+    int limit = Math.min(largestMessageBytes(), caller.maxMessageBytes());
+    int longest = Math.min(Envelope.MAX_BODY_BYTES, limit - headerBytes);
+
+    for (int length : List.of(0, 1, longest / 3, longest)) {
       Future<Envelope> reply = caller.exchange(answerer, envelope("caller", 65_535, length), LONG);
 
-      Arrival arrival = nextArrival();
+      Arrival arrival = arrivalOf(reply);
       arrival.reply().complete(envelope("answerer", 0, length));
 
       assertEquals(envelope("caller", 65_535, length), arrival.request());
@@ -109,11 +148,11 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     EnvelopeTransport caller = serveCaller();
     Member answerer = serveAnswerer();
     Future<Envelope> first = caller.exchange(answerer, envelope("caller", 1, 9), LONG);
-    Arrival waiting = nextArrival();
+    Arrival waiting = arrivalOf(first);
 
     assertEquals(7, round(get(async(() -> caller.call(answerer, heartbeat(7), LONG)))));
     Future<Envelope> second = caller.exchange(answerer, envelope("caller", 2, 9), LONG);
-    nextArrival().reply().complete(envelope("answerer", 2, 9));
+    arrivalOf(second).reply().complete(envelope("answerer", 2, 9));
     assertEquals(2, get(second).kind());
 
     waiting.reply().complete(envelope("answerer", 1, 9));
@@ -142,11 +181,11 @@ public abstract class TransportEnvelopeContract extends TransportRepetitionContr
     Envelope request = envelope("caller", 1, 9);
 
     Future<Envelope> refused = caller.exchange(answerer, request, LONG);
-    nextArrival().reply().completeExceptionally(new IOException("refused, for the test"));
+    arrivalOf(refused).reply().completeExceptionally(new IOException("refused, for the test"));
     assertFailsButIsSupported(refused);
 
     Future<Envelope> pending = caller.exchange(answerer, request, Duration.ofDays(1));
-    assertEquals(request, nextArrival().request());
+    assertEquals(request, arrivalOf(pending).request());
     assertFailsButIsSupported(caller.exchange(answerer, request, SHORT));
     assertFailsButIsSupported(caller.exchange(Member.of("nobody", freshAddress()), request, SHORT));
 

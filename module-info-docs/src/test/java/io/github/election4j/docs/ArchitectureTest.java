@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  *
  * <p>In the core and in the socket transport, neither packages nor classes form a cycle. In the
  * API, the root package uses {@code spi} and {@code settings}, and both use the root package.
- * {@code settings} never uses {@code spi}.
+ * {@code settings} never uses {@code spi}. {@code ByteTransport} opens the {@code adapter}, which
+ * implements {@code spi}.
  */
 @DisplayName("Of the classes of the library,")
 class ArchitectureTest {
@@ -126,13 +127,15 @@ class ArchitectureTest {
   }
 
   @Test
-  @DisplayName("no packages form a cycle, except for the API, its SPI and its settings")
+  @DisplayName(
+      "no packages form a cycle, except for the API, its SPI, its settings and its adapter")
   void noPackageCycle() {
     assertAcyclic(
         graph(
             type ->
                 packageOf(type)
-                    .replaceFirst("election4j\\.(spi|internal\\.settings)", "election4j")));
+                    .replaceFirst(
+                        "election4j\\.(spi|internal\\.(settings|adapter))", "election4j")));
   }
 
   @Test

@@ -43,8 +43,14 @@ import java.util.Optional;
  */
 public final class RecordCodec {
 
-  /** The bytes that a message has for its records. */
-  static final int MAX_RECORDS_BYTES = Envelope.MAX_BODY_BYTES - 64;
+  /**
+   * The most bytes of records in one message. A heartbeat can wait behind an envelope on the same
+   * connection: this size delays it by 260 ms at 0.5 Mbit/s, where 192 KiB made the lease expire.
+   */
+  public static final int MAX_RECORDS_BYTES = 16 * 1_024;
+
+  /** The bytes of a body before its records. */
+  private static final int BODY_HEADER_BYTES = 50;
 
   /** The bytes of a record with all optional fields, apart from the characters of its texts. */
   private static final int FIXED_BYTES = 128;
@@ -76,6 +82,17 @@ public final class RecordCodec {
   }
 
   private RecordCodec() {}
+
+  /** The bytes that are left for records in an envelope whose body has this limit. */
+  public static int maxRecordsBytes(int maxBodyBytes) {
+    return Math.min(maxBodyBytes - BODY_HEADER_BYTES, MAX_RECORDS_BYTES);
+  }
+
+  /** The most bytes that a job's record can take in a message, whichever member runs the job. */
+  public static int maxSizeOf(String name, String schedule) {
+    JobRecord record = JobRecord.of(name, schedule, Instant.EPOCH, Optional.empty());
+    return sizeOf(record) + WireLimits.MAX_NAME_BYTES;
+  }
 
   /** At least the number of bytes that a record takes in a message. */
   static int sizeOf(JobRecord record) {

@@ -11,6 +11,7 @@ import io.github.election4j.wire.ConfigurationMember;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -199,6 +200,24 @@ public final class RecordLeader {
     int holding = voters(peer -> !peer.legacy && peer.held >= position);
     return isMajority(holding, true)
         || (isMajority(holding + voters(peer -> peer.legacy), true) && !awaitsAnyVoter(position));
+  }
+
+  /**
+   * Empty if no read and no urgent write is waiting for the voters. Otherwise a number that changes
+   * whenever the read, or the position that a majority holds, advances.
+   */
+  OptionalLong progress() {
+    if (reading) {
+      return OptionalLong.of(-1 - peers.values().stream().mapToLong(peer -> peer.read).sum());
+    }
+    return isCommitted(urgentPosition)
+        ? OptionalLong.empty()
+        : OptionalLong.of(
+            peers.values().stream()
+                .mapToLong(peer -> peer.held)
+                .filter(this::isCommitted)
+                .max()
+                .orElse(0));
   }
 
   private boolean awaitsAnyVoter(long position) {

@@ -37,15 +37,20 @@ public final class RecordStore {
   private record Entry(JobRecord record, long position) {}
 
   private final Predicate<String> isScheduledHere;
+  private final int maxBatchBytes;
   private final Map<String, Entry> byName = new ConcurrentHashMap<>();
   private final NavigableMap<Long, JobRecord> byPosition = new TreeMap<>();
   private long position;
   private long bytes;
   private Memory memory = Memory.NONE;
 
-  /** The record of a job that this member has scheduled neither expires nor is evicted. */
-  public RecordStore(Predicate<String> isScheduledHere) {
+  /**
+   * The record of a job that this member has scheduled neither expires nor is evicted. {@code
+   * maxBatchBytes} limits the records in one message.
+   */
+  public RecordStore(Predicate<String> isScheduledHere, int maxBatchBytes) {
     this.isScheduledHere = isScheduledHere;
+    this.maxBatchBytes = maxBatchBytes;
   }
 
   public Optional<JobRecord> find(String name) {
@@ -139,7 +144,8 @@ public final class RecordStore {
     int size = 0;
     for (Map.Entry<Long, JobRecord> entry : byPosition.tailMap(after, false).entrySet()) {
       size += RecordCodec.sizeOf(entry.getValue());
-      if (size > RecordCodec.MAX_RECORDS_BYTES) {
+      // The first record always goes in, or the receiver would ask for the same range without end.
+      if (size > maxBatchBytes && !records.isEmpty()) {
         through = entry.getKey() - 1;
         break;
       }

@@ -57,6 +57,11 @@ public final class Replication {
     return leader.filter(own -> !own.isReading());
   }
 
+  /** As {@link RecordLeader#progress}; empty unless this member is the elected leader. */
+  public OptionalLong progress() {
+    return leader.map(RecordLeader::progress).orElse(OptionalLong.empty());
+  }
+
   /** Takes the present state of the cluster. Returns whether a read has ended now. */
   public boolean update(Members members, long nowNanos, Instant wall) {
     if (members.term() != term) {

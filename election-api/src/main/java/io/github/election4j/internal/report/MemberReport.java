@@ -6,6 +6,7 @@ package io.github.election4j.internal.report;
 
 import io.github.election4j.ElectionSettings.Timing;
 import io.github.election4j.wire.WireLimits;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -112,9 +113,10 @@ public final class MemberReport {
   }
 
   /**
-   * The numbers for a {@code PeersReply}. If they do not all fit, the last counters are left out.
+   * The numbers for a {@code PeersReply}. If they exceed {@code maxBytes} or the limit of the
+   * protocol, the last counters are left out.
    */
-  public Map<String, Long> encode() {
+  public Map<String, Long> encode(int maxBytes) {
     Map<String, Long> state = new LinkedHashMap<>();
     times.ifPresent(
         known -> {
@@ -127,11 +129,19 @@ public final class MemberReport {
     ineligibility.forEach(reason -> state.put(NOT_ELIGIBLE + reason, 1L));
     cautions.forEach(name -> state.put(CAUTION + name, 1L));
     Map<String, Long> numbers = new LinkedHashMap<>();
-    counters.entrySet().stream()
-        .limit(WireLimits.MAX_COUNTERS - state.size())
-        .forEach(counter -> numbers.put(counter.getKey(), counter.getValue()));
+    int bytes = state.keySet().stream().mapToInt(MemberReport::sizeOf).sum();
+    for (Map.Entry<String, Long> counter : counters.entrySet()) {
+      bytes += sizeOf(counter.getKey());
+      if (bytes <= maxBytes && numbers.size() + state.size() < WireLimits.MAX_COUNTERS) {
+        numbers.put(counter.getKey(), counter.getValue());
+      }
+    }
     numbers.putAll(state);
     return numbers;
+  }
+
+  private static int sizeOf(String key) {
+    return Short.BYTES + key.getBytes(StandardCharsets.UTF_8).length + Long.BYTES;
   }
 
   /** By the names of {@link io.github.election4j.NamedCounters#byName()}, in display order. */

@@ -7,6 +7,7 @@ package io.github.election4j.internal.schedule;
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.JobRecord;
+import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.wire.PlainText;
 import java.time.Instant;
@@ -25,11 +26,25 @@ public final class JobNames {
 
   private final Map<String, Added> names = new ConcurrentHashMap<>();
 
+  private final int maxRecordBytes;
+
+  /** {@code maxRecordBytes} is the size of the largest record that the transport can carry. */
+  public JobNames(int maxRecordBytes) {
+    this.maxRecordBytes = maxRecordBytes;
+  }
+
   /** Checks a new job, and reserves its name. Calls the function of its schedule. */
   public void add(String name, Schedule schedule, Instant now) {
     if (name.isBlank() || name.length() > JobRecord.MAX_NAME_LENGTH) {
       String start = name.substring(0, Math.min(name.length(), JobRecord.MAX_NAME_LENGTH));
       throw refusal(start, "expected a name of 1 to 256 characters that is not blank");
+    }
+    int recordBytes = RecordCodec.maxSizeOf(name, schedule.toString());
+    if (recordBytes > maxRecordBytes) {
+      throw refusal(
+          name,
+          "its record needs %d bytes; expected at most %d with this transport. Shorten the name"
+              .formatted(recordBytes, maxRecordBytes));
     }
     boolean runs;
     try {

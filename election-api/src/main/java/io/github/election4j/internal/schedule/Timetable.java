@@ -44,7 +44,8 @@ public final class Timetable {
   private static final long MAX_WAIT_NANOS = Duration.ofSeconds(1).toNanos();
 
   /**
-   * A read or a claim that takes this long has no cause that a timeout or a lost lease would end.
+   * A read or a write that makes no progress for this long has no cause that a timeout or a lost
+   * lease would end.
    */
   private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -206,8 +207,10 @@ public final class Timetable {
 
     private Optional<HandOverStarts> handOver = Optional.empty();
 
-    /** Since when the read, or the present claims, have waited for the voters. */
-    private OptionalLong waitingSince = OptionalLong.empty();
+    /** The latest {@link Replication#progress}, and since when it has not changed. */
+    private OptionalLong progress = OptionalLong.empty();
+
+    private long progressNanos;
 
     private boolean stalled;
     private boolean hasLegacyVoter;
@@ -240,11 +243,10 @@ public final class Timetable {
               .filter(own -> own.isCommitted(claims.firstEntry().getValue().position()))
               .isPresent()) {
         Map.Entry<JobState, Claim> first = claims.pollFirstEntry();
-        waitingSince = OptionalLong.empty();
         startClaimed(first.getKey(), first.getValue(), now);
       }
       watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
-      updateStall(planner.isEmpty() || !claims.isEmpty(), now);
+      updateStall(replication.progress(), now);
       long waitNanos = MAX_WAIT_NANOS;
       if (handOver.filter(HandOverStarts::hasOtherWorkEnded).isPresent() && runs.isEmpty()) {
         if (stalled) {
@@ -256,10 +258,12 @@ public final class Timetable {
       return Math.min(waitNanos, queue.nanosUntilFirst(now));
     }
 
-    private void updateStall(boolean waits, Now now) {
-      waitingSince =
-          waits ? OptionalLong.of(waitingSince.orElse(now.nanos())) : OptionalLong.empty();
-      boolean isStalled = waits && now.nanos() - waitingSince.getAsLong() >= STALL_NANOS;
+    private void updateStall(OptionalLong latest, Now now) {
+      if (!latest.equals(progress)) {
+        progress = latest;
+        progressNanos = now.nanos();
+      }
+      boolean isStalled = progress.isPresent() && now.nanos() - progressNanos >= STALL_NANOS;
       if (isStalled != stalled) {
         stalled = isStalled;
         runner.setStalled(stalled);
@@ -448,7 +452,7 @@ public final class Timetable {
     }
 
     void end(Now now) {
-      updateStall(false, now);
+      updateStall(OptionalLong.empty(), now);
       List.copyOf(claims.keySet()).forEach(this::withdraw);
 
       if (handOver.isPresent() && hasLegacyVoter) {

@@ -110,7 +110,7 @@ public final class LeaderWork {
     tasks
         .anyFailure()
         .ifPresent(failure -> troubles.add("a task" + Outcomes.describe(failure.getClass())));
-    jobs.obstacle().ifPresent(troubles::add);
+    jobs.obstacle().or(jobs::limitation).ifPresent(troubles::add);
     if (status().hanging()) {
       troubles.add("a task of an earlier leadership hangs");
     }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -22,6 +23,17 @@ import java.util.function.Supplier;
  */
 final class RecordExchange {
 
+  static final String CHECK_TRANSPORT =
+      "Check that the transport and any proxy deliver envelopes, and that a transport with a size"
+          + " limit declares it in maxMessageBytes()";
+
+  private static final String NO_ENVELOPES =
+      "keeps no records of its scheduled jobs, because its transport has no envelopes. A failover"
+          + " can lose or repeat a tick, and each hand-over repeats a finished job with"
+          + " atLeastOnceWithin. Let the transport, and any wrapper around it, implement"
+          + " ByteTransport or EnvelopeTransport";
+
+  private final AtomicBoolean warned = new AtomicBoolean();
   private final WorkHost host;
   private final BatchWorker worker;
   private final Replication replication;
@@ -37,6 +49,21 @@ final class RecordExchange {
     this.worker = worker;
     this.replication = replication;
     this.update = update;
+  }
+
+  /** Present if this member's transport has no envelopes. For any thread. */
+  Optional<String> limitation() {
+    return host.maxEnvelopeBodyBytes().isPresent()
+        ? Optional.empty()
+        : Optional.of("this member " + NO_ENVELOPES);
+  }
+
+  /** Warns at most once. For any thread. */
+  void warnIfNoEnvelopes() {
+    if (limitation().isPresent() && !warned.getAndSet(true)) {
+      String text = "This member " + NO_ENVELOPES + ".";
+      host.log(WorkHost.Level.WARNING, host.members().term(), text, text, Optional.empty());
+    }
   }
 
   /** Answers an envelope whose sender the host has verified. For any thread. */

@@ -14,6 +14,7 @@ import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.schedule.JobNames;
@@ -46,9 +47,9 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final TaskLauncher launcher;
   private final Outcomes outcomes;
   private final LegacyMembers legacy;
-  private final JobNames names = new JobNames();
+  private final JobNames names;
   private final OpenNames openNames = new OpenNames();
-  private final RecordStore store = new RecordStore(names::contains);
+  private final RecordStore store;
   private final BatchWorker worker;
   private final RecordExchange exchange;
 
@@ -81,6 +82,10 @@ final class TimetableTrigger implements RunRegistry.Holder {
     this.launcher = launcher;
     this.outcomes = outcomes;
     this.legacy = legacy;
+    int batchBytes =
+        RecordCodec.maxRecordsBytes(host.maxEnvelopeBodyBytes().orElse(Envelope.MAX_BODY_BYTES));
+    names = new JobNames(batchBytes);
+    store = new RecordStore(names::contains, batchBytes);
     worker = new BatchWorker(host, "jobs", this::poll);
     replication = new Replication(store, legacy::onLegacyLeader);
     timetable = new Timetable(store, replication, legacy, new Runner());
@@ -94,6 +99,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
     names.add(name, schedule, added.wall());
     Job job = new Job(name, work);
     inUse = true;
+    exchange.warnIfNoEnvelopes();
     worker.submit(
         () -> {
           jobs.put(name, job);
@@ -142,8 +148,15 @@ final class TimetableTrigger implements RunRegistry.Holder {
       return Optional.of("no job starts, because the function of a schedule does not return");
     }
     return stalled
-        ? Optional.of("no tick starts, because too few voters confirm its record")
+        ? Optional.of(
+            "no tick starts, because too few voters confirm its record. "
+                + RecordExchange.CHECK_TRANSPORT)
         : Optional.empty();
+  }
+
+  /** What scheduled jobs lose with this member's transport, for health; empty if nothing. */
+  Optional<String> limitation() {
+    return isEmpty() ? Optional.empty() : exchange.limitation();
   }
 
   boolean isEmpty() {
@@ -281,7 +294,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
             Level.WARNING,
             host.leadership().term(),
             topic,
-            topic + ". Check that the transport, and any proxy, passes envelopes.",
+            topic + ". " + RecordExchange.CHECK_TRANSPORT + ".",
             exchange.lastFailure());
       }
     }

@@ -12,6 +12,7 @@ import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.wire.Envelope;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 
 /** What {@link LeaderWork} needs of its member. For any thread, except for the reports. */
@@ -61,6 +62,11 @@ public interface WorkHost {
   boolean holdsLease(long term);
 
   Members members();
+
+  /** The size of the largest body of an envelope; empty if the transport has no envelopes. */
+  default OptionalInt maxEnvelopeBodyBytes() {
+    return OptionalInt.of(Envelope.MAX_BODY_BYTES);
+  }
 
   /** As {@code EnvelopeTransport.exchange}, with a timeout that the host chooses. */
   CompletableFuture<Envelope> exchange(String peer, Envelope request);

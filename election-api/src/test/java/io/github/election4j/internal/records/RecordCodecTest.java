@@ -74,7 +74,7 @@ class RecordCodecTest {
       body[random.nextInt(body.length)] = (byte) random.nextInt();
       try {
         RecordMessage read = RecordCodec.decode(new Envelope("a", 4, body));
-        RecordStore store = new RecordStore(name -> false);
+        RecordStore store = new RecordStore(name -> false, RecordCodec.MAX_RECORDS_BYTES);
         read.records().forEach(store::merge);
         store.removeOutdated(read.term(), Instant.EPOCH);
         assertEquals(read, RecordCodec.decode(RecordCodec.encode("a", 5, read)));

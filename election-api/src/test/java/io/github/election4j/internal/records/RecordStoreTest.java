@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("The store of records")
 class RecordStoreTest {
-  private final RecordStore store = new RecordStore("own"::equals);
+  private final RecordStore store = new RecordStore("own"::equals, RecordCodec.MAX_RECORDS_BYTES);
 
   private List<String> names() {
     return store.inOrder().stream().map(JobRecord::name).toList();
@@ -38,8 +38,8 @@ class RecordStoreTest {
         records.add(
             TestRecords.full("job" + random.nextInt(3), random.nextInt(3), random.nextInt(4)));
       }
-      RecordStore first = new RecordStore(name -> true);
-      RecordStore second = new RecordStore(name -> true);
+      RecordStore first = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
+      RecordStore second = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
 
       records.forEach(first::merge);
       records.addAll(List.copyOf(records));

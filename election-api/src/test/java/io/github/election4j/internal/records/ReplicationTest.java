@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
@@ -39,7 +40,7 @@ class ReplicationTest {
   }
 
   private void start(String id) {
-    stores.put(id, new RecordStore(name -> true));
+    stores.put(id, new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES));
     members.put(id, new Replication(stores.get(id), legacyTerm -> {}));
     members.values().forEach(member -> member.onPeerRestarted(id));
   }
@@ -102,15 +103,36 @@ class ReplicationTest {
   @DisplayName("puts the records that are written together into one message for each voter")
   void batches() {
     RecordLeader a = lead("a");
+
+    IntStream.range(0, 100).forEach(job -> a.write(TestRecords.record("job" + job), true));
+    List<RecordCall> calls = poll();
+
+    assertEquals(
+        List.of(100, 100), calls.stream().map(call -> call.request().records().size()).toList());
+    assertFalse(a.isCommitted(100));
+    deliver(calls.getFirst());
+    assertTrue(a.isCommitted(100));
+  }
+
+  @Test
+  @DisplayName("sends a backlog in small messages, and reports progress only when one is confirmed")
+  void backlog() {
+    RecordLeader a = lead("a");
     IntStream.range(0, 1_000).forEach(job -> a.write(TestRecords.record("job" + job), true));
 
-    List<RecordCall> calls = poll();
-    assertEquals(
-        List.of(1_000, 1_000),
-        calls.stream().map(call -> call.request().records().size()).toList());
-    assertFalse(a.isCommitted(1_000));
-    deliver(calls.getFirst());
-    assertTrue(a.isCommitted(1_000));
+    Set<OptionalLong> seen = new HashSet<>();
+    while (!a.isCommitted(1_000)) {
+      OptionalLong before = a.progress();
+      List<RecordCall> calls = poll();
+      assertEquals(before, a.progress());
+      assertTrue(before.isPresent() && seen.add(before), before::toString);
+      for (RecordCall call : calls) {
+        assertTrue(RecordCodec.encode("a", 0, call.request()).body().length <= 16_384);
+        deliver(call);
+      }
+    }
+
+    assertEquals(OptionalLong.empty(), a.progress());
   }
 
   @Test

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +27,7 @@ class JobNamesTest {
 
   private static final Schedule VALID = Schedule.every(Duration.ofSeconds(1));
 
-  private final JobNames names = new JobNames();
+  private final JobNames names = new JobNames(RecordCodec.MAX_RECORDS_BYTES);
 
   private String refusal(String name, Schedule schedule) {
     return assertThrows(
@@ -93,8 +94,8 @@ class JobNamesTest {
   @DisplayName(
       "lists a job that no leader has recorded as overdue, unless the leader keeps no records")
   void unrecorded() {
-    JobNames own = new JobNames();
-    RecordStore store = new RecordStore(own::contains);
+    JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES);
+    RecordStore store = new RecordStore(own::contains, RecordCodec.MAX_RECORDS_BYTES);
     own.add("job", Schedule.every(Duration.ofSeconds(10)), Instant.EPOCH);
     Instant later = Instant.ofEpochSecond(25);
 

@@ -11,6 +11,7 @@ import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.records.TestRecords;
@@ -44,7 +45,7 @@ class TimetableTest {
 
   private record Run(String job, long started, long scheduled) {}
 
-  private final RecordStore store = new RecordStore(name -> true);
+  private final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
   private final Replication replication = new Replication(store, legacyTerm -> {});
   private final Map<String, Long> durations = new HashMap<>();
   private final Map<StartedRun, Long> ends = new LinkedHashMap<>();
@@ -400,6 +401,9 @@ class TimetableTest {
     add("job", every(1_000), 5);
     add("poller", delayed(1_000), 5);
     timetable.lead(1, nanos(time), now());
+    Members withSilentVoter =
+        new Members("a", 1, Optional.of("a"), TestRecords.voters(1, "a", "b"));
+    replication.update(withSilentVoter, nanos(time), now().wall());
     passTo(6_500);
     assertEquals(List.of("stalled true"), warnings);
 
@@ -521,7 +525,8 @@ class TimetableTest {
   }
 
   private List<String> listedByMemberWithoutJobs() {
-    return new JobNames().list(store, now().wall(), true).stream().map(JobStatus::name).toList();
+    return new JobNames(RecordCodec.MAX_RECORDS_BYTES)
+        .list(store, now().wall(), true).stream().map(JobStatus::name).toList();
   }
 
   @Test

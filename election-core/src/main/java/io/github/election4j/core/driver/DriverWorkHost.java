@@ -21,10 +21,13 @@ import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.WireCodec;
+import io.github.election4j.wire.WireLimits;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -136,6 +139,17 @@ final class DriverWorkHost implements WorkHost {
         current.term(),
         current.leader().map(Leader::id),
         current.cluster().configuration());
+  }
+
+  /** Allows for the longest id as the sender, because the id of a replica can change. */
+  @Override
+  public OptionalInt maxEnvelopeBodyBytes() {
+    if (!(transport instanceof EnvelopeTransport envelopes)) {
+      return OptionalInt.empty();
+    }
+    Envelope empty = new Envelope("x".repeat(WireLimits.MAX_NAME_BYTES), 0, new byte[0]);
+    int headerBytes = new WireCodec(context.settings().group()).encodeEnvelope(empty).length;
+    return OptionalInt.of(envelopes.maxMessageBytes() - headerBytes);
   }
 
   @Override

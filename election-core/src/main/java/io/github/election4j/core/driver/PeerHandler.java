@@ -28,6 +28,7 @@ public final class PeerHandler {
   private final GroupListener listener;
   private final MemberLog log;
   private final AtomicBoolean warned = new AtomicBoolean();
+  private final AtomicBoolean warnedOfUntold = new AtomicBoolean();
 
   public PeerHandler(
       GroupDriver driver, ElectionSettings settings, GroupListener listener, MemberLog log) {
@@ -41,11 +42,23 @@ public final class PeerHandler {
   public void receive(
       PeerRequest request, RequestHandler.Origin origin, RequestHandler.Answer answer) {
     if (maySpeakFor(origin.speaker(), request.header().sender().id())) {
+      warnIfUntold(origin);
       boolean proved = origin.speaker() instanceof Speaker.Proved;
       driver.receive(request, new Input.Caller(origin.address(), proved), answer);
     } else {
       listener.onSpeakerRefused(request, origin.address());
       answer.refuse(reportWrongSpeaker(request.header().sender().id(), origin));
+    }
+  }
+
+  /** Such a transport may use a route of a public server, so its risk must not go unnoticed. */
+  private void warnIfUntold(RequestHandler.Origin origin) {
+    if (origin.speaker() instanceof Speaker.Untold && !warnedOfUntold.getAndSet(true)) {
+      log.warning(
+          "unproved senders",
+          "The senders of this member's requests are unproved, so anyone who can reach its address"
+              + " can pose as a member. Use a private network, or let the transport check a"
+              + " credential and pass Caller.asMember() to its handler.");
     }
   }
 

@@ -20,6 +20,7 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.OperatorMessages;
 import io.github.election4j.internal.report.MemberReport;
 import io.github.election4j.internal.report.StatusFlags;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.RequestHandler.Answer;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.RequestRefusedException;
@@ -34,11 +35,14 @@ import io.github.election4j.wire.ControlRequest;
 import io.github.election4j.wire.MemberRole;
 import io.github.election4j.wire.PeerReport;
 import io.github.election4j.wire.Sender;
+import io.github.election4j.wire.WireCodec;
 import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Answers the queries of operators, and executes their commands if their origin is allowed. */
 final class AdminHandler {
@@ -101,11 +105,22 @@ final class AdminHandler {
       return reply(Outcome.NOT_ALLOWED, describeAllowed());
     }
     ElectionStatus status = election.status();
-    return new PeersReply(
-        parts.self(),
-        status.diagnosis().map(AdminHandler::clip),
-        status.peers().stream().map(AdminHandler::report).toList(),
-        ownReport().encode());
+    Function<Map<String, Long>, PeersReply> withNumbers =
+        numbers ->
+            new PeersReply(
+                parts.self(),
+                status.diagnosis().map(this::clip),
+                status.peers().stream().map(AdminHandler::report).toList(),
+                numbers);
+    int usedBytes =
+        new WireCodec(parts.settings().group()).encode(withNumbers.apply(Map.of())).length;
+    return withNumbers.apply(ownReport().encode(maxReplyBytes() - usedBytes));
+  }
+
+  private int maxReplyBytes() {
+    return parts.transport() instanceof EnvelopeTransport limited
+        ? limited.maxMessageBytes()
+        : WireLimits.MAX_MESSAGE_BYTES;
   }
 
   private MemberReport ownReport() {
@@ -224,7 +239,7 @@ final class AdminHandler {
     }
   }
 
-  private static OrderReply leads(Leader next) {
+  private OrderReply leads(Leader next) {
     return reply(
         Outcome.DONE, "'%s' leads term %d".formatted(next.id(), next.term()), Optional.of(next));
   }
@@ -233,7 +248,7 @@ final class AdminHandler {
     return reply(outcome, detail, parts.view().current().leader());
   }
 
-  private static OrderReply reply(Outcome outcome, String detail, Optional<Leader> leader) {
+  private OrderReply reply(Outcome outcome, String detail, Optional<Leader> leader) {
     return new OrderReply(outcome, clip(detail), leader.map(Leader::id));
   }
 
@@ -241,7 +256,9 @@ final class AdminHandler {
     return requireNonNullElse(fault.getMessage(), fault.toString());
   }
 
-  private static String clip(String text) {
-    return OperatorMessages.truncate(text, WireLimits.MAX_TEXT_BYTES);
+  /** Leaves room for the rest of the reply, even if the transport has a small limit. */
+  private String clip(String text) {
+    return OperatorMessages.truncate(
+        text, Math.min(WireLimits.MAX_TEXT_BYTES, maxReplyBytes() / 3));
   }
 }

@@ -59,7 +59,7 @@ record Components(
             platform, scheduler, host.observerLimiter(), log, users.threads(), host::release);
     EventDispatcher events = new EventDispatcher(threads, platform, log);
     ReplaceableTransport transport =
-        new ReplaceableTransport(
+        ReplaceableTransport.of(
             anyTransport,
             blocking ->
                 new BlockingTransport(

@@ -26,7 +26,7 @@ import java.util.function.Function;
  * The transport of an election, which stays the same for its users when a replica moves to another
  * address. No method that a step calls takes the lock.
  */
-final class ReplaceableTransport implements NonBlockingTransport, EnvelopeTransport {
+sealed class ReplaceableTransport implements NonBlockingTransport {
 
   /**
    * The open transport as it was given and as it is used, and the sums of the counters of those
@@ -43,8 +43,18 @@ final class ReplaceableTransport implements NonBlockingTransport, EnvelopeTransp
 
   private boolean closed;
 
-  /** {@code adapter} is applied to each transport that blocks. */
-  ReplaceableTransport(Transport first, Function<Transport, NonBlockingTransport> adapter) {
+  /**
+   * The result is an {@link EnvelopeTransport} only if {@code first} is one. {@code adapter} is
+   * applied to each transport that blocks.
+   */
+  static ReplaceableTransport of(
+      Transport first, Function<Transport, NonBlockingTransport> adapter) {
+    return first instanceof EnvelopeTransport
+        ? new WithEnvelopes(first, adapter)
+        : new ReplaceableTransport(first, adapter);
+  }
+
+  private ReplaceableTransport(Transport first, Function<Transport, NonBlockingTransport> adapter) {
     this.adapter = adapter;
     current = new Current(first, adapt(first), Map.of());
   }
@@ -88,18 +98,6 @@ final class ReplaceableTransport implements NonBlockingTransport, EnvelopeTransp
     current.transport().send(member, request, timeout, receiver);
   }
 
-  boolean carriesEnvelopes() {
-    return current.given() instanceof EnvelopeTransport;
-  }
-
-  @Override
-  public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
-    return current.given() instanceof EnvelopeTransport envelopes
-        ? envelopes.exchange(member, request, timeout)
-        : CompletableFuture.failedFuture(
-            new UnsupportedOperationException("the transport has no envelopes"));
-  }
-
   @Override
   public Reply call(Member member, Request request, Duration timeout)
       throws IOException, InterruptedException {
@@ -128,5 +126,30 @@ final class ReplaceableTransport implements NonBlockingTransport, EnvelopeTransp
       lock.unlock();
     }
     release();
+  }
+
+  /**
+   * All transports of an election come from one provider, so each replacement has envelopes too.
+   */
+  private static final class WithEnvelopes extends ReplaceableTransport
+      implements EnvelopeTransport {
+
+    WithEnvelopes(Transport first, Function<Transport, NonBlockingTransport> adapter) {
+      super(first, adapter);
+    }
+
+    private EnvelopeTransport envelopes() {
+      return (EnvelopeTransport) super.current.given();
+    }
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+      return envelopes().exchange(member, request, timeout);
+    }
+
+    @Override
+    public int maxMessageBytes() {
+      return envelopes().maxMessageBytes();
+    }
   }
 }

@@ -7,6 +7,7 @@ package io.github.election4j.core.runtime;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.core.driver.PeerHandler;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.RequestHandler.Origin;
@@ -81,7 +82,7 @@ final class RequestRouter implements RequestHandler {
    */
   @Override
   public CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
-    return transport.carriesEnvelopes()
+    return transport instanceof EnvelopeTransport
         ? peers.exchange(request, origin)
         : RequestHandler.super.exchange(request, origin);
   }

@@ -1,0 +1,179 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.adapter;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.PlainText;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import io.github.election4j.wire.WireLimits;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Makes the calls of one group, for a member or for the command. The author's {@code call} runs on
+ * a separate thread, so a call ends at its timeout even if that method does not. Thread-safe.
+ */
+@SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
+public final class ByteClient implements AutoCloseable {
+
+  /** Bounds the threads that a transport can keep by ignoring its timeouts and interrupts. */
+  private static final int MAX_PENDING = 1_000;
+
+  private final ByteTransport transport;
+  private final Calls calls;
+
+  /** The results of the calls whose threads have not ended. */
+  private final Set<CompletableFuture<byte[]>> pending = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean closed;
+
+  /** Throws if the transport declares too small a limit. */
+  public ByteClient(ByteTransport transport, String group) throws IOException {
+    this.transport = transport;
+    this.calls = new Calls(group, maxFrameBytes(transport), new SecureRandom().nextLong());
+  }
+
+  static int maxFrameBytes(ByteTransport transport) throws IOException {
+    int declared = transport.maxMessageBytes();
+    if (declared < ByteTransport.MIN_MESSAGE_BYTES) {
+      throw new IOException(
+          "maxMessageBytes() of transport '%s' is %d; expected at least %d"
+              .formatted(transport.name(), declared, ByteTransport.MIN_MESSAGE_BYTES));
+    }
+    return Math.min(declared, WireLimits.MAX_MESSAGE_BYTES);
+  }
+
+  int maxMessageBytes() {
+    return calls.maxMessageBytes();
+  }
+
+  /** As {@code Transport.call}. Without a {@code callee}, any member at the address may answer. */
+  public Reply call(String address, Optional<String> callee, Request request, Duration timeout)
+      throws IOException, InterruptedException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    Calls.Call<Reply> call = calls.newCall(callee, request);
+    // The engine calls on a platform thread when virtual threads are starved. A virtual thread
+    // would then not start, and the leader would lose its lease.
+    Thread.Builder thread =
+        Thread.currentThread().isVirtual() ? Thread.ofVirtual() : Thread.ofPlatform().daemon();
+    CompletableFuture<byte[]> reply = send(address, call.request(), timeout, thread);
+    try {
+      return call.decodeReply(reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
+    } catch (TimeoutException late) {
+      throw noReply(address, timeout);
+    } catch (ExecutionException | UnsupportedOperationException failed) {
+      Throwable cause = requireNonNullElse(failed.getCause(), failed);
+      throw new IOException(cause.getMessage(), cause);
+    } finally {
+      reply.cancel(false);
+    }
+  }
+
+  /** As {@code EnvelopeTransport.exchange}. */
+  CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+    Calls.Call<Envelope> call;
+    try {
+      call = calls.newCall(member.id(), request);
+    } catch (IOException oversized) {
+      return CompletableFuture.failedFuture(oversized);
+    }
+    return send(member.address(), call.request(), timeout, Thread.ofVirtual())
+        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+        .thenApply(
+            reply -> {
+              try {
+                return call.decodeReply(reply);
+              } catch (IOException refused) {
+                throw new CompletionException(refused);
+              }
+            });
+  }
+
+  /** Starts the author's call. Completing the result from outside interrupts that call. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback cannot fail.
+  private CompletableFuture<byte[]> send(
+      String address, byte[] request, Duration timeout, Thread.Builder threads) {
+    CompletableFuture<byte[]> reply = new CompletableFuture<>();
+    Thread thread =
+        threads.name("election-call").unstarted(() -> run(address, request, timeout, reply));
+    // Added before closed is read, so that either close() sees this call or this call sees closed.
+    pending.add(reply);
+    try {
+      if (closed) {
+        throw closedFailure();
+      }
+      if (pending.size() > MAX_PENDING) {
+        throw new IOException(
+            "transport '%s' has not returned from %d calls; its call must end at the timeout"
+                .formatted(transport.name(), MAX_PENDING));
+      }
+      thread.start();
+    } catch (IOException | OutOfMemoryError notStarted) {
+      pending.remove(reply);
+      return CompletableFuture.failedFuture(notStarted);
+    }
+    reply.whenComplete(
+        (bytes, failure) -> {
+          if (failure != null && pending.contains(reply)) {
+            thread.interrupt();
+          }
+        });
+    return reply;
+  }
+
+  private void run(
+      String address, byte[] request, Duration timeout, CompletableFuture<byte[]> reply) {
+    try {
+      byte[] bytes;
+      try {
+        bytes = transport.call(address, request, timeout);
+      } finally {
+        pending.remove(reply);
+      }
+      if (bytes == null) {
+        reply.completeExceptionally(noReply(address, timeout));
+      } else {
+        reply.complete(bytes);
+      }
+    } catch (Throwable failure) {
+      // Always wrapped: an UnsupportedOperationException would mean that the peer has no envelopes.
+      String reason = requireNonNullElse(failure.getMessage(), failure.toString());
+      reply.completeExceptionally(new IOException(PlainText.line(reason), failure));
+    }
+  }
+
+  private static IOException noReply(String address, Duration timeout) {
+    return new SocketTimeoutException(
+        "no reply from %s within %d ms".formatted(address, timeout.toMillis()));
+  }
+
+  private static IOException closedFailure() {
+    return new IOException("the transport is closed");
+  }
+
+  /** Fails all pending and later calls. Does not block. */
+  @Override
+  public void close() {
+    closed = true;
+    pending.forEach(reply -> reply.completeExceptionally(closedFailure()));
+  }
+}

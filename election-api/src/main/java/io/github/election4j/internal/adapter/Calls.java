@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.adapter;
+
+import io.github.election4j.spi.ForeignPeerException;
+import io.github.election4j.spi.RequestRefusedException;
+import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import io.github.election4j.wire.WireCodec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Encodes the requests of one group, and decodes their replies. Thread-safe. */
+public final class Calls {
+
+  /** The bytes of one request, and the decoder of its reply. */
+  public final class Call<T> {
+    private final long number = numbers.getAndIncrement();
+    private final byte[] request;
+    private final Decoder<T> decoder;
+
+    private Call(Frame.Kind kind, int callee, byte[] message, Decoder<T> decoder)
+        throws IOException {
+      this.request = new Frame(kind, number, callee, group, message).encode(maxFrameBytes);
+      this.decoder = decoder;
+    }
+
+    public byte[] request() {
+      return request;
+    }
+
+    /**
+     * Throws if the bytes are a refusal, or are not the reply to this call. The exception is an
+     * {@link UnsupportedOperationException} if the member accepts no envelopes.
+     */
+    public T decodeReply(byte[] bytes) throws IOException {
+      // Safety: a transport may deliver the late reply to another call, even to another member.
+      Frame reply =
+          Frame.decode(bytes, maxFrameBytes)
+              .filter(frame -> frame.number() == number)
+              .orElseThrow(() -> notAReply(bytes));
+      return switch (reply.kind()) {
+        case REPLY -> decoder.decode(reply.body());
+        case REFUSED ->
+            throw new IOException(
+                "request refused: " + reply.reason(), new RequestRefusedException(reply.reason()));
+        case NO_ENVELOPES -> throw new UnsupportedOperationException(reply.reason());
+        case OTHER_GROUP -> throw new ForeignPeerException(reply.reason(), true);
+        case OTHER_MEMBER -> throw new ForeignPeerException(reply.reason(), false);
+        case REQUEST, ENVELOPE -> throw notAReply(bytes);
+      };
+    }
+  }
+
+  private interface Decoder<T> {
+    T decode(byte[] message) throws IOException;
+  }
+
+  private final String group;
+  private final WireCodec codec;
+  private final int maxFrameBytes;
+  private final AtomicLong numbers;
+
+  /** With a random {@code firstNumber}, only those who have read a request can answer it. */
+  public Calls(String group, int maxFrameBytes, long firstNumber) {
+    this.group = group;
+    this.codec = new WireCodec(group);
+    this.maxFrameBytes = maxFrameBytes;
+    this.numbers = new AtomicLong(firstNumber);
+  }
+
+  /** The size of the largest result of {@link WireCodec} that fits into a frame. */
+  public int maxMessageBytes() {
+    return maxFrameBytes - Frame.HEADER_BYTES - group.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  /** Without a {@code callee}, any member of the group may answer. */
+  public Call<Reply> newCall(Optional<String> callee, Request request) throws IOException {
+    int hash = callee.map(Frame::hashOf).orElse(Frame.ANY_CALLEE);
+    return new Call<>(Frame.Kind.REQUEST, hash, codec.encode(request), codec::decodeReply);
+  }
+
+  public Call<Envelope> newCall(String callee, Envelope request) throws IOException {
+    byte[] message = codec.encodeEnvelope(request);
+    return new Call<>(Frame.Kind.ENVELOPE, Frame.hashOf(callee), message, codec::decodeEnvelope);
+  }
+
+  private static IOException notAReply(byte[] bytes) {
+    return new IOException(
+        "the transport returned %d bytes that are not the reply to this request. Check that a member with the same transport is at that address"
+            .formatted(bytes.length));
+  }
+}

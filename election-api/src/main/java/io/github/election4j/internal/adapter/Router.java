@@ -1,0 +1,178 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.adapter;
+
+import static java.util.Objects.requireNonNullElse;
+
+import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.spi.ByteTransport.Caller;
+import io.github.election4j.spi.RequestHandler.Origin;
+import io.github.election4j.wire.ControlRequest;
+import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.PeerRequest;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
+import io.github.election4j.wire.WireCodec;
+import io.github.election4j.wire.WireFormatException;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** Passes the requests for one address to the member of their group. Thread-safe. */
+public final class Router {
+
+  /** How many admin commands of a group are remembered. The command sends one at a time. */
+  private static final int MAX_COMMANDS = 16;
+
+  /** The member of one group. A result that fails is a refusal. */
+  public interface Receiver {
+    CompletableFuture<Reply> onRequest(Request request, Origin origin);
+
+    CompletableFuture<Envelope> onEnvelope(Envelope request, Origin origin);
+  }
+
+  private final int maxFrameBytes;
+  private final Map<String, Route> routes = new ConcurrentHashMap<>();
+
+  public Router(int maxFrameBytes) {
+    this.maxFrameBytes = maxFrameBytes;
+  }
+
+  /** Returns false if the group already has a member here. */
+  public boolean tryAdd(String group, String memberId, Receiver receiver) {
+    return routes.putIfAbsent(group, new Route(new WireCodec(group), memberId, receiver)) == null;
+  }
+
+  public void remove(String group) {
+    routes.remove(group);
+  }
+
+  boolean isEmpty() {
+    return routes.isEmpty();
+  }
+
+  /** As {@link ByteTransport.Handler#handle(byte[], Caller)}. The result never fails. */
+  public CompletableFuture<byte[]> answer(byte[] bytes, Caller caller) {
+    Optional<Frame> decoded = Frame.decode(bytes, maxFrameBytes).filter(Frame::isRequest);
+    if (decoded.isEmpty()) {
+      // Two servers that refused each other's refusals could exchange datagrams without end.
+      return CompletableFuture.completedFuture(new byte[0]);
+    }
+    Frame request = decoded.get();
+    Route route = routes.get(request.group());
+    if (route == null) {
+      String reason = "the member at this address is not in group '" + request.group() + "'";
+      return CompletableFuture.completedFuture(request.refuse(Frame.Kind.OTHER_GROUP, reason));
+    }
+    // Safety: if a process had two addresses in a list, its reply would count as two votes.
+    if (request.callee() != Frame.ANY_CALLEE && request.callee() != route.calleeHash) {
+      String reason = "member '" + route.memberId + "' is at this address";
+      return CompletableFuture.completedFuture(request.refuse(Frame.Kind.OTHER_MEMBER, reason));
+    }
+    CompletableFuture<byte[]> reply;
+    try {
+      reply = route.deliver(request, caller);
+    } catch (WireFormatException malformed) {
+      reply = CompletableFuture.failedFuture(malformed);
+    }
+    return reply.handle(
+        (message, failure) ->
+            failure == null ? encode(request, message) : refuse(request, failure));
+  }
+
+  private byte[] encode(Frame request, byte[] message) {
+    try {
+      return request.reply(message).encode(maxFrameBytes);
+    } catch (IOException oversized) {
+      return refuse(request, oversized);
+    }
+  }
+
+  private static byte[] refuse(Frame request, Throwable failure) {
+    Throwable cause =
+        failure instanceof CompletionException
+            ? requireNonNullElse(failure.getCause(), failure)
+            : failure;
+    boolean unsupported =
+        request.kind() == Frame.Kind.ENVELOPE && cause instanceof UnsupportedOperationException;
+    return request.refuse(
+        unsupported ? Frame.Kind.NO_ENVELOPES : Frame.Kind.REFUSED,
+        requireNonNullElse(cause.getMessage(), cause.toString()));
+  }
+
+  private static final class Route {
+    private final WireCodec codec;
+    private final String memberId;
+    private final int calleeHash;
+    private final Receiver receiver;
+
+    /** The replies to the latest admin commands, by the number of the call. */
+    private final Map<Long, CompletableFuture<Reply>> commands = new ConcurrentHashMap<>();
+
+    private final Queue<Long> commandOrder = new ConcurrentLinkedQueue<>();
+
+    Route(WireCodec codec, String memberId, Receiver receiver) {
+      this.codec = codec;
+      this.memberId = memberId;
+      this.calleeHash = Frame.hashOf(memberId);
+      this.receiver = receiver;
+    }
+
+    CompletableFuture<byte[]> deliver(Frame frame, Caller caller) throws WireFormatException {
+      if (frame.kind() == Frame.Kind.ENVELOPE) {
+        Envelope envelope = codec.decodeEnvelope(frame.body());
+        Origin origin = caller.toOrigin(Optional.of(envelope.sender()));
+        return receiver.onEnvelope(envelope, origin).thenApply(codec::encodeEnvelope);
+      }
+      Request request = codec.decodeRequest(frame.body());
+      Origin origin =
+          caller.toOrigin(
+              request instanceof PeerRequest fromPeer
+                  ? Optional.of(fromPeer.header().sender().id())
+                  : Optional.empty());
+      boolean isRepeatable =
+          request instanceof PeerRequest
+              || request instanceof ControlRequest.StatusRequest
+              || request instanceof ControlRequest.PeersRequest;
+      return (isRepeatable
+              ? receiver.onRequest(request, origin)
+              : executeOnce(frame.number(), request, origin))
+          .thenApply(codec::encode);
+    }
+
+    /**
+     * A transport may duplicate a request. The duplicate of a resignation would be refused at once,
+     * and the operator would take that refusal for the result. So it gets the original's reply.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
+    private CompletableFuture<Reply> executeOnce(long number, Request command, Origin origin) {
+      CompletableFuture<Reply> reply = new CompletableFuture<>();
+      CompletableFuture<Reply> original = commands.putIfAbsent(number, reply);
+      if (original != null) {
+        return original;
+      }
+      commandOrder.add(number);
+      if (commands.size() > MAX_COMMANDS) {
+        Optional.ofNullable(commandOrder.poll()).ifPresent(commands::remove);
+      }
+      receiver
+          .onRequest(command, origin)
+          .whenComplete(
+              (result, failure) -> {
+                if (failure == null) {
+                  reply.complete(result);
+                } else {
+                  reply.completeExceptionally(failure);
+                }
+              });
+      return reply;
+    }
+  }
+}

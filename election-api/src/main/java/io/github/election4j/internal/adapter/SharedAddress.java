@@ -1,0 +1,141 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.adapter;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.internal.log.Loggers;
+import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.wire.PlainText;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** An address that this process serves, from its first election until its last has closed. */
+final class SharedAddress {
+
+  /** How long an election waits for another one that is starting or ceasing to serve. */
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(30);
+
+  /** By the transport's name, because {@code ServiceLoader} makes an instance for each election. */
+  private record Key(String transport, String address) {}
+
+  private static final Map<Key, SharedAddress> OPEN = new ConcurrentHashMap<>();
+
+  private final Key key;
+  private final Router router;
+
+  /** Held while the author's code starts or stops serving. Requests do not take it. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private Optional<AutoCloseable> server = Optional.empty();
+
+  private SharedAddress(Key key, Router router) {
+    this.key = key;
+    this.router = router;
+  }
+
+  /** Adds a member, and starts to serve its address unless this process already does. Blocks. */
+  static SharedAddress join(
+      ByteTransport transport, TransportContext context, Router.Receiver member)
+      throws IOException {
+    Key key = new Key(transport.name(), context.self().address());
+    Router router = new Router(ByteClient.maxFrameBytes(transport));
+    while (true) {
+      SharedAddress shared = OPEN.computeIfAbsent(key, absent -> new SharedAddress(key, router));
+      shared.lock();
+      try {
+        // The last election may have closed this instance while this thread waited for the lock.
+        if (shared.equals(OPEN.get(key))) {
+          shared.add(transport, context, member);
+          return shared;
+        }
+      } finally {
+        shared.lock.unlock();
+      }
+    }
+  }
+
+  private void lock() throws IOException {
+    try {
+      if (!lock.tryLock() && !lock.tryLock(LOCK_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+        throw new IOException(
+            "transport '%s' is still starting or ceasing to serve %s for another election"
+                .formatted(key.transport, key.address));
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for " + key.address);
+    }
+  }
+
+  private void add(ByteTransport transport, TransportContext context, Router.Receiver member)
+      throws IOException {
+    if (!router.tryAdd(context.group(), context.self().id(), member)) {
+      throw new IOException(
+          "this process already has a member of group '%s' at %s; close it, or use another address"
+              .formatted(context.group(), key.address));
+    }
+    if (server.isPresent()) {
+      return;
+    }
+    try {
+      AutoCloseable started =
+          transport.serve(key.address, (request, caller) -> router.answer(request, caller).join());
+      server = Optional.of(requireNonNull(started, "serve returned null"));
+    } catch (Exception failure) {
+      if (failure instanceof InterruptedException) {
+        Thread.currentThread().interrupt();
+      }
+      throw new IOException(
+          "transport '%s' cannot serve %s: %s. Check that the address is this member's, and is free"
+              .formatted(key.transport, key.address, failure),
+          failure);
+    } finally {
+      if (server.isEmpty()) {
+        OPEN.remove(key);
+      }
+    }
+  }
+
+  /** Removes a member without blocking. The result completes when the address is free for it. */
+  CompletableFuture<Void> leave(String group) {
+    router.remove(group);
+    return router.isEmpty()
+        ? CompletableFuture.runAsync(this::closeIfUnused, Thread::startVirtualThread)
+        : CompletableFuture.completedFuture(null);
+  }
+
+  private void closeIfUnused() {
+    lock.lock();
+    try {
+      if (router.isEmpty() && server.isPresent()) {
+        close(server.get());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void close(AutoCloseable started) {
+    try {
+      started.close();
+    } catch (Exception failure) {
+      String text =
+          "Transport '%s' failed to stop serving %s.".formatted(key.transport, key.address);
+      Loggers.get(Loggers.CORE).log(System.Logger.Level.WARNING, PlainText.line(text), failure);
+    } finally {
+      server = Optional.empty();
+      OPEN.remove(key);
+    }
+  }
+}

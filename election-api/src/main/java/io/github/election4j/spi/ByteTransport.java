@@ -1,0 +1,204 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spi;
+
+import static java.util.Objects.requireNonNull;
+
+import io.github.election4j.internal.adapter.ByteAdapter;
+import io.github.election4j.wire.PlainText;
+import io.github.election4j.wire.WireLimits;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A transport that carries only bytes, which is the easiest way to run elections over a web server,
+ * a message broker or an RPC library. Implement {@link #name}, {@link #call} and {@link #serve},
+ * and use the class like any other {@link TransportProvider}.
+ *
+ * <p>The library encodes the messages, matches each reply to its request, enforces timeouts, and
+ * refuses malformed or oversized bytes. All features work over such a transport, including the
+ * records of scheduled jobs, many elections at one address, and the {@code election} command.
+ *
+ * <p>A message may be lost, delayed, duplicated or reordered. All methods must be thread-safe.
+ * Check an implementation with {@code ByteTransportContract} from the test kit.
+ *
+ * @since 0.1
+ */
+public interface ByteTransport extends TransportProvider {
+
+  /** The smallest allowed value of {@link #maxMessageBytes}, which is {@value}. */
+  int MIN_MESSAGE_BYTES = 1_200;
+
+  /**
+   * Sends a request and waits for the reply. Each call has its own thread, which is usually a
+   * virtual thread. The library interrupts that thread when the timeout has passed or the election
+   * closes. The method must also work without {@link #serve}, because the command only calls.
+   *
+   * @param address the receiver's address, as in the list of members. Resolve it in each call,
+   *     because a name can move to another machine
+   * @param request the bytes for the receiver's {@link Handler}
+   * @param timeout how long the library waits for the reply; positive
+   * @return the bytes that the handler has returned; null if no reply came
+   * @throws Exception if no reply came. Operators see the exception's message
+   */
+  byte[] call(String address, byte[] request, Duration timeout) throws Exception;
+
+  /**
+   * Starts to pass the requests for an address to a handler, and returns as soon as they can
+   * arrive. The elections of a process that have the same address and the same {@linkplain #name
+   * transport name} share one call of this method.
+   *
+   * <p><b>Fail if another process already serves the address,</b> if the medium can detect that.
+   * Two processes with one address pose as the same member, and as sole members both would lead.
+   *
+   * @param address this member's address
+   * @param handler answers the requests. It may block, so give each request its own thread
+   * @return stops serving and frees the address, within a second; never null. The library closes it
+   *     once, with the last election at the address
+   * @throws Exception if the address cannot be served
+   */
+  AutoCloseable serve(String address, Handler handler) throws Exception;
+
+  /**
+   * Returns the size of the largest request or reply that this transport can carry. The library
+   * sends nothing larger. A small limit restricts the number of members, because their list must
+   * fit into one message. All members must have the same limit.
+   *
+   * @return at least {@link #MIN_MESSAGE_BYTES}, always the same; by default {@link
+   *     WireLimits#MAX_MESSAGE_BYTES}
+   */
+  default int maxMessageBytes() {
+    return WireLimits.MAX_MESSAGE_BYTES;
+  }
+
+  /** {@inheritDoc} The default implementation is the library's adapter; do not override it. */
+  @Override
+  default Transport open(TransportContext context) throws IOException {
+    return ByteAdapter.open(this, context);
+  }
+
+  /**
+   * Answers requests. Implemented by the library. A call blocks until the reply is ready, which
+   * takes as long as a disk write for a member's request, and seconds for an admin command.
+   *
+   * @since 0.1
+   */
+  @FunctionalInterface
+  interface Handler {
+
+    /**
+     * Answers a request from an unproved caller. Such a caller can pose as any member, so the
+     * member logs one warning. It may give no admin command.
+     *
+     * @param request the received bytes; not null
+     * @return as {@link #handle(byte[], Caller)}
+     */
+    default byte[] handle(byte[] request) {
+      return handle(request, Caller.at("an unknown address"));
+    }
+
+    /**
+     * Answers a request. Never throws: a refusal is a reply too.
+     *
+     * @param request the received bytes; not null
+     * @param caller what the transport has verified about the sender; not null
+     * @return the bytes to send back. An empty array, which need not be sent, means that the bytes
+     *     were no request or were oversized
+     */
+    byte[] handle(byte[] request, Caller caller);
+  }
+
+  /**
+   * What a transport has verified about the sender of a request. Immutable. For example, a sender
+   * with the secret that all members share is {@code Caller.at(address).asMember()}.
+   *
+   * @since 0.1
+   */
+  final class Caller {
+    private final String address;
+    private final boolean loopback;
+    private final boolean operator;
+
+    /** Accepts the ids that the caller may use. Empty if it has not proved to be a member. */
+    private final Optional<Predicate<String>> memberIds;
+
+    private Caller(
+        String address, boolean loopback, boolean operator, Optional<Predicate<String>> memberIds) {
+      this.address = address;
+      this.loopback = loopback;
+      this.operator = operator;
+      this.memberIds = memberIds;
+    }
+
+    /**
+     * Returns a caller that has proved nothing.
+     *
+     * @param address where the request came from, for log messages; not null
+     * @return the caller
+     */
+    public static Caller at(String address) {
+      return new Caller(requireNonNull(address, "address"), false, false, Optional.empty());
+    }
+
+    /**
+     * Adds that the caller has a credential that all members share, so it may use any member id.
+     *
+     * @return a new caller
+     */
+    public Caller asMember() {
+      return new Caller(address, loopback, operator, Optional.of(any -> true));
+    }
+
+    /**
+     * Adds that the caller has proved one member id. Its requests with other ids are refused.
+     *
+     * @param id the proved id; not null
+     * @return a new caller
+     */
+    public Caller asMember(String id) {
+      return new Caller(address, loopback, operator, Optional.of(id::equals));
+    }
+
+    /**
+     * Adds that the caller has an operator's credential. It may give admin commands to a member
+     * with {@code allow-admin tls}, whether or not this transport uses TLS.
+     *
+     * @return a new caller
+     */
+    public Caller asOperator() {
+      return new Caller(address, loopback, true, memberIds);
+    }
+
+    /**
+     * Adds that the caller is on this machine. It may then give admin commands by default, so do
+     * not use this method if a proxy, a broker or a browser can forward the requests of strangers.
+     *
+     * @return a new caller
+     */
+    public Caller onThisMachine() {
+      return new Caller(address, true, operator, memberIds);
+    }
+
+    /**
+     * Describes this caller to the engine. A transport does not need this method.
+     *
+     * @param sender the member id that the request states; empty for an operator's request
+     * @return the origin of that request
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a method can be hidden.
+    public RequestHandler.Origin toOrigin(Optional<String> sender) {
+      Set<String> proved = memberIds.flatMap(sender::filter).map(Set::of).orElse(Set.of());
+      Speaker speaker =
+          operator || memberIds.isPresent()
+              ? new Speaker.Proved(proved, operator)
+              : new Speaker.Untold();
+      return new RequestHandler.Origin(PlainText.line(address), loopback, speaker);
+    }
+  }
+}

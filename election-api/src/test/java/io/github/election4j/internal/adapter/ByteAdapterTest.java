@@ -1,0 +1,163 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.adapter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.Member;
+import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.spi.EnvelopeTransport;
+import io.github.election4j.spi.Transport;
+import io.github.election4j.spi.TransportContext;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.wire.ControlRequest;
+import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.Request;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The adapter")
+class ByteAdapterTest {
+
+  private static final Member PEER = Member.of("b", "there");
+  private static final Request STATUS = new ControlRequest.StatusRequest();
+  private static final Envelope ENVELOPE = new Envelope("a", 1, new byte[0]);
+
+  private final MapTransport network = new MapTransport(ByteTransport.MIN_MESSAGE_BYTES);
+
+  private static TransportContext context(String group) {
+    return new TransportContext(group, Member.of("a", "here"), 1);
+  }
+
+  private Transport openWithCall(Callable<byte[]> call) throws IOException {
+    return new ByteTransport() {
+      @Override
+      public String name() {
+        return network.name();
+      }
+
+      @Override
+      public byte[] call(String address, byte[] request, Duration timeout) throws Exception {
+        return call.call();
+      }
+
+      @Override
+      public AutoCloseable serve(String address, Handler handler) {
+        return () -> {};
+      }
+    }.open(context("g"));
+  }
+
+  @Test
+  @DisplayName("serves an address until the last election at that address has closed")
+  void sharedAddress() throws IOException {
+    Transport first = network.open(context("one"));
+    Transport second = network.open(context("two"));
+
+    first.close();
+    Transport again = network.open(context("one"));
+    first.close();
+    second.close();
+    assertThrows(IOException.class, () -> network.open(context("one")));
+    assertEquals(Set.of("here"), network.network().keySet());
+
+    again.close();
+    Await.until("the address is free", network.network()::isEmpty);
+  }
+
+  @Test
+  @DisplayName("names the address that cannot be served, and tries again at the next start")
+  void addressInUse() throws Exception {
+    AutoCloseable other = network.serve("here", (request, caller) -> request);
+
+    String reason = assertThrows(IOException.class, () -> network.open(context("g"))).getMessage();
+    assertTrue(reason.contains("here") && reason.contains("in use"), reason);
+
+    other.close();
+    network.open(context("g")).close();
+  }
+
+  @Test
+  @DisplayName("refuses a limit below 1,200 bytes")
+  void smallLimit() {
+    MapTransport small = new MapTransport(ByteTransport.MIN_MESSAGE_BYTES - 1);
+
+    assertThrows(IOException.class, () -> small.open(context("g")));
+    assertEquals(Map.of(), small.network());
+  }
+
+  @Test
+  @DisplayName("ends a call that ignores its timeout, and interrupts its thread")
+  void callThatHangs() throws Exception {
+    Semaphore interrupts = new Semaphore(0);
+    CompletableFuture<byte[]> never = new CompletableFuture<>();
+    Callable<byte[]> hanging =
+        () -> {
+          try {
+            return never.get();
+          } catch (InterruptedException ignoredByTransport) {
+            interrupts.release();
+            return never.join();
+          }
+        };
+
+    try (EnvelopeTransport transport = (EnvelopeTransport) openWithCall(hanging)) {
+      Duration timeout = Duration.ofMillis(20);
+      assertThrows(SocketTimeoutException.class, () -> transport.call(PEER, STATUS, timeout));
+      assertThrows(ExecutionException.class, transport.exchange(PEER, ENVELOPE, timeout)::get);
+      interrupts.acquire(2);
+    } finally {
+      never.complete(null);
+    }
+  }
+
+  @Test
+  @DisplayName("does not take an exception of the transport for a member without envelopes")
+  void unsupportedOperation() throws IOException {
+    Callable<byte[]> failing =
+        () -> {
+          throw new UnsupportedOperationException("a fault of the transport");
+        };
+
+    try (EnvelopeTransport transport = (EnvelopeTransport) openWithCall(failing)) {
+      Future<Envelope> reply = transport.exchange(PEER, ENVELOPE, Await.TIMEOUT);
+      assertInstanceOf(
+          IOException.class, assertThrows(ExecutionException.class, reply::get).getCause());
+    }
+  }
+
+  @Test
+  @DisplayName(
+      "calls on a platform thread if the engine does, because virtual threads may be starved")
+  void kindOfThread() throws IOException {
+    Queue<Boolean> virtual = new ConcurrentLinkedQueue<>();
+    Callable<byte[]> noReply =
+        () -> {
+          virtual.add(Thread.currentThread().isVirtual());
+          return null;
+        };
+
+    try (Transport transport = openWithCall(noReply)) {
+      assertThrows(IOException.class, () -> transport.call(PEER, STATUS, Await.TIMEOUT));
+    }
+    assertEquals(List.of(false), List.copyOf(virtual));
+  }
+}
