@@ -18,6 +18,9 @@ import java.util.random.RandomGenerator;
  */
 public final class ByteSimulation implements LongFunction<SeedOutcome> {
 
+  /** From here on, every fourth seed runs the adapter for bytes instead of the socket transport. */
+  static final long FIRST_DATAGRAM_SEED = 1_000_000;
+
   private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
 
   @Override
@@ -29,6 +32,9 @@ public final class ByteSimulation implements LongFunction<SeedOutcome> {
     }
     RunContext run = RunContext.of(seed);
     HostCluster cluster = new HostCluster(run);
+    if (seed >= FIRST_DATAGRAM_SEED && seed % 4 == 0) {
+      cluster.network().useDatagrams();
+    }
     return outcomeOf(seed, run, run.plan().toString(), cluster::run, cluster::leaderships);
   }
 

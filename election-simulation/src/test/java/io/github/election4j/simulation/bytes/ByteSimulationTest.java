@@ -87,6 +87,16 @@ class ByteSimulationTest {
   }
 
   @Test
+  @DisplayName("keep them over the adapter for bytes, on a medium that mixes up replies")
+  void keepInvariantsOverAdapter() {
+    for (long index = 0; index < Long.getLong("adapter.runs", 2); index++) {
+      long seed = ByteSimulation.FIRST_DATAGRAM_SEED + 4 * index;
+      SeedOutcome outcome = new ByteSimulation().apply(seed);
+      assertEquals(Optional.empty(), outcome.violation(), outcome::describe);
+    }
+  }
+
+  @Test
   @DisplayName("have two leaders as replicas if the list hides the other side of a partition")
   void overlapIfListLies() {
     assertTrue(

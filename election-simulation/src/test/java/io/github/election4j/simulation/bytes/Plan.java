@@ -44,7 +44,7 @@ public record Plan(
     List<Integer> ceilings,
     Duration delayPeriod) {
 
-  static final long FAULTS_END_NANOS = 8 * SECOND;
+  public static final long FAULTS_END_NANOS = 8 * SECOND;
 
   /** 1 stands for fixed times. Such members refuse more than four times their promise. */
   private static final List<List<Integer>> CEILINGS =

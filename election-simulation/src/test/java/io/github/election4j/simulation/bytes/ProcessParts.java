@@ -6,7 +6,6 @@ package io.github.election4j.simulation.bytes;
 
 import io.github.election4j.core.driver.Environment;
 import io.github.election4j.simulation.bytes.network.TransportPlatform;
-import io.github.election4j.transport.socket.wiring.SocketProvider;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +22,7 @@ public record ProcessParts(
     Environment environment,
     VoteStorage storage,
     TransportPlatform sockets,
-    SocketProvider provider) {
+    TransportPlatform.Opener provider) {
 
   static ProcessParts start(
       RunContext run,
@@ -40,7 +39,7 @@ public record ProcessParts(
         Environment.start(core, run.plan().delayPeriod()),
         new VoteStorage(run.findings(), process, core, disk),
         sockets,
-        sockets.newProvider());
+        sockets.newOpener());
   }
 
   /** The threads that run steps and beats. */

@@ -51,6 +51,9 @@
  *     -Dsurefire.failIfNoSpecifiedTests=false -Dsimulation.seconds=3600
  * </pre>
  *
+ * <p>From seed 1,000,000 on, every fourth seed replaces the sockets by the adapter for a {@code
+ * ByteTransport}: see {@code DatagramTransport}.
+ *
  * <p>A negative seed runs replicas, as the package {@code replicas} describes, and every third
  * negative seed uses a list of pods. {@code SeedRunner replicas SECONDS} runs fresh negative seeds.
  */

@@ -88,7 +88,8 @@ public final class JobProcess implements TaskLauncher {
     startWallNanos = wallNanos();
     earliestStartWallNanos = startWallNanos;
     jobs = history.plan.drawDeployment(random, startedAt);
-    envelopes = new SimulatedEnvelopes(this, random.nextInt(100) < history.plan.legacyPercent());
+    envelopes =
+        new SimulatedEnvelopes(this, id, random.nextInt(100) < history.plan.legacyPercent());
     promise = new TickPromise(this);
     times = new JobTimes(this, promise);
   }

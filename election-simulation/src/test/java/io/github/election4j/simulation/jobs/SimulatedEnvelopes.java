@@ -7,17 +7,24 @@ package io.github.election4j.simulation.jobs;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 
 import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.internal.adapter.Calls;
+import io.github.election4j.internal.adapter.Router;
+import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordMessage;
 import io.github.election4j.internal.records.RecordMessage.Kind;
+import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.RequestHandler;
-import io.github.election4j.spi.Speaker;
 import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.Reply;
+import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,10 +32,16 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * The envelopes of one process, over the network of its simulation. It also checks that an idle
- * leader sends nothing, and that it reports jobs with a fixed delay at most once a second.
+ * The envelopes of one process, over the real protocol of the adapter for bytes and the network of
+ * its simulation. It also checks that an idle leader sends nothing, and that it reports jobs with a
+ * fixed delay at most once a second.
  */
-public final class SimulatedEnvelopes {
+public final class SimulatedEnvelopes implements Router.Receiver {
+
+  private static final String GROUP = "jobs";
+
+  /** Less than any transport may declare, so that even a few records need several envelopes. */
+  private static final int MAX_FRAME_BYTES = 700;
 
   /** The way of one envelope and of its reply. A message that is lost never arrives. */
   public interface Route {
@@ -44,8 +57,11 @@ public final class SimulatedEnvelopes {
     boolean refuses();
   }
 
+  private final Calls calls = new Calls(GROUP, MAX_FRAME_BYTES, 0);
+  private final Router router = new Router(MAX_FRAME_BYTES);
   private final JobProcess process;
   private final Map<String, Long> reportedAt = new HashMap<>();
+  private final Map<String, List<JobRecord>> backlogs = new HashMap<>();
 
   /** Whether its release or its transport has no envelopes. */
   final boolean isLegacy;
@@ -53,7 +69,8 @@ public final class SimulatedEnvelopes {
   /** While this is true, it answers no envelope, as when its worker is starved. */
   boolean isDeaf;
 
-  SimulatedEnvelopes(JobProcess process, boolean isLegacy) {
+  SimulatedEnvelopes(JobProcess process, String id, boolean isLegacy) {
+    router.tryAdd(GROUP, id, this);
     this.process = process;
     this.isLegacy = isLegacy;
   }
@@ -66,11 +83,15 @@ public final class SimulatedEnvelopes {
       return reply;
     }
     checkIsNeeded(peer, request);
-    Consumer<Throwable> fail =
-        failure ->
-            route.back(() -> process.platform.run(() -> reply.completeExceptionally(failure)));
-    Consumer<Envelope> answer =
-        envelope -> route.back(() -> process.platform.run(() -> reply.complete(envelope)));
+    Calls.Call<Envelope> call;
+    try {
+      call = calls.newCall(peer, request);
+    } catch (IOException oversized) {
+      process.require(false, Invariant.JOB_IS_ON_RECORD, request, "does not fit the transport");
+      return CompletableFuture.failedFuture(oversized);
+    }
+    Consumer<Runnable> back = arrival -> route.back(() -> process.platform.run(arrival));
+    Consumer<byte[]> answer = bytes -> back.accept(() -> complete(reply, call, bytes));
     process.platform.runAfter(
         timeout.toNanos(), () -> reply.completeExceptionally(new TimeoutException()));
     route.there(
@@ -80,33 +101,44 @@ public final class SimulatedEnvelopes {
             callee
                 .get()
                 .platform
-                .run(() -> callee.get().envelopes().receive(request, answer, fail));
+                .run(() -> callee.get().envelopes().receive(call.request(), answer));
           } else if (route.refuses()) {
-            fail.accept(new ConnectException("Connection refused"));
+            back.accept(
+                () -> reply.completeExceptionally(new ConnectException("Connection refused")));
           }
         });
     return reply;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
-  private void receive(Envelope request, Consumer<Envelope> answer, Consumer<Throwable> fail) {
-    if (isLegacy) {
-      fail.accept(new UnsupportedOperationException("a legacy member"));
-    } else if (!isDeaf) {
-      RequestHandler.Origin origin =
-          new RequestHandler.Origin("", false, new Speaker.Greeted(request.sender()));
-      process
-          .handler()
-          .exchange(request, origin)
-          .whenComplete(
-              (reply, failure) -> {
-                if (failure == null) {
-                  answer.accept(reply);
-                } else {
-                  fail.accept(failure);
-                }
-              });
+  public static int maxMessageBytes() {
+    return new Calls(GROUP, MAX_FRAME_BYTES, 0).maxMessageBytes();
+  }
+
+  private static void complete(
+      CompletableFuture<Envelope> reply, Calls.Call<Envelope> call, byte[] bytes) {
+    try {
+      reply.complete(call.decodeReply(bytes));
+    } catch (IOException | UnsupportedOperationException refused) {
+      reply.completeExceptionally(refused);
     }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // The router's result never fails.
+  private void receive(byte[] request, Consumer<byte[]> answer) {
+    router.answer(request, ByteTransport.Caller.at("").asMember()).thenAccept(answer);
+  }
+
+  @Override
+  public CompletableFuture<Envelope> onEnvelope(Envelope request, RequestHandler.Origin origin) {
+    if (isLegacy) {
+      return CompletableFuture.failedFuture(new UnsupportedOperationException("a legacy member"));
+    }
+    return isDeaf ? new CompletableFuture<>() : process.handler().exchange(request, origin);
+  }
+
+  @Override
+  public CompletableFuture<Reply> onRequest(Request request, RequestHandler.Origin origin) {
+    throw new IllegalStateException("requests take the simulated transport");
   }
 
   private void checkIsNeeded(String peer, Envelope request) {
@@ -117,12 +149,17 @@ public final class SimulatedEnvelopes {
       throw new UncheckedIOException(unreadable);
     }
     if (message.kind() == Kind.APPEND) {
+      // Records that do not fit into one envelope follow at once. Only the last part has a memory.
+      backlogs.computeIfAbsent(peer, absent -> new ArrayList<>()).addAll(message.records());
+      if (message.memory().configuration() == 0) {
+        return;
+      }
+      List<JobRecord> records = backlogs.remove(peer);
       Long lastAt = reportedAt.put(peer, process.now());
-      boolean isReport =
-          message.records().stream().allMatch(record -> record.schedule().contains("delay"));
+      boolean isReport = records.stream().allMatch(record -> record.schedule().contains("delay"));
       if (isReport && lastAt != null && process.leadsSteadily()) {
         process.require(
-            !message.records().isEmpty() && process.now() - lastAt > SECOND * 9 / 10,
+            !records.isEmpty() && process.now() - lastAt > SECOND * 9 / 10,
             Invariant.JOB_IS_ON_RECORD,
             "an envelope to " + peer,
             "is sent without need");

@@ -105,6 +105,11 @@ final class SimulatedTransport implements NonBlockingTransport, EnvelopeTranspor
   }
 
   @Override
+  public int maxMessageBytes() {
+    return SimulatedEnvelopes.maxMessageBytes();
+  }
+
+  @Override
   public void serve(RequestHandler handler) {
     throw new UnsupportedOperationException("requests go to the PeerHandler of the process");
   }

@@ -321,6 +321,11 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
     }
 
     @Override
+    public int maxMessageBytes() {
+      return SimulatedEnvelopes.maxMessageBytes();
+    }
+
+    @Override
     public void serve(RequestHandler requests) {
       throw new IllegalStateException("requests are given to the driver itself");
     }
@@ -340,6 +345,9 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
             wired
                 .handler()
                 .receive(
-                    request, new RequestHandler.Origin("", false, new Speaker.Untold()), answer));
+                    request,
+                    new RequestHandler.Origin(
+                        "", false, new Speaker.Greeted(request.header().sender().id())),
+                    answer));
   }
 }

@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +33,8 @@ public final class Network implements SimulatedTcp.Conditions {
   private final RunContext run;
   private final List<List<Link>> links = new ArrayList<>();
   private final SimulatedTcp tcp = new SimulatedTcp(this);
+  private final Map<InetSocketAddress, DatagramTransport.Endpoint> endpoints = new HashMap<>();
+  private boolean usesDatagrams;
   private int minWindow;
 
   public Network(RunContext run, int hosts) {
@@ -47,6 +51,24 @@ public final class Network implements SimulatedTcp.Conditions {
    */
   public void useRealWindows() {
     minWindow = WINDOWS.get(1);
+  }
+
+  /** Lets all processes use a {@link DatagramTransport} instead of the socket transport. */
+  public void useDatagrams() {
+    usesDatagrams = true;
+  }
+
+  boolean usesDatagrams() {
+    return usesDatagrams;
+  }
+
+  void bind(DatagramTransport.Endpoint endpoint) {
+    endpoints.put(addressOf(endpoint.host()), endpoint);
+  }
+
+  /** The latest process at an address. If it has ended, its thread drops all messages. */
+  Optional<DatagramTransport.Endpoint> endpointAt(InetSocketAddress address) {
+    return Optional.ofNullable(endpoints.get(address));
   }
 
   /** The name of a host in reports, which is also the id of its first member. */

@@ -4,9 +4,12 @@
  */
 package io.github.election4j.simulation.bytes.network;
 
+import io.github.election4j.internal.adapter.Router;
 import io.github.election4j.simulation.bytes.RunContext;
 import io.github.election4j.simulation.bytes.SimulatedProcess;
 import io.github.election4j.simulation.bytes.SimulatedThread;
+import io.github.election4j.spi.NonBlockingTransport;
+import io.github.election4j.spi.TransportContext;
 import io.github.election4j.transport.socket.connection.Timeouts;
 import io.github.election4j.transport.socket.io.Address;
 import io.github.election4j.transport.socket.io.Deadline;
@@ -18,6 +21,7 @@ import io.github.election4j.transport.socket.limit.Limits;
 import io.github.election4j.transport.socket.wiring.PortRegistry;
 import io.github.election4j.transport.socket.wiring.SocketProvider;
 import io.github.election4j.transport.socket.wiring.TransportOptions;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -43,6 +47,24 @@ public final class TransportPlatform implements SocketPlatform {
     this.resolver = resolver;
     this.process = process;
     this.host = host;
+  }
+
+  /** Opens the transports of one process. */
+  public interface Opener {
+    NonBlockingTransport open(TransportContext context) throws IOException;
+  }
+
+  /** Sockets, unless the network uses datagrams. */
+  public Opener newOpener() {
+    if (!network.usesDatagrams()) {
+      return newProvider()::open;
+    }
+    latestLoop = Optional.of(process.newThread());
+    DatagramTransport.Endpoint endpoint =
+        new DatagramTransport.Endpoint(
+            host, process, latestLoop.get(), new Router(DatagramTransport.MAX_BYTES));
+    network.bind(endpoint);
+    return context -> new DatagramTransport(run, network, resolver, endpoint, context);
   }
 
   /** The real transport. It binds the literal address, because a name may lead elsewhere. */
