@@ -11,6 +11,8 @@ module io.github.election4j.cli {
   requires io.github.election4j;
   requires io.github.election4j.transport.socket;
 
+  uses io.github.election4j.spi.TransportProvider;
+
   provides System.LoggerFinder with
       io.github.election4j.cli.console.MessageLoggers;
 }

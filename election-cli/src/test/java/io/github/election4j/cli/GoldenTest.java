@@ -64,6 +64,7 @@ class GoldenTest {
       status
       status --member a=h:1 --member a=h:2
       status --member a=h:1 --group -
+      status --member a=h:1 --transport pigeon
       ELECTION_GROUP=- election status --member a=h:1
       ELECTION_MEMBERS=a election status
       ELECTION_MEMBERS=a=h:1,b=h:2 election health

@@ -13,7 +13,7 @@ import io.github.election4j.internal.settings.WrittenList;
 import io.github.election4j.spi.ElectionProperties;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
-import io.github.election4j.transport.socket.SocketTransport;
+import io.github.election4j.spi.TransportProvider;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -134,14 +134,15 @@ public final class ClusterOptions {
           "%s is given with %s; expected one of the two"
               .formatted(arguments.source("member"), arguments.source("replicas")));
     }
-    return arguments.optional("replicas", ClusterOptions::replicaList);
+    TransportProvider transport = TransportArguments.provider(arguments);
+    return arguments.optional("replicas", text -> replicaList(text, transport));
   }
 
-  private static ReplicaList replicaList(String text) {
+  private static ReplicaList replicaList(String text, TransportProvider transport) {
     try {
       // A client founds no cluster, so a comma after the only entry does no harm.
       ReplicaList list = ReplicaList.parse(String.join(",", WrittenList.entries(text)));
-      SocketTransport transport = new SocketTransport();
+
       if (list.entries().stream().allMatch(entry -> transport.addressFault(entry).isEmpty())) {
         return list;
       }
@@ -157,7 +158,8 @@ public final class ClusterOptions {
     List<Member> members = arguments.read(ElectionProperties::members).orElseThrow();
     String source = arguments.source("member").name();
     List<String> faults =
-        MembershipRules.faults(members, 1, new SocketTransport()::addressFault).stream()
+        MembershipRules.faults(members, 1, TransportArguments.provider(arguments)::addressFault)
+            .stream()
             .map(fault -> fault.toText(setting -> ElectionProperties.nameOf(setting, source)))
             .toList();
     if (!faults.isEmpty()) {

@@ -16,6 +16,7 @@ import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Options.Option;
 import io.github.election4j.cli.console.Table;
+import io.github.election4j.cli.console.TransportArguments;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.supervision.LeaderProgram;
 import io.github.election4j.internal.settings.AddressCache;
@@ -87,7 +88,7 @@ public final class RunOptions {
         options = options.add(List.of(setting));
       }
     }
-    return options
+    return TransportArguments.addNameTo(options)
         .add(
             "grace TIME | grace period between SIGTERM and SIGKILL for the program; no effect on"
                 + " Windows; default: 5s")
@@ -102,7 +103,11 @@ public final class RunOptions {
     List<String> groups =
         arguments.attempt(() -> ClusterOptions.groups(arguments)).orElse(List.of("default"));
     PropertySource properties = arguments.properties();
-    TransportProvider port = new SocketTransport().withProperties(properties, groups);
+    TransportProvider port =
+        arguments
+            .attempt(() -> TransportArguments.provider(arguments))
+            .orElseGet(SocketTransport::new)
+            .withProperties(properties, groups);
     Optional<Duration> staleness = defaultStaleness(arguments);
     Map<String, ElectionBuilder> members = new LinkedHashMap<>();
     for (String group : groups) {

@@ -12,9 +12,10 @@ import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.console.TlsOptions;
+import io.github.election4j.cli.console.TransportArguments;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
+import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.spi.PropertyValues;
 import io.github.election4j.spi.ReplicaList;
@@ -74,7 +75,7 @@ record Client(
   private static final int PARALLEL_GROUPS = 6;
 
   static Options addTo(Options options) {
-    return TlsOptions.addTo(
+    return TransportArguments.addTo(
             Replicas.addTo(ClusterOptions.addTo(options, "a member; repeat for each")))
         .add(
             """
@@ -83,7 +84,9 @@ record Client(
             """);
   }
 
-  /** The default timeout is longer with TLS, whose first handshake may take long. */
+  /**
+   * The default timeout is longer with TLS or a custom transport, whose first call may take long.
+   */
   static Client of(Arguments arguments, int defaultSeconds, int tlsSeconds) throws UsageException {
     Optional<ReplicaList> replicas = ClusterOptions.replicas(arguments);
     if (replicas.isPresent()) {
@@ -107,10 +110,15 @@ record Client(
                 .name()
                 .startsWith("--");
     String group = arguments.get("group", PropertyValues::name, "default");
-    Optional<SocketTls> tls = TlsOptions.read(arguments);
-    Duration other = Duration.ofSeconds(tls.isPresent() ? tlsSeconds : defaultSeconds);
+    Optional<ByteTransport> custom = TransportArguments.forOperator(arguments, group);
+    Optional<SocketTls> tls =
+        custom.isPresent() ? Optional.empty() : TransportArguments.tls(arguments);
+    Connections connections =
+        custom.isPresent() ? new Connections.Custom(custom.get()) : new Connections.Sockets(tls);
+    Duration other =
+        Duration.ofSeconds(tls.isPresent() || custom.isPresent() ? tlsSeconds : defaultSeconds);
     Duration timeout = arguments.get("timeout", PropertyValues::duration, other);
-    return new Client(members, replicas, group, !guessed, new Connections(tls), timeout);
+    return new Client(members, replicas, group, !guessed, connections, timeout);
   }
 
   Client to(String other) {
@@ -183,7 +191,7 @@ record Client(
 
   private Reply call(Member member, String name, ControlRequest request)
       throws IOException, InterruptedException {
-    Reply reply = connections.to(member).ask(name, request, timeout);
+    Reply reply = connections.ask(member, name, request, timeout);
     return replicas.isPresent() && reply instanceof StatusReply status
         ? Replicas.withAddresses(status)
         : reply;

@@ -12,7 +12,7 @@ import io.github.election4j.cli.console.ClusterOptions;
 import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.console.TlsOptions;
+import io.github.election4j.cli.console.TransportArguments;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.ClusterReport.Query;
@@ -40,7 +40,7 @@ public final class HealthSubcommand extends Subcommand {
             + " [--ready] [--voter] [--ready-or-stalled] [--group G | --groups FILE] [--timeout"
             + " 1s]",
         () ->
-            TlsOptions.addTo(
+            TransportArguments.addTo(
                     ClusterOptions.addReplicasTo(
                             ClusterOptions.addGroupsTo(Options.COMMON, "the member to ask"),
                             "ask this machine's replica")
@@ -57,7 +57,7 @@ public final class HealthSubcommand extends Subcommand {
                     ready | also require that the member leads or knows a leader, and that its vote counts
                     voter | also require that the member is a voter whose vote counts; no leader is needed
                     ready-or-stalled | like --ready, but also succeed for a stalled replica (waiting cannot help it)
-                    timeout TIME | total time to wait for each group; default: 1s, with TLS 5s\
+                    timeout TIME | total time to wait for each group; default: 1s, with TLS or --transport 5s\
                     """));
   }
 

@@ -12,7 +12,7 @@ import io.github.election4j.cli.console.Options;
 import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Terminal;
-import io.github.election4j.cli.console.TlsOptions;
+import io.github.election4j.cli.console.TransportArguments;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.cli.console.Values;
 import io.github.election4j.cli.operator.MembersEdit.Verb;
@@ -43,7 +43,7 @@ public final class MembersSubcommand extends Subcommand {
             + " (--member ID=HOST:PORT ... | --replicas NAME:PORT)"
             + " [--group G ... | --groups FILE] [--timeout 15s] [--json]",
         () ->
-            TlsOptions.addTo(
+            TransportArguments.addTo(
                     ClusterOptions.addReplicasTo(
                         ClusterOptions.addGroupsTo(Options.COMMON, "a member; repeat for each"),
                         "for list: the replicas, in place of --member"))

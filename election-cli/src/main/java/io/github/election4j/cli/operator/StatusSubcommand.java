@@ -12,7 +12,7 @@ import io.github.election4j.cli.console.Subcommand;
 import io.github.election4j.cli.console.Table;
 import io.github.election4j.cli.console.Terminal;
 import io.github.election4j.cli.console.Timestamps;
-import io.github.election4j.cli.console.TlsOptions;
+import io.github.election4j.cli.console.TransportArguments;
 import io.github.election4j.cli.console.UsageException;
 import io.github.election4j.internal.settings.ReplicaIds;
 import io.github.election4j.spi.PropertyValues;
@@ -41,13 +41,13 @@ public final class StatusSubcommand extends Subcommand {
         "(--member ID=HOST:PORT ... | --replicas NAME:PORT) [--group G] [--timeout 1s]"
             + " [--all | --watch [--every 1s]] [--json]",
         () ->
-            TlsOptions.addTo(
+            TransportArguments.addTo(
                     Replicas.addTo(
                         ClusterOptions.addGroupsTo(
                             Options.COMMON, "a member to ask; repeat for each")))
                 .add(
                     """
-                    timeout TIME | how long to wait for each reply; default: 1s, with TLS 5s
+                    timeout TIME | how long to wait for each reply; default: 1s, with TLS or --transport 5s
                     all | exit with 0 only if every vote counts and any single voter can be stopped safely
                     watch | keep running and show changes; without a terminal, one line for each \
                     change

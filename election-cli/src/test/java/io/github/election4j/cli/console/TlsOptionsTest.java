@@ -33,8 +33,9 @@ class TlsOptionsTest {
 
   private static Optional<SocketTls> read(Map<String, String> environment, String... words)
       throws UsageException {
-    Arguments arguments = TlsOptions.addTo(Options.COMMON).parse(List.of(words), environment);
-    return TlsOptions.read(arguments);
+    Arguments arguments =
+        TransportArguments.addTo(Options.COMMON).parse(List.of(words), environment);
+    return TransportArguments.tls(arguments);
   }
 
   private static void assertRefused(String entry, String... words) {
@@ -108,9 +109,10 @@ class TlsOptionsTest {
   private static Optional<SocketTls> ofMember(String id, Path pair, String trusted)
       throws UsageException {
     List<String> words = List.of("--id", id, "--tls-cert", pair.toString(), "--tls-ca", trusted);
-    Arguments arguments = TlsOptions.addTo(Options.COMMON.add("id ID | ")).parse(words, Map.of());
+    Arguments arguments =
+        TransportArguments.addTo(Options.COMMON.add("id ID | ")).parse(words, Map.of());
     arguments.read(properties -> new SocketTransport().withProperties(properties, List.of("g")));
-    return TlsOptions.read(arguments);
+    return TransportArguments.tls(arguments);
   }
 
   @Test

@@ -208,7 +208,8 @@ class ClusterReportTest {
         new MemberReport.Times(
             Duration.ofMillis(50), promise, promise.multipliedBy(2), promise, promise);
     Map<String, Long> counters =
-        new MemberReport(Map.of(), Optional.of(times), List.of(), List.of()).encode();
+        new MemberReport(Map.of(), Optional.of(times), List.of(), List.of())
+            .encode(Integer.MAX_VALUE);
     return answer.with(new PeersReply(answer.member().id(), Optional.empty(), List.of(), counters));
   }
 

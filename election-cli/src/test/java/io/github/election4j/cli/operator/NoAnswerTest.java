@@ -64,7 +64,7 @@ class NoAnswerTest {
             Optional.empty(),
             "g",
             true,
-            new Connections(Optional.empty()),
+            new Connections.Sockets(Optional.empty()),
             Duration.ofSeconds(1));
     assertWording(
         "no answer: no address", MemberAnswer.query(Member.of("b", ""), client).describeRole());
@@ -84,7 +84,7 @@ class NoAnswerTest {
             Optional.empty(),
             "g",
             true,
-            new Connections(Optional.empty()),
+            new Connections.Sockets(Optional.empty()),
             Duration.ofSeconds(timeoutSeconds))) {
       return client.withSearchTimeout().timeout().toSeconds();
     }
