@@ -5,7 +5,9 @@
 package io.github.election4j.spring;
 
 import io.github.election4j.Election;
+import io.github.election4j.spi.TransportProvider;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -47,13 +49,13 @@ public final class ElectionAutoConfiguration {
   /** Never lazy, because the other members need its vote even if no bean here uses it. */
   @Lazy(false)
   @Bean(destroyMethod = "close")
-  Election election() {
+  Election election(ObjectProvider<TransportProvider> transports) {
     if (!settings.isEnabled()) {
       return DisabledMember.create();
     }
     return settings.isStandalone()
         ? StandaloneMember.start(settings.taskGrace(), settings.usesPlatformThreads())
-        : settings.start();
+        : settings.start(transports);
   }
 
   @Bean

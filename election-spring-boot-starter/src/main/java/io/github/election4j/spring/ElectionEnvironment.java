@@ -13,6 +13,7 @@ import io.github.election4j.Election;
 import io.github.election4j.ElectionBuilder;
 import io.github.election4j.ElectionException;
 import io.github.election4j.internal.settings.SettingValues;
+import io.github.election4j.spi.TransportProvider;
 import io.github.election4j.spring.EnvironmentProperties.Given;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
@@ -65,9 +67,11 @@ final class ElectionEnvironment {
   }
 
   /** Starts a member that is not eligible yet. */
-  Election start() {
+  Election start(ObjectProvider<TransportProvider> transports) {
+    ElectionBuilder builder = builder().eligible(false);
+    transportAmong(transports).ifPresent(builder::transport);
     try {
-      return builder().eligible(false).start();
+      return builder.start();
     } catch (ConfigurationException namesItsProperties) {
       throw namesItsProperties;
     } catch (ElectionException failure) {
@@ -165,5 +169,23 @@ final class ElectionEnvironment {
 
   private static ConfigurationException refusal(String setting, String value, String rule) {
     return new ConfigurationException(List.of(new Fault(setting, value, rule)));
+  }
+
+  /**
+   * The bean with the name in {@code election.transport}, or without that property the only or the
+   * primary bean. If the result is empty, the builder searches with {@code ServiceLoader}.
+   */
+  private Optional<TransportProvider> transportAmong(ObjectProvider<TransportProvider> beans) {
+    Optional<String> name = read("transport", Function.identity());
+    if (name.isPresent()) {
+      return beans.orderedStream().filter(bean -> bean.name().equals(name.get())).findFirst();
+    }
+    Optional<TransportProvider> unique = Optional.ofNullable(beans.getIfUnique());
+    List<String> names = beans.orderedStream().map(TransportProvider::name).toList();
+    if (unique.isEmpty() && !names.isEmpty()) {
+      throw refusal(
+          "transport", "missing", "expected one of " + names + ", because each of them is a bean");
+    }
+    return unique;
   }
 }

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.Election;
 import io.github.election4j.OnFailure;
+import io.github.election4j.spi.ByteTransport;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.testkit.FreePorts;
 import io.github.election4j.transport.inmemory.ManualElection;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -102,6 +104,45 @@ class ElectionAutoConfigurationTest {
   @DisplayName("a text beside a different list in one file stops the start")
   void textBesideAList() {
     assertRefused(alone() + list(3), "the list election.members");
+  }
+
+  /** Serves an address without a port, and reaches nobody. */
+  record Route(String name, List<String> served) implements ByteTransport {
+    @Override
+    public byte[] call(String address, byte[] request, Duration timeout) {
+      return null;
+    }
+
+    @Override
+    public AutoCloseable serve(String address, Handler handler) {
+      served.add(address);
+      return () -> {};
+    }
+  }
+
+  private void addBeans(Route... routes) {
+    change =
+        application ->
+            application.addInitializers(
+                context ->
+                    Stream.of(routes)
+                        .forEach(
+                            route ->
+                                context.getBeanFactory().registerSingleton(route.name(), route)));
+  }
+
+  @Test
+  @DisplayName("a transport that is a bean is used, and election.transport chooses among several")
+  void transportBean() throws IOException {
+    Route first = new Route("first", new ArrayList<>());
+    Route second = new Route("second", new ArrayList<>());
+    addBeans(first);
+    run(alone(), "").close();
+    addBeans(first, second);
+    run(alone() + "election.transport=second", "").close();
+
+    assertEquals(List.of(1, 1), List.of(first.served().size(), second.served().size()));
+    assertRefused(alone(), "[first, second]");
   }
 
   @Test
