@@ -34,4 +34,18 @@
     <errorprone.main>-J-Xshare:auto</errorprone.main>
     <errorprone.tests>-J-Xshare:auto</errorprone.tests>
   </properties>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <HTTP_TRANSPORT_SECRET>only-for-the-tests</HTTP_TRANSPORT_SECRET>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

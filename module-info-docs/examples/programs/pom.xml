@@ -14,8 +14,13 @@
   <name>election4j example programs</name>
 
   <properties>
-    <!-- Its tests use InMemoryCluster, which the programs do not. -->
-    <argLine>${tests.jvm} --add-reads io.github.election4j.examples=io.github.election4j.transport.inmemory</argLine>
+    <!-- Its tests use InMemoryCluster and the example transports, which the programs do not. -->
+    <argLine>
+      ${tests.jvm}
+      --add-reads io.github.election4j.examples=io.github.election4j.transport.inmemory
+      --add-reads io.github.election4j.examples=io.github.election4j.examples.http
+      --add-reads io.github.election4j.examples=io.github.election4j.examples.udp
+    </argLine>
   </properties>
 
   <dependencies>
@@ -53,6 +58,14 @@
       <groupId>io.github.election4j</groupId>
       <artifactId>example-transport-udp</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Only to be built before this module, whose tests start the command. -->
+    <dependency>
+      <groupId>io.github.election4j</groupId>
+      <artifactId>election-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -7,10 +7,10 @@
 module io.github.election4j.examples.http {
   requires transitive io.github.election4j;
   requires java.net.http;
-  requires jdk.httpserver;
+  requires transitive jdk.httpserver;
 
   exports io.github.election4j.examples.http;
 
   provides io.github.election4j.spi.TransportProvider with
-      io.github.election4j.examples.http.HttpTransportProvider;
+      io.github.election4j.examples.http.HttpTransport;
 }

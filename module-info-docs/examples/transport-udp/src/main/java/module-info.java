@@ -5,8 +5,10 @@
 
 /** Carries the messages of an election in datagrams, under the name {@code udp}. */
 module io.github.election4j.examples.udp {
-  requires io.github.election4j;
+  requires transitive io.github.election4j;
+
+  exports io.github.election4j.examples.udp;
 
   provides io.github.election4j.spi.TransportProvider with
-      io.github.election4j.examples.udp.UdpTransportProvider;
+      io.github.election4j.examples.udp.UdpTransport;
 }

@@ -60,7 +60,7 @@ class ProcessesTest {
   @Test
   @DisplayName("over HTTP, a module beside it, until SIGKILL")
   void http() throws Exception {
-    start(Consumer.class, "examples.http", "http://localhost:%d", true);
+    start(Consumer.class, "examples.http", "localhost:%d", true);
     try (Election voter = voter("http")) {
       assertEquals("a", voter.awaitLeader(PATIENCE).id());
       assertConsumes();

@@ -4,47 +4,66 @@
  */
 package io.github.election4j.examples.http;
 
-import io.github.election4j.spi.Evidence;
-import io.github.election4j.spi.TransportProvider;
-import io.github.election4j.testkit.FreePorts;
-import io.github.election4j.testkit.TransportContract;
-import java.util.Collection;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.DisplayName;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
-@DisplayName("The transport over HTTP keeps the contract of a transport")
-class HttpTransportTest extends TransportContract {
+import com.sun.net.httpserver.HttpServer;
+import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.testkit.Await;
+import io.github.election4j.testkit.ByteTransportContract;
+import io.github.election4j.testkit.FreePorts;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The build sets the environment variable with the secret. */
+@DisplayName("The transport over HTTP keeps the contract of a ByteTransport")
+class HttpTransportTest extends ByteTransportContract {
 
   @Override
-  protected TransportProvider provider() {
-    return new HttpTransportProvider();
+  protected ByteTransport newTransport() {
+    return new HttpTransport();
   }
 
   @Override
   protected String freshAddress() {
-    return "http://localhost:" + FreePorts.next();
+    return FreePorts.nextAddress();
   }
 
-  @Override
-  protected String malformedAddress() {
-    return "localhost:7400";
+  @Test
+  @DisplayName("It refuses a request without the secret, and leaves the application's routes alone")
+  void sharedServer() throws Exception {
+    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/orders",
+        exchange -> {
+          exchange.sendResponseHeaders(204, -1);
+          exchange.close();
+        });
+    server.start();
+    String address = "127.0.0.1:" + server.getAddress().getPort();
+    HttpTransport member = new HttpTransport(server, "a-secret-for-this-test");
+    byte[] request = {1, 2};
+    try {
+      AutoCloseable route = member.serve(address, (bytes, caller) -> bytes);
+      assertArrayEquals(request, member.call(address, request, Await.TIMEOUT));
+      assertEquals(403, statusOf(address + "/election"));
+      assertThrows(IOException.class, () -> newTransport().call(address, request, Await.TIMEOUT));
+
+      route.close();
+      assertEquals(404, statusOf(address + "/election"));
+      assertEquals(204, statusOf(address + "/orders"));
+    } finally {
+      server.stop(0);
+    }
   }
 
-  @Override
-  protected Set<Evidence> reportedEvidence() {
-    return Set.of();
-  }
-
-  @Override
-  protected Collection<String> liveThreads() {
-    return Stream.of("HttpClient-", "HTTP-Dispatcher")
-        .flatMap(name -> platformThreads(name).stream())
-        .toList();
-  }
-
-  @Override
-  protected boolean seesLoopback() {
-    return false;
+  private static int statusOf(String place) throws IOException {
+    return ((HttpURLConnection) URI.create("http://" + place).toURL().openConnection())
+        .getResponseCode();
   }
 }

@@ -4,44 +4,21 @@
  */
 package io.github.election4j.examples.udp;
 
-import io.github.election4j.spi.Evidence;
-import io.github.election4j.spi.TransportProvider;
+import io.github.election4j.spi.ByteTransport;
+import io.github.election4j.testkit.ByteTransportContract;
 import io.github.election4j.testkit.FreePorts;
-import io.github.election4j.testkit.TransportContract;
-import java.util.Collection;
-import java.util.Set;
 import org.junit.jupiter.api.DisplayName;
 
-@DisplayName("The transport over UDP keeps the contract of a transport")
-class UdpTransportTest extends TransportContract {
+@DisplayName("The transport over UDP keeps the contract of a ByteTransport")
+class UdpTransportTest extends ByteTransportContract {
 
   @Override
-  protected TransportProvider provider() {
-    return new UdpTransportProvider();
+  protected ByteTransport newTransport() {
+    return new UdpTransport();
   }
 
   @Override
   protected String freshAddress() {
-    return "localhost:" + FreePorts.next();
-  }
-
-  @Override
-  protected String malformedAddress() {
-    return "no port";
-  }
-
-  @Override
-  protected Set<Evidence> reportedEvidence() {
-    return Set.of();
-  }
-
-  @Override
-  protected Collection<String> liveThreads() {
-    return platformThreads("election-udp-");
-  }
-
-  @Override
-  protected int largestMessageBytes() {
-    return UdpTransport.MAX_DATAGRAM_BYTES - UdpTransport.MAX_HEADER_BYTES;
+    return FreePorts.nextAddress();
   }
 }
