@@ -69,6 +69,9 @@ def compile_program(java_home, module, built):
     if os.path.isdir(f'{source}/resources'):
         shutil.copytree(f'{source}/resources', classes)
     files = [*glob.glob(f'{source}/src/benchmarks/*.java'), *glob.glob(f'{BENCHMARKS}/members/common/src/benchmarks/*.java')]
+    if built == 'election4j':
+        files += glob.glob(f'{source}/http/benchmarks/*.java')
+        files += glob.glob(f'{CHECKOUT}/module-info-docs/examples/transport-http/src/main/java/io/**/*.java', recursive=True)
     subprocess.run([f'{java_home}/bin/javac', '-J-XX:TieredStopAtLevel=1', '--release', str(OLDEST_JDK), '-proc:none', '-nowarn',
                     '-cp', f'{made}/closure/*:{made}/beside/*', '-d', classes, *files], check=True)
     pack(classes, f'{made}/build/program')

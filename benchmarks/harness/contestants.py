@@ -54,13 +54,14 @@ class Contestant:
         return other
 
 
-def ours(title, phases, comparison=DEFAULTS, **more):
-    return Contestant(title, 'election4j', 'Election4jMember', phases, jvm=QUIET, comparisons=[comparison], stretches=True, **more)
+def ours(title, phases, comparison=DEFAULTS, main='Election4jMember', **more):
+    return Contestant(title, 'election4j', main, phases, jvm=QUIET, comparisons=[comparison], stretches=True, **more)
 
 
 CONTESTANTS = {
     'ours': ours('Election4j', ['idle', *LOSSES, STEADINESS]),
     'ours-replicas': ours('Election4j, replicas', ['idle', 'kill', 'hang', 'stop', STEADINESS], args=['--replicas', 'true']),
+    'ours-http': ours('Election4j, over the HTTP example', ['idle', 'kill', 'hang', 'stop'], main='HttpMember'),
     'ours-dead': ours('Election4j, a dead machine', ['hang'], never_returns=True),
     'ours-elected': ours('Election4j, `WHEN_ELECTED`', ['kill'], args=['--activation', 'WHEN_ELECTED']),
     'ours-refused': ours('Election4j, `refusedMeansDead`', ['kill', 'tenth'], args=['--refused-means-dead', 'true']),
@@ -91,7 +92,7 @@ CONTESTANTS.update({f'{name}-defaults': CONTESTANTS[name].variant('its defaults'
 
 # The same member program with the classes of --earlier.
 EARLIER_BUILD = 'election4j-earlier'
-EARLIER = {name: f'{name}-earlier' for name in OURS}
+EARLIER = {name: f'{name}-earlier' for name in OURS if name != 'ours-http'}
 CONTESTANTS.update({twin: CONTESTANTS[name].variant('earlier build', built=EARLIER_BUILD) for name, twin in EARLIER.items()})
 
 

@@ -30,7 +30,10 @@ final class Election4jMember {
 
   public static void main(String[] args) throws Exception {
     Member member = new Member(args);
-    ElectionBuilder builder = builder(member);
+    serve(member, builder(member));
+  }
+
+  static void serve(Member member, ElectionBuilder builder) throws Exception {
     Election election = builder.start();
     long configuredMillis = builder.settings().timing().minElectionTimeout().toMillis();
     AtomicLong timeout = new AtomicLong();
@@ -47,7 +50,7 @@ final class Election4jMember {
             () -> election.transferTo(Member.name(member.next()), Duration.ofSeconds(10))));
   }
 
-  private static ElectionBuilder builder(Member member) throws Exception {
+  static ElectionBuilder builder(Member member) throws Exception {
     ElectionBuilder builder =
         (member.option("replicas", "false").equals("true") ? replica(member) : withDisk(member))
             .activation(Activation.valueOf(member.option("activation", "WHEN_EXCLUSIVE")))
