@@ -105,6 +105,14 @@
     <profile>
       <id>thorough</id>
       <dependencies>
+        <!-- Only to be built before this module, whose recipe for jlink links the example. -->
+        <dependency>
+          <groupId>io.github.election4j</groupId>
+          <artifactId>example-transport-udp</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
         <!-- What brings the JDK's logger to SLF4J, and a logger for that. -->
         <dependency>
           <groupId>org.slf4j</groupId>

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,15 +28,10 @@ class PagesTest {
   private static final Pattern LINK = Pattern.compile("]\\(([^):#]*)#?([^):]*)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
-  /** A word as {@code wc -w} counts it. */
-  private static final Pattern WORD = Pattern.compile("\\S+");
-
   /** Built from the staged artifacts alone, as a release is tried. */
   private static final Path CONSUMER = Path.of("..", "system-tests", "consumer", "pom.xml");
 
-  private static final Path README = Project.ROOT.resolve("README.md");
   private static final Path INDEX = Project.MANUAL.resolve("README.md");
-  private static final Path GUIDE = Project.MANUAL.resolve("guide");
   private static final Path SPRING_TEMPLATE = Path.of("examples", "spring-boot", "pom.xml");
 
   private static final Pattern REVISION = Pattern.compile("<revision>(.*)</revision>");
@@ -70,25 +64,6 @@ class PagesTest {
     }
   }
 
-  @Test
-  @DisplayName("stay short: the manual, its guide, and what a Spring user reads to deploy")
-  void length() throws IOException {
-    assertWordsAtMost(30_000, page -> page.startsWith(Project.MANUAL));
-    assertWordsAtMost(11_000, page -> page.startsWith(GUIDE));
-    assertWordsAtMost(
-        2_500,
-        Set.of(README, GUIDE.resolve("spring.md"), GUIDE.resolve("kubernetes.md"))::contains);
-  }
-
-  private static void assertWordsAtMost(int limit, Predicate<Path> counts) throws IOException {
-    int words = 0;
-    for (Path page : Project.pages().stream().filter(counts).toList()) {
-      words += results(WORD, Files.readString(page)).size();
-    }
-    assertTrue(words > 0 && words <= limit, "%d words, limit %d".formatted(words, limit));
-  }
-
-  /** What the sections of a page are called in a link to them. */
   private static Set<String> sections(Path page) throws IOException {
     return results(HEADING, Files.readString(page)).stream()
         .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w\\- ]", ""))

@@ -135,6 +135,10 @@ class RecipesTest {
     for (String recipe : List.of("--output image", "strip --strip-all", "--output runtime")) {
       assertEquals(printed, run(MarkdownBlock.find(page, recipe).text()), recipe);
     }
+    ModulesTest.jar(folder.resolve("lib/election-cli.jar"), "election-cli");
+    ModulesTest.jar(folder.resolve("lib/udp.jar"), "module-info-docs/examples/transport-udp");
+    String withCommand = MarkdownBlock.find(page, "--output with-command").text();
+    assertEquals(printed, run(PORT.matcher(withCommand).replaceAll(it -> ports.get(it.group()))));
     // Earlier releases of Java have no such cache. The recipe's last line checks its contents.
     if (Runtime.version().feature() >= 25) {
       run(MarkdownBlock.find(page, "-XX:AOTCacheOutput").text());
