@@ -31,7 +31,7 @@ import java.util.concurrent.TimeoutException;
  * a separate thread, so a call ends at its timeout even if that method does not. Thread-safe.
  */
 @SuppressWarnings("CollectionUndefinedEquality") // The futures are compared by identity.
-public final class ByteClient implements AutoCloseable {
+public final class ByteClient {
 
   /** Bounds the threads that a transport can keep by ignoring its timeouts and interrupts. */
   private static final int MAX_PENDING = 1_000;
@@ -171,8 +171,7 @@ public final class ByteClient implements AutoCloseable {
   }
 
   /** Fails all pending and later calls. Does not block. */
-  @Override
-  public void close() {
+  void close() {
     closed = true;
     pending.forEach(reply -> reply.completeExceptionally(closedFailure()));
   }

@@ -151,9 +151,11 @@ public final class Router {
      * A transport may duplicate a request. The duplicate of a resignation would be refused at once,
      * and the operator would take that refusal for the result. So it gets the original's reply.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // The callback takes the failure.
     private CompletableFuture<Reply> executeOnce(long number, Request command, Origin origin) {
-      CompletableFuture<Reply> reply = new CompletableFuture<>();
+      // The receiver may block, so it is called only after the map has the future of its reply.
+      CompletableFuture<Request> accepted = new CompletableFuture<>();
+      CompletableFuture<Reply> reply =
+          accepted.thenCompose(first -> receiver.onRequest(first, origin));
       CompletableFuture<Reply> original = commands.putIfAbsent(number, reply);
       if (original != null) {
         return original;
@@ -162,16 +164,7 @@ public final class Router {
       if (commands.size() > MAX_COMMANDS) {
         Optional.ofNullable(commandOrder.poll()).ifPresent(commands::remove);
       }
-      receiver
-          .onRequest(command, origin)
-          .whenComplete(
-              (result, failure) -> {
-                if (failure == null) {
-                  reply.complete(result);
-                } else {
-                  reply.completeExceptionally(failure);
-                }
-              });
+      accepted.complete(command);
       return reply;
     }
   }

@@ -113,12 +113,10 @@ record Client(
     Optional<ByteTransport> custom = TransportArguments.forOperator(arguments, group);
     Optional<SocketTls> tls =
         custom.isPresent() ? Optional.empty() : TransportArguments.tls(arguments);
-    Connections connections =
-        custom.isPresent() ? new Connections.Custom(custom.get()) : new Connections.Sockets(tls);
     Duration other =
         Duration.ofSeconds(tls.isPresent() || custom.isPresent() ? tlsSeconds : defaultSeconds);
     Duration timeout = arguments.get("timeout", PropertyValues::duration, other);
-    return new Client(members, replicas, group, !guessed, connections, timeout);
+    return new Client(members, replicas, group, !guessed, new Connections(custom, tls), timeout);
   }
 
   Client to(String other) {

@@ -20,63 +20,47 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** How one command reaches the members, for all its groups. Thread-safe. */
-sealed interface Connections {
+/** The connections of one command: one for each member, shared by all groups. Thread-safe. */
+final class Connections {
+
+  private final Optional<ByteTransport> custom;
+  private final Optional<SocketTls> tls;
+  private final Map<Member, OperatorConnection> open = new ConcurrentHashMap<>();
+
+  /** A {@code custom} transport replaces the sockets, and manages its own connections. */
+  Connections(Optional<ByteTransport> custom, Optional<SocketTls> tls) {
+    this.custom = custom;
+    this.tls = tls;
+  }
 
   Reply ask(Member member, String group, Request request, Duration timeout)
-      throws IOException, InterruptedException;
+      throws IOException, InterruptedException {
+    return custom.isPresent()
+        ? new ByteClient(custom.get(), group)
+            .call(member.address(), Optional.empty(), request, timeout)
+        : to(member).ask(group, request, timeout);
+  }
+
+  private OperatorConnection to(Member member) {
+    // The key omits the priority, which differs from group to group.
+    return open.computeIfAbsent(
+        Member.of(member.id(), member.address()),
+        key ->
+            tls.map(used -> OperatorConnection.to(key, used))
+                .orElseGet(() -> OperatorConnection.to(key)));
+  }
 
   /** Replicas come and go, so a long watch would collect connections. Not during a request. */
-  default void keepOnly(List<Member> members) {}
-
-  default void close() {}
-
-  /** One connection for each member. */
-  final class Sockets implements Connections {
-    private final Optional<SocketTls> tls;
-    private final Map<Member, OperatorConnection> open = new ConcurrentHashMap<>();
-
-    Sockets(Optional<SocketTls> tls) {
-      this.tls = tls;
-    }
-
-    @Override
-    public Reply ask(Member member, String group, Request request, Duration timeout)
-        throws IOException, InterruptedException {
-      // The key omits the priority, which differs from group to group.
-      return open.computeIfAbsent(
-              Member.of(member.id(), member.address()),
-              key ->
-                  tls.map(used -> OperatorConnection.to(key, used))
-                      .orElseGet(() -> OperatorConnection.to(key)))
-          .ask(group, request, timeout);
-    }
-
-    @Override
-    public void keepOnly(List<Member> members) {
-      Set<String> ids = members.stream().map(Member::id).collect(Collectors.toSet());
-      for (Member member : List.copyOf(open.keySet())) {
-        if (!ids.contains(member.id())) {
-          Optional.ofNullable(open.remove(member)).ifPresent(OperatorConnection::close);
-        }
+  void keepOnly(List<Member> members) {
+    Set<String> ids = members.stream().map(Member::id).collect(Collectors.toSet());
+    for (Member member : List.copyOf(open.keySet())) {
+      if (!ids.contains(member.id())) {
+        Optional.ofNullable(open.remove(member)).ifPresent(OperatorConnection::close);
       }
-    }
-
-    @Override
-    public void close() {
-      open.values().forEach(OperatorConnection::close);
     }
   }
 
-  /** A custom transport, which manages its own connections. */
-  record Custom(ByteTransport transport) implements Connections {
-
-    @Override
-    public Reply ask(Member member, String group, Request request, Duration timeout)
-        throws IOException, InterruptedException {
-      try (ByteClient client = new ByteClient(transport, group)) {
-        return client.call(member.address(), Optional.empty(), request, timeout);
-      }
-    }
+  void close() {
+    open.values().forEach(OperatorConnection::close);
   }
 }

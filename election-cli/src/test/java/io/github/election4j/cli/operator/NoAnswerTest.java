@@ -64,7 +64,7 @@ class NoAnswerTest {
             Optional.empty(),
             "g",
             true,
-            new Connections.Sockets(Optional.empty()),
+            new Connections(Optional.empty(), Optional.empty()),
             Duration.ofSeconds(1));
     assertWording(
         "no answer: no address", MemberAnswer.query(Member.of("b", ""), client).describeRole());
@@ -84,7 +84,7 @@ class NoAnswerTest {
             Optional.empty(),
             "g",
             true,
-            new Connections.Sockets(Optional.empty()),
+            new Connections(Optional.empty(), Optional.empty()),
             Duration.ofSeconds(timeoutSeconds))) {
       return client.withSearchTimeout().timeout().toSeconds();
     }

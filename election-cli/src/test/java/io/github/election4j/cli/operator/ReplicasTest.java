@@ -313,7 +313,7 @@ class ReplicasTest {
             Optional.empty(),
             "default",
             true,
-            new Connections.Sockets(Optional.empty()),
+            new Connections(Optional.empty(), Optional.empty()),
             TIMEOUT)) {
       assertEquals(first, Replicas.firstAnswering(probe).address());
     }
@@ -360,7 +360,7 @@ class ReplicasTest {
             Optional.empty(),
             "default",
             true,
-            new Connections.Sockets(Optional.empty()),
+            new Connections(Optional.empty(), Optional.empty()),
             TIMEOUT)) {
       status = (StatusReply) client.call(member, new StatusRequest());
     }
