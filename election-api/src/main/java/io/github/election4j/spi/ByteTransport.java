@@ -24,8 +24,9 @@ import java.util.function.Predicate;
  * refuses malformed or oversized bytes. All features work over such a transport, including the
  * records of scheduled jobs, many elections at one address, and the {@code election} command.
  *
- * <p>A message may be lost, delayed, duplicated or reordered. All methods must be thread-safe.
- * Check an implementation with {@code ByteTransportContract} from the test kit.
+ * <p>A message may be lost, delayed, duplicated or reordered, but must not be changed. All methods
+ * must be thread-safe. Check an implementation with {@code ByteTransportContract} from the test
+ * kit.
  *
  * @since 0.1
  */
@@ -54,7 +55,7 @@ public interface ByteTransport extends TransportProvider {
    * transport name} share one call of this method.
    *
    * <p><b>Fail if another process already serves the address,</b> if the medium can detect that.
-   * Two processes with one address pose as the same member, and as sole members both would lead.
+   * Two processes with one address pose as the same member, so two leaders can be active.
    *
    * @param address this member's address
    * @param handler answers the requests. It may block, so give each request its own thread

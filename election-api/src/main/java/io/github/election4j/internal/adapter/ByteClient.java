@@ -156,7 +156,10 @@ public final class ByteClient {
       }
     } catch (Throwable failure) {
       // Always wrapped: an UnsupportedOperationException would mean that the peer has no envelopes.
-      String reason = requireNonNullElse(failure.getMessage(), failure.toString());
+      String reason =
+          failure instanceof IOException && failure.getMessage() != null
+              ? failure.getMessage()
+              : failure.toString();
       reply.completeExceptionally(new IOException(PlainText.line(reason), failure));
     }
   }

@@ -24,12 +24,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 /** Passes the requests for one address to the member of their group. Thread-safe. */
 public final class Router {
 
-  /** How many admin commands of a group are remembered. The command sends one at a time. */
-  private static final int MAX_COMMANDS = 16;
+  /** How many replies to admin commands, and how many other replies, a group remembers. */
+  private static final int MAX_REPLIES = 16;
 
   /** The member of one group. A result that fails is a refusal. */
   public interface Receiver {
@@ -113,10 +114,10 @@ public final class Router {
     private final int calleeHash;
     private final Receiver receiver;
 
-    /** The replies to the latest admin commands, by the number of the call. */
-    private final Map<Long, CompletableFuture<Reply>> commands = new ConcurrentHashMap<>();
+    /** Apart from the other replies, because heartbeats would soon displace a command. */
+    private final RecentReplies commands = new RecentReplies();
 
-    private final Queue<Long> commandOrder = new ConcurrentLinkedQueue<>();
+    private final RecentReplies others = new RecentReplies();
 
     Route(WireCodec codec, String memberId, Receiver receiver) {
       this.codec = codec;
@@ -137,34 +138,39 @@ public final class Router {
               request instanceof PeerRequest fromPeer
                   ? Optional.of(fromPeer.header().sender().id())
                   : Optional.empty());
-      boolean isRepeatable =
+      RecentReplies recent =
           request instanceof PeerRequest
-              || request instanceof ControlRequest.StatusRequest
-              || request instanceof ControlRequest.PeersRequest;
-      return (isRepeatable
-              ? receiver.onRequest(request, origin)
-              : executeOnce(frame.number(), request, origin))
+                  || request instanceof ControlRequest.StatusRequest
+                  || request instanceof ControlRequest.PeersRequest
+              ? others
+              : commands;
+      return recent
+          .answerOnce(frame.number(), () -> receiver.onRequest(request, origin))
           .thenApply(codec::encode);
     }
+  }
 
-    /**
-     * A transport may duplicate a request. The duplicate of a resignation would be refused at once,
-     * and the operator would take that refusal for the result. So it gets the original's reply.
-     */
-    private CompletableFuture<Reply> executeOnce(long number, Request command, Origin origin) {
-      // The receiver may block, so it is called only after the map has the future of its reply.
-      CompletableFuture<Request> accepted = new CompletableFuture<>();
-      CompletableFuture<Reply> reply =
-          accepted.thenCompose(first -> receiver.onRequest(first, origin));
-      CompletableFuture<Reply> original = commands.putIfAbsent(number, reply);
+  /**
+   * Gives the duplicate of a request the original's reply. The member would refuse a heartbeat or a
+   * resignation the second time, and the caller could take that refusal for the result.
+   */
+  private static final class RecentReplies {
+    private final Map<Long, CompletableFuture<Reply>> byNumber = new ConcurrentHashMap<>();
+    private final Queue<Long> order = new ConcurrentLinkedQueue<>();
+
+    CompletableFuture<Reply> answerOnce(long number, Supplier<CompletableFuture<Reply>> member) {
+      // The member may block, so it is called only after the map has the future of its reply.
+      CompletableFuture<Void> accepted = new CompletableFuture<>();
+      CompletableFuture<Reply> reply = accepted.thenCompose(first -> member.get());
+      CompletableFuture<Reply> original = byNumber.putIfAbsent(number, reply);
       if (original != null) {
         return original;
       }
-      commandOrder.add(number);
-      if (commands.size() > MAX_COMMANDS) {
-        Optional.ofNullable(commandOrder.poll()).ifPresent(commands::remove);
+      order.add(number);
+      if (byNumber.size() > MAX_REPLIES) {
+        Optional.ofNullable(order.poll()).ifPresent(byNumber::remove);
       }
-      accepted.complete(command);
+      accepted.complete(null);
       return reply;
     }
   }

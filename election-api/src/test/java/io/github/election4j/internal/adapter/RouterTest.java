@@ -4,6 +4,7 @@
  */
 package io.github.election4j.internal.adapter;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,12 +15,16 @@ import io.github.election4j.spi.ByteTransport.Caller;
 import io.github.election4j.spi.ForeignPeerException;
 import io.github.election4j.spi.RequestHandler.Origin;
 import io.github.election4j.spi.Speaker;
+import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ControlReply;
 import io.github.election4j.wire.ControlReply.OrderReply;
 import io.github.election4j.wire.ControlRequest;
 import io.github.election4j.wire.Envelope;
+import io.github.election4j.wire.PeerRequest;
 import io.github.election4j.wire.Reply;
 import io.github.election4j.wire.Request;
+import io.github.election4j.wire.RequestHeader;
+import io.github.election4j.wire.Sender;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -142,6 +147,21 @@ class RouterTest {
     assertEquals(done("b leads"), call.decodeReply(during.join()));
     assertEquals(done("b leads"), ask(call, UNPROVED));
     assertEquals(1, replies.size());
+  }
+
+  @Test
+  @DisplayName("passes a duplicated heartbeat on once, because the member would refuse the copy")
+  void duplicatedHeartbeat() throws IOException {
+    RequestHeader header = new RequestHeader(new Sender("b", 1, 11), 1, 1);
+    Request heartbeat =
+        new PeerRequest.Heartbeat(header, 0, ConfigurationId.FIRST, Optional.empty());
+    byte[] request = calls.newCall(Optional.of("a"), heartbeat).request();
+
+    CompletableFuture<byte[]> original = router.answer(request, UNPROVED);
+    CompletableFuture<byte[]> copy = router.answer(request, UNPROVED);
+    replies.getFirst().complete(done("any reply"));
+
+    assertArrayEquals(original.join(), copy.getNow(new byte[0]));
   }
 
   @Test
