@@ -184,7 +184,8 @@ public final class ElectionProperties {
     List<Member> members = new ArrayList<>();
     for (String text : texts) {
       try {
-        members.add(PropertyValues.member(text));
+        members.add(
+            needsPorts(properties) ? PropertyValues.member(text) : memberAtAnyAddress(text));
       } catch (IllegalArgumentException invalid) {
         properties.refuse(MEMBER, "'" + text + "'", "expected " + invalid.getMessage());
       }
@@ -198,6 +199,19 @@ public final class ElectionProperties {
       return Optional.empty();
     }
     return Optional.of(members);
+  }
+
+  /** Another transport checks the form of its addresses itself. */
+  private static boolean needsPorts(PropertySource properties) {
+    return properties.value("transport").map(String::strip).orElse("socket").equals("socket");
+  }
+
+  private static Member memberAtAnyAddress(String text) {
+    String[] parts = text.split("=", -1);
+    if (parts.length != 2 || parts[1].isBlank()) {
+      throw new IllegalArgumentException("ID=ADDRESS, with commas between members");
+    }
+    return Member.of(parts[0], parts[1]);
   }
 
   /**

@@ -139,9 +139,11 @@ class ElectionAutoConfigurationTest {
     addBeans(first);
     run(alone(), "").close();
     addBeans(first, second);
-    run(alone() + "election.transport=second", "").close();
+    variables.put("ELECTION_STATE", folder.resolve("other").toString());
+    run("election.members=a=a.subject\nelection.transport=second", "").close();
 
-    assertEquals(List.of(1, 1), List.of(first.served().size(), second.served().size()));
+    assertEquals(1, first.served().size());
+    assertEquals(List.of("a.subject"), second.served());
     assertRefused(alone(), "[first, second]");
   }
 

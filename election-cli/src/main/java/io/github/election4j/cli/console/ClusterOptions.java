@@ -169,12 +169,18 @@ public final class ClusterOptions {
   }
 
   /** Reads the members of a cluster of any transport. A message begins with {@code what}. */
-  public static List<Member> readAll(String what, List<String> texts) throws UsageException {
-    return asMembers(what, texts).read(ElectionProperties::members).orElseThrow();
+  public static List<Member> readAll(String what, List<String> texts, Arguments arguments)
+      throws UsageException {
+    Arguments members = asMembers(what, texts);
+    arguments
+        .text("transport")
+        .ifPresent(name -> members.put("transport", List.of(name), arguments.source("transport")));
+    return members.read(ElectionProperties::members).orElseThrow();
   }
 
-  public static Member readOne(String what, String text) throws UsageException {
-    return asMembers(what, List.of(text)).required("member", PropertyValues::member);
+  public static Member readOne(String what, String text, Arguments arguments)
+      throws UsageException {
+    return readAll(what, List.of(text), arguments).getFirst();
   }
 
   /** Refuses addresses that lead to the own machine on each machine. */

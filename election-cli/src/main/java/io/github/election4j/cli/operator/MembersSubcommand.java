@@ -109,17 +109,17 @@ public final class MembersSubcommand extends Subcommand {
       case REPLACE -> {
         requireOperands(word, operands, "ID", "ID=HOST:PORT");
         id = idOf(operands.getFirst());
-        members.add(ClusterOptions.readOne(word, operands.getLast()));
+        members.add(ClusterOptions.readOne(word, operands.getLast(), arguments));
       }
       case SET -> {
         if (operands.isEmpty()) {
           throw new UsageException("set needs at least one member; expected set ID=HOST:PORT ...");
         }
-        members.addAll(ClusterOptions.readAll(word, operands));
+        members.addAll(ClusterOptions.readAll(word, operands, arguments));
       }
       case ADD, MOVE -> {
         requireOperands(word, operands, "ID=HOST:PORT");
-        members.add(ClusterOptions.readOne(word, operands.getFirst()));
+        members.add(ClusterOptions.readOne(word, operands.getFirst(), arguments));
         id = members.getFirst().id();
       }
     }

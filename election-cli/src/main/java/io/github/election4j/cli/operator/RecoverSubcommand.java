@@ -49,6 +49,7 @@ public final class RecoverSubcommand extends Subcommand {
                     members ID=HOST:PORT,... * | the new members, including the member that owns --state
                     group NAME * | a group that has lost its majority, if the state directory has \
                     several
+                    transport NAME | a custom transport, if its addresses are not HOST:PORT
                     all-groups | recover all groups of the state directory
                     lease TIME | the longest --lease or --stretch-up-to of any lost member; \
                     default and minimum: 2s
@@ -65,7 +66,8 @@ public final class RecoverSubcommand extends Subcommand {
     if (!arguments.has("members")) {
       throw new UsageException("--members is missing; expected --members ID=HOST:PORT,...");
     }
-    List<Member> members = ClusterOptions.readAll("--members", arguments.values("members"));
+    List<Member> members =
+        ClusterOptions.readAll("--members", arguments.values("members"), arguments);
     // The library raises any shorter lease to the default ceiling.
     Duration lease = arguments.get("lease", PropertyValues::duration, Duration.ZERO);
     if (arguments.has("group") && arguments.has("all-groups")) {

@@ -113,6 +113,18 @@ class ClusterOptionsTest {
   void otherTransport() throws UsageException {
     assertEquals(
         List.of(Member.of("a", "udp://h:1")),
-        ClusterOptions.readAll("--members", List.of("a=udp://h:1")));
+        ClusterOptions.readAll(
+            "--members", List.of("a=udp://h:1"), new Arguments(List.of(), List.of())));
+  }
+
+  @Test
+  @DisplayName("accept an address without a port only for a custom transport")
+  void addressOfCustomTransport() throws UsageException {
+    Arguments arguments = new Arguments(List.of(), List.of());
+    assertThrows(UsageException.class, () -> ClusterOptions.readOne("add", "a=jobs.a", arguments));
+
+    arguments.put("transport", List.of("broker"), Arguments.Source.of("--transport"));
+
+    assertEquals(Member.of("a", "jobs.a"), ClusterOptions.readOne("add", "a=jobs.a", arguments));
   }
 }
