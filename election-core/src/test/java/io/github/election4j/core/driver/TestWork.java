@@ -22,10 +22,12 @@ import io.github.election4j.core.platform.Clock;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.internal.work.WorkHost;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
+import io.github.election4j.wire.WireLimits;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
@@ -148,7 +150,10 @@ final class TestWork {
     return (Transport)
         Proxy.newProxyInstance(
             Transport.class.getClassLoader(),
-            new Class<?>[] {Transport.class},
-            (proxy, method, arguments) -> fail("a sole voter calls nobody"));
+            new Class<?>[] {EnvelopeTransport.class},
+            (proxy, method, arguments) ->
+                method.getName().equals("maxMessageBytes")
+                    ? WireLimits.MAX_MESSAGE_BYTES
+                    : fail("a sole voter calls nobody"));
   }
 }
