@@ -5,12 +5,14 @@
 package io.github.election4j.transport.socket;
 
 import io.github.election4j.Member;
+import io.github.election4j.spi.EnvelopeTransport;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.ReplyReceiver;
 import io.github.election4j.spi.RequestHandler;
 import io.github.election4j.spi.Transport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.transport.socket.wiring.Endpoint;
+import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.Request;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 
@@ -39,7 +42,8 @@ class SharedPortContractTest extends SocketTransportContractTest {
   }
 
   /** The neighbours have the same peers, so they share the connections, too. */
-  private record Shared(Endpoint endpoint, List<Node> neighbours) implements NonBlockingTransport {
+  private record Shared(Endpoint endpoint, List<Node> neighbours)
+      implements NonBlockingTransport, EnvelopeTransport {
 
     @Override
     public void serve(RequestHandler handler) {
@@ -49,6 +53,11 @@ class SharedPortContractTest extends SocketTransportContractTest {
     @Override
     public void send(Member member, Request request, Duration timeout, ReplyReceiver receiver) {
       endpoint.send(member, request, timeout, receiver);
+    }
+
+    @Override
+    public CompletableFuture<Envelope> exchange(Member member, Envelope request, Duration timeout) {
+      return endpoint.exchange(member, request, timeout);
     }
 
     @Override
