@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -256,7 +257,8 @@ public abstract class TransportCloseContract extends TransportHarness {
       try {
         from.transport().call(to, heartbeat(round), Duration.ofMillis(200));
       } catch (IOException closed) {
-        Thread.onSpinWait();
+        // With one processor, a virtual thread that spins keeps the closing thread from running.
+        LockSupport.parkNanos(100_000);
       }
     }
     return true;
