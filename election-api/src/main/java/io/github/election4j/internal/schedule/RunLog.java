@@ -6,15 +6,10 @@ package io.github.election4j.internal.schedule;
 
 import java.time.Duration;
 
-/** Gets what an operator must know about a job. {@code text} follows the job's quoted name. */
+/** Gets what an operator must know about a job. */
 public interface RunLog {
 
-  void inform(String name, String text);
-
-  void warn(String name, String text);
-
-  /** A run has not finished, or may not have. Also warns. */
-  void onUnfinished(String name, String text);
+  void report(JobEvent event);
 
   /** Called at most once for a run. */
   void onStuck(StartedRun run, Duration taken);

@@ -75,15 +75,18 @@ final class RunRecorder {
   private void reportUnfinished(RecordLeader leader, JobRecord record, Outcome outcome) {
     Start run = record.start().orElseThrow();
     boolean crashed = outcome == Outcome.UNKNOWN;
-    log.onUnfinished(
-        record.name(),
-        "has an unfinished run of "
-            + run.scheduledTime()
-            + ": member "
-            + run.memberId()
-            + " started it in term "
-            + run.term()
-            + (crashed ? ", and has not reported its end." : ", and it was interrupted."));
+    log.report(
+        new JobEvent(
+            JobEvent.Kind.UNFINISHED,
+            record.name(),
+            run.scheduledTime(),
+            "has an unfinished run of "
+                + run.scheduledTime()
+                + ": member "
+                + run.memberId()
+                + " started it in term "
+                + run.term()
+                + (crashed ? ", and has not reported its end." : ", and it was interrupted.")));
     Plan plan = record.plan();
     int crashes = plan.crashes() + (crashed && plan.open().isPresent() ? 1 : 0);
     leader.write(

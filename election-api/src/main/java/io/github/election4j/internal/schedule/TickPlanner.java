@@ -9,6 +9,7 @@ import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.JobRecord.Plan;
 import io.github.election4j.internal.records.RecordLeader;
 import io.github.election4j.internal.records.RecordStore;
+import io.github.election4j.internal.schedule.JobEvent.Kind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -58,14 +59,17 @@ final class TickPlanner {
     if (doubted.isPresent()) {
       warnOfDoubt(
           job.name,
-          job.schedule.repeatWindow().isEmpty() ? "skips its ticks" : "may repeat a tick",
+          job.schedule.repeatWindow().isEmpty() ? Kind.SKIPPED_IN_DOUBT : Kind.RUN_IN_DOUBT,
           doubted.get());
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
       covered = later(covered, unlessRepeatable(job, gained, now));
     }
     if (known.isEmpty() && job.schedule.next(covered).filter(job.added(now)::isAfter).isPresent()) {
-      log.inform(
-          job.name, "has no record of its latest tick, and runs it because of atLeastOnceWithin.");
+      report(
+          Kind.RUN_WITHOUT_RECORD,
+          job.name,
+          covered,
+          "has no record of its latest tick, and runs it because of atLeastOnceWithin.");
     }
     job.ticks.planAfter(covered, now);
     Plan plan = record.plan().covering(covered, job.schedule.next(covered));
@@ -84,7 +88,7 @@ final class TickPlanner {
     for (JobRecord record : doubtful ? store.inOrder() : List.<JobRecord>of()) {
       Optional<Instant> missed = record.nextTick().filter(tick -> !tick.isAfter(gained));
       if (missed.isPresent() && !isScheduledHere.test(record.name())) {
-        warnOfDoubt(record.name(), "skips its ticks", missed.get());
+        warnOfDoubt(record.name(), Kind.SKIPPED_IN_DOUBT, missed.get());
         Plan plan = record.plan().covering(gained, Optional.empty());
         leader.write(record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty()).with(plan), true);
       }
@@ -92,10 +96,12 @@ final class TickPlanner {
     leader.onDoubtRecorded();
   }
 
-  private void warnOfDoubt(String name, String effect, Instant first) {
-    log.onUnfinished(
+  private void warnOfDoubt(String name, Kind kind, Instant first) {
+    report(
+        kind,
         name,
-        effect
+        first,
+        (kind == Kind.SKIPPED_IN_DOUBT ? "skips its ticks" : "may repeat a tick")
             + " from "
             + first
             + " until now. Too few of the reachable voters remember whether an earlier leader has"
@@ -109,8 +115,10 @@ final class TickPlanner {
     }
     Plan plan = known.get().plan();
     if (isFromWrongClock(job, plan.covered(), now)) {
-      log.warn(
+      report(
+          Kind.WRONG_CLOCK,
           job.name,
+          plan.covered(),
           "has a record up to "
               + plan.covered()
               + ", which is in the future. It continues from now, and may lose or repeat a tick."
@@ -158,12 +166,20 @@ final class TickPlanner {
     } else if (!job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
       refusal = "the schedule no longer has that tick.";
     } else {
-      log.inform(job.name, "repeats its unfinished run of " + tick + ".");
+      report(Kind.REPEATED, job.name, tick, "repeats its unfinished run of " + tick + ".");
       job.ticks.repeat(tick);
       return plan;
     }
-    log.warn(job.name, "does not repeat its unfinished run of " + tick + ", because " + refusal);
+    report(
+        Kind.GIVEN_UP,
+        job.name,
+        tick,
+        "does not repeat its unfinished run of " + tick + ", because " + refusal);
     return plan.withOpen(Optional.empty(), 0);
+  }
+
+  private void report(Kind kind, String name, Instant tick, String detail) {
+    log.report(new JobEvent(kind, name, tick, detail));
   }
 
   private static Instant later(Instant one, Instant other) {

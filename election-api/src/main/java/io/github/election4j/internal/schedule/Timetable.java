@@ -460,12 +460,15 @@ public final class Timetable {
           job.overdueTick(now)
               .ifPresent(
                   tick ->
-                      runner.warn(
-                          job.name,
-                          "could not start its run of "
-                              + tick
-                              + " during the hand-over. The tick is lost if the next leader keeps"
-                              + " no records."));
+                      runner.report(
+                          new JobEvent(
+                              JobEvent.Kind.LEFT_TO_LEGACY_MEMBER,
+                              job.name,
+                              tick,
+                              "could not start its run of "
+                                  + tick
+                                  + " during the hand-over. The tick is lost if the next leader"
+                                  + " keeps no records.")));
         }
       }
     }

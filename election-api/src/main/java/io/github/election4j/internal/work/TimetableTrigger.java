@@ -17,6 +17,7 @@ import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
+import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.JobNames;
 import io.github.election4j.internal.schedule.LegacyMembers;
 import io.github.election4j.internal.schedule.Now;
@@ -305,24 +306,11 @@ final class TimetableTrigger implements RunRegistry.Holder {
     }
 
     @Override
-    public void inform(String name, String text) {
-      log(Level.INFO, name, text);
-    }
-
-    @Override
-    public void warn(String name, String text) {
-      log(Level.WARNING, name, text);
-    }
-
-    @Override
-    public void onUnfinished(String name, String text) {
-      outcomes.onUnfinished();
-      warn(name, text);
-    }
-
-    private void log(Level level, String name, String text) {
-      String job = "Job '" + name + "' ";
-      host.log(level, host.leadership().term(), job, job + text, Optional.empty());
+    public void report(JobEvent event) {
+      if (event.kind().isUnfinished()) {
+        outcomes.onUnfinished();
+      }
+      host.log(event);
     }
   }
 

@@ -9,6 +9,7 @@ import io.github.election4j.Leadership;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.wire.Envelope;
 import java.util.Optional;
@@ -54,6 +55,11 @@ public interface WorkHost {
 
   /** Repeated lines with the same {@code topic} may be counted instead of written. */
   void log(Level level, long term, String topic, String text, Optional<Throwable> cause);
+
+  default void log(JobEvent event) {
+    Level level = event.kind().isWarning() ? Level.WARNING : Level.INFO;
+    log(level, leadership().term(), event.text(), event.text(), Optional.empty());
+  }
 
   /** The leadership of the current term, which is valid only while this member is active. */
   Leadership leadership();

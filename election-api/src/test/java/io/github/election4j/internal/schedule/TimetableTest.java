@@ -105,18 +105,12 @@ class TimetableTest {
     }
 
     @Override
-    public void inform(String name, String text) {
-      notices.add(name + " " + text);
+    public void report(JobEvent event) {
+      (event.kind().isWarning() ? warnings : notices).add(event.job() + " " + event.detail());
     }
 
-    @Override
-    public void warn(String name, String text) {
+    private void warn(String name, String text) {
       warnings.add(name + " " + text);
-    }
-
-    @Override
-    public void onUnfinished(String name, String text) {
-      warn(name, text);
     }
   }
 

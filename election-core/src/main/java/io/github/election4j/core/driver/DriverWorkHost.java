@@ -16,6 +16,7 @@ import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.spi.EnvelopeTransport;
@@ -119,6 +120,11 @@ final class DriverWorkHost implements WorkHost {
   @Override
   public void log(Level level, long term, String topic, String text, Optional<Throwable> cause) {
     context.listener().onWorkLog(level, term, topic, text, cause);
+  }
+
+  @Override
+  public void log(JobEvent event) {
+    context.listener().onJobEvent(event);
   }
 
   @Override

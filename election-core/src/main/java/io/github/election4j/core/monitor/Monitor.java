@@ -31,6 +31,7 @@ import io.github.election4j.core.machine.MachineSettings;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.replicas.explain.Caution;
+import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.spi.Evidence;
@@ -287,6 +288,12 @@ public final class Monitor implements GroupListener {
   public void onWorkLog(
       WorkHost.Level level, long term, String topic, String text, Optional<Throwable> cause) {
     log.inTerm(term).log(level, topic, text, cause);
+  }
+
+  @Override
+  public void onJobEvent(JobEvent event) {
+    WorkHost.Level level = event.kind().isWarning() ? WorkHost.Level.WARNING : WorkHost.Level.INFO;
+    log.log(level, "job " + event.job(), event.text(), Optional.empty());
   }
 
   @Override

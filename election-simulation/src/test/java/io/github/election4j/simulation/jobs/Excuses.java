@@ -7,18 +7,43 @@ package io.github.election4j.simulation.jobs;
 import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
+import static io.github.election4j.simulation.jobs.JobTimes.RECORD_NANOS;
 
+import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * The three cases in which the manual's {@code jobs.md} does not keep the promise: lost or
- * unreachable memory, legacy members, and clocks that were set back far. No other class excuses a
- * lost or repeated tick.
+ * The cases in which the promise does not hold. Each is a row of the manual's {@code jobs.md}, and
+ * no other class excuses a lost or repeated tick. {@link TickPromise} asks only after it has found
+ * the promise broken, so the counts show how often each case matters. Names that end in {@code At}
+ * are true times, and ticks are wall times.
  */
 final class Excuses {
+
+  enum Excuse {
+    FEW_REMEMBER("Too few voters remember"),
+    END_NOT_REPORTED("A leader fails just after a run"),
+    LEADER_LACKS_JOB("A leader lacks the job"),
+    NO_RECORDS("A member keeps no records"),
+    CLOCK_SET_BACK("A clock is set back");
+
+    /** How the row of the manual begins. */
+    final String row;
+
+    Excuse(String row) {
+      this.row = row;
+    }
+  }
+
+  /** How long a new leader waits for a job to be registered. */
+  static final long REGISTRATION_NANOS = 5 * SECOND;
 
   /** How long before a fault the last heartbeat may have been, with stretched times. */
   private static final long UNHEARD_NANOS = 2 * SECOND;
@@ -29,58 +54,54 @@ final class Excuses {
   private static final long MINUTE = 60 * SECOND;
 
   private record Interval(long from, long until) {
-
     boolean contains(long time) {
       return time >= from && time <= until;
     }
   }
 
+  /** Too few voters remembered. A surviving process or file had the records of {@code keptAt}. */
+  private record Loss(long at, long keptAt) {}
+
+  private record Use(Excuse excuse, String job, long tick) {}
+
   private final JobHistory history;
+  private final Set<Use> uses = new HashSet<>();
+  private final List<Loss> losses = new ArrayList<>();
 
-  /** The wall times that a leader sees although another clock has shown them before. */
+  /** The wall times that a leader sees although a clock has shown them over a minute before. */
   private final List<Interval> shownTwice = new ArrayList<>();
-
-  /** Up to this wall time, a majority has forgotten the ticks. */
-  private long forgottenUntil = Long.MIN_VALUE;
 
   /** The wall times near a fault. */
   private final List<Interval> nearFaults = new ArrayList<>();
 
-  /** The true time at which a majority last lost its memory. */
-  private long forgottenAt = Long.MIN_VALUE;
-
-  /** The true times at which a leader crashed while the voters that remember were unreachable. */
-  private final List<Long> unreachableAt = new ArrayList<>();
-
   private long shownSince;
-
-  /** The latest wall time before a setting of the clocks. */
-  private long latestWall;
 
   Excuses(JobHistory history, long wallNanos) {
     this.history = history;
     shownSince = wallNanos;
   }
 
-  /** A majority of the voters has restarted, and the last of them has registered its jobs now. */
-  void onMemoryLost() {
-    forgottenAt = history.timeline.now();
-    forgottenUntil = Math.max(latestWall, history.wallNanos()) + history.plan.skewNanos();
+  /** Adds how many ticks each case has excused. */
+  void addCountsTo(Map<Excuse, Long> counts) {
+    uses.forEach(use -> counts.merge(use.excuse, 1L, Long::sum));
   }
 
-  /**
-   * The leader crashes now, and the voters that remember its last ticks are unreachable. Its
-   * successor skips the ticks up to its own time, which leaves those of a clock that was ahead.
-   */
-  void onMemoryUnreachable() {
-    unreachableAt.add(history.timeline.now());
-    long wall = history.wallNanos();
-    shownTwice.add(new Interval(wall + SECOND / 2, wall + history.plan.skewNanos()));
+  private boolean apply(Excuse excuse, Job job, long tick, boolean applies) {
+    if (applies) {
+      uses.add(new Use(excuse, job.name(), tick));
+    }
+    return applies;
+  }
+
+  // ---- what happens
+
+  /** A majority of the voters has restarted, or the voters that remember are unreachable. */
+  void onFewRemember(long keptAt) {
+    losses.add(new Loss(history.timeline.now(), keptAt));
   }
 
   void onClocksSet(long jumpNanos) {
     long wall = history.wallNanos();
-    latestWall = jumpNanos < -MINUTE ? 0 : Math.max(latestWall, wall);
     if (jumpNanos < -MINUTE) {
       shownTwice.add(new Interval(shownSince, wall + history.plan.skewNanos()));
       // A leader notices the new time within a second, and continues from then.
@@ -100,43 +121,188 @@ final class Excuses {
             Math.max(beganWall, endedWall) + UNHEARD_NANOS));
   }
 
-  /** Whether the records of a leadership may be lost, so that its jobs count as new again. */
-  boolean isForgotten(JobTenure tenure) {
-    return tenure.endedAt <= forgottenAt;
+  // ---- what the checks ask
+
+  /** The two cases in which a tick can be lost, repeated or run out of order. */
+  boolean allowAnything(Job job, long tick) {
+    return apply(
+            Excuse.CLOCK_SET_BACK,
+            job,
+            tick,
+            shownTwice.stream().anyMatch(shown -> shown.contains(tick)))
+        || apply(
+            Excuse.NO_RECORDS,
+            job,
+            tick,
+            history.plan.hasLegacyMembers() && isUnknownToLegacyMembers(tick));
   }
 
-  /**
-   * How many crashes during a tick may be missing from its record. A leader in doubt may not know
-   * of its predecessor's start, and so cannot count it. It warns only if it doubts a whole tick.
-   */
-  long countUnknownCrashes(JobThread first) {
-    return Math.max(
-        history.countDoubts(first.job, first.scheduledNanos, "may repeat a tick"),
-        unreachableAt.stream().filter(time -> time >= first.startedAt).count());
+  /** Whether {@code run} may start although {@code earlier} has covered its tick. */
+  boolean allowStartAfter(JobThread earlier, JobThread run) {
+    return allowAnything(run.job, run.scheduledNanos)
+        || allowAnything(run.job, earlier.scheduledNanos)
+        || apply(
+            Excuse.FEW_REMEMBER,
+            run.job,
+            run.scheduledNanos,
+            lossesSince(earlier.startedAt) > 0
+                && (run.job.windowNanos() > 0 || hasClockBehind(earlier, run)));
   }
 
-  /**
-   * A leader without jobs hands over at once, and does not mark its records as final. If it then
-   * closes before its successor has read them, too few reachable voters may remember.
-   */
-  boolean allowDoubt(JobHistory.Warning warning) {
-    return warning.text().contains("Too few")
-        && history
+  /** Whether a process or a leadership has begun after a run, with a clock before the tick. */
+  private boolean hasClockBehind(JobThread earlier, JobThread run) {
+    return history
+        .tenures()
+        .filter(tenure -> tenure.gainedAt > earlier.startedAt)
+        .anyMatch(
+            tenure ->
+                tenure.process.earliestWallOf(
+                        tenure.process.startedAt > earlier.startedAt
+                            ? tenure.process.startedAt
+                            : tenure.gainedAt)
+                    < run.scheduledNanos);
+  }
+
+  /** Whether {@code atLeastOnceWithin} may repeat a run that has returned or thrown. */
+  boolean allowRepetitionOf(JobThread finished, JobThread run) {
+    return apply(
+            Excuse.END_NOT_REPORTED, run.job, run.scheduledNanos, !finished.isKnownToHaveEnded())
+        || allowUnreported(finished);
+  }
+
+  /** Whether the next leaders may not know how a run has ended. */
+  boolean allowUnreported(JobThread run) {
+    return apply(Excuse.FEW_REMEMBER, run.job, run.scheduledNanos, lossesSince(run.startedAt) > 0)
+        || apply(Excuse.NO_RECORDS, run.job, run.scheduledNanos, history.plan.hasLegacyMembers())
+        || allowAnything(run.job, run.scheduledNanos);
+  }
+
+  /** Whether a tick that has not finished may stay so, without a warning that gives it up. */
+  boolean allowNoRepetition(JobThread run) {
+    return allowAnything(run.job, run.scheduledNanos)
+        || apply(Excuse.NO_RECORDS, run.job, run.scheduledNanos, history.plan.hasLegacyMembers())
+        || apply(Excuse.LEADER_LACKS_JOB, run.job, run.scheduledNanos, hadOtherSchedule(run.job));
+  }
+
+  /** Whether a leader may be in doubt: a fault has come since a leader last had time to write. */
+  boolean allowDoubt(Job job, long tick) {
+    long writtenAt =
+        history
             .tenures()
-            .filter(JobTenure::hasEnded)
-            .max(Comparator.comparingLong(tenure -> tenure.endedAt))
-            .filter(previous -> previous.process.jobs.isEmpty())
-            .isPresent();
+            .filter(tenure -> tenure.hasEnded() && hadTimeToWrite(tenure, tenure.gainedAt))
+            .filter(tenure -> history.possessions().anyMatch(each -> each.spans(tenure)))
+            .mapToLong(tenure -> tenure.gainedAt)
+            .max()
+            .orElse(0);
+    return apply(Excuse.FEW_REMEMBER, job, tick, !history.wasCalmBetween(writtenAt, NEVER))
+        || apply(Excuse.NO_RECORDS, job, tick, history.plan.hasLegacyMembers());
   }
 
-  long latestWall() {
-    return latestWall;
+  private long lossesSince(long at) {
+    return losses.stream().filter(loss -> loss.at >= at).count();
   }
 
-  boolean allowLossOrRepetition(long tick) {
-    return tick <= forgottenUntil
-        || shownTwice.stream().anyMatch(shown -> shown.contains(tick))
-        || (history.plan.hasLegacyMembers() && isUnknownToLegacyMembers(tick));
+  private boolean hadTimeToWrite(JobTenure tenure, long fromAt) {
+    long untilAt = fromAt + RECORD_NANOS;
+    return untilAt < Math.min(tenure.endedAt, history.timeline.now())
+        && history.wasCalmBetween(fromAt, untilAt);
+  }
+
+  /**
+   * Whether a tick may run although no process had the job at its time. That is so if no leader has
+   * had the time to record that it lacked the job.
+   */
+  boolean allowTickWithoutJob(Job job, long tick) {
+    List<Possession> possessions = history.possessionsOf(job).toList();
+    boolean existed =
+        possessions.stream().anyMatch(each -> each.process.earliestWallOf(each.fromAt) < tick);
+    Predicate<JobTenure> hasNoticed =
+        tenure ->
+            possessions.stream().noneMatch(each -> each.overlaps(tenure))
+                && tick > tenure.process.latestWallOf(lastLedWith(job, tenure.gainedAt))
+                && hadTimeToWrite(
+                    tenure,
+                    Math.max(
+                        tenure.gainedAt + REGISTRATION_NANOS, tenure.process.latestTimeOf(tick)))
+                && lossesSince(tenure.gainedAt) == 0;
+    return allowAnything(job, tick)
+        || apply(
+            Excuse.LEADER_LACKS_JOB, job, tick, existed && history.tenures().noneMatch(hasNoticed));
+  }
+
+  private long lastLedWith(Job job, long beforeAt) {
+    return history
+        .tenures()
+        .filter(tenure -> tenure.gainedAt < beforeAt)
+        .filter(tenure -> history.possessionsOf(job).anyMatch(each -> each.overlaps(tenure)))
+        .mapToLong(tenure -> tenure.endedAt)
+        .max()
+        .orElse(0);
+  }
+
+  /**
+   * Whether a tick may be lost without a warning. A leader without a record of the job, or with the
+   * record of another schedule or of a closed registration, runs no tick from before it registered
+   * the job. So the tick is owed only if it is later than all such registrations.
+   */
+  boolean allowSilentLoss(Job job, long tick) {
+    if (allowAnything(job, tick)
+        || apply(Excuse.LEADER_LACKS_JOB, job, tick, isCoveredByOtherSchedule(job, tick))) {
+      return true;
+    }
+    if (job.windowNanos() > history.wallNanos() + history.plan.skewNanos() - tick
+        && !hadOtherSchedule(job)) {
+      return false;
+    }
+    boolean wasForgotten = false;
+    boolean isBeforeRegistration = false;
+    // From the present leader back to the first one that can have had the job as a new one.
+    for (JobTenure tenure : history.tenuresFromLatest()) {
+      List<Possession> own =
+          history.possessionsOf(job).filter(each -> each.overlaps(tenure)).toList();
+      boolean hasWritten =
+          own.stream().anyMatch(each -> each.spans(tenure))
+              && hadTimeToWrite(tenure, tenure.gainedAt);
+      boolean isKept =
+          losses.stream()
+              .allMatch(loss -> loss.at < tenure.gainedAt || loss.keptAt > tenure.gainedAt);
+      wasForgotten |= hasWritten && !isKept;
+      // The record of this leader reached the later ones, so the job was not new to them.
+      isBeforeRegistration &= !(hasWritten && isKept);
+      isBeforeRegistration |=
+          own.stream().anyMatch(each -> tick <= each.process.latestWallOf(each.fromAt));
+      if (isBeforeRegistration && own.stream().noneMatch(each -> each.spans(tenure))) {
+        break;
+      }
+    }
+    return apply(
+        wasForgotten ? Excuse.FEW_REMEMBER : Excuse.LEADER_LACKS_JOB,
+        job,
+        tick,
+        isBeforeRegistration);
+  }
+
+  private Stream<JobTenure> withOtherSchedule(Job job) {
+    return history
+        .tenures()
+        .filter(
+            tenure ->
+                history
+                    .possessions()
+                    .anyMatch(
+                        each ->
+                            each.job.name().equals(job.name())
+                                && !each.job.equals(job)
+                                && each.overlaps(tenure)));
+  }
+
+  private boolean hadOtherSchedule(Job job) {
+    return withOtherSchedule(job).findAny().isPresent();
+  }
+
+  private boolean isCoveredByOtherSchedule(Job job, long tick) {
+    return withOtherSchedule(job)
+        .anyMatch(tenure -> tick <= tenure.process.latestWallOf(tenure.endedAt));
   }
 
   /** A legacy member knows only its own start, and when it last heard its predecessor. */
@@ -154,7 +320,6 @@ final class Excuses {
     }
     boolean choseItsEnd = tenure.released && tenure.endedAt - tenure.handOverAt < PAUSE_NANOS;
     long unheardNanos = tenure.released ? uncertaintyNanos : UNHEARD_NANOS;
-    return (!choseItsEnd && Math.abs(tickAt - tenure.endedAt) <= unheardNanos)
-        || tenure.process.lacksJobsAt(tickAt, tenure);
+    return !choseItsEnd && Math.abs(tickAt - tenure.endedAt) <= unheardNanos;
   }
 }

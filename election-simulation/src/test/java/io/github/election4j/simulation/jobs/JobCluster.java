@@ -281,7 +281,7 @@ final class JobCluster extends Cluster {
     laggards.forEach(node -> jobsOf(node).envelopes().isDeaf = false);
     boolean isolated = random.nextBoolean();
     if (isolated) {
-      history.excuses.onMemoryUnreachable();
+      history.onFewRemember(laggards.stream().map(JobCluster::jobsOf).toList());
     }
     for (SimulatedNode node : informed) {
       if (isolated) {
@@ -301,7 +301,6 @@ final class JobCluster extends Cluster {
     nodes().forEach(SimulatedNode::crash);
     pass(random.nextLong(3 * SECOND));
     startAll();
-    history.excuses.onMemoryLost();
   }
 
   private void losePower(SimulatedNode leader) {

@@ -10,16 +10,20 @@ import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Timeline;
+import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
-import java.time.Instant;
+import io.github.election4j.wire.Configuration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,18 +37,24 @@ public final class JobHistory {
 
   private static final long CHECK_NANOS = 23 * MILLISECOND;
   private static final int REPORTED_LINES = Integer.getInteger("simulation.lines", 60);
-  private static final Pattern JOB_AND_TICK =
-      Pattern.compile("Job '(\\w+)' .*?(\\d{4}-[\\d:.T-]+Z)");
 
   private record Line(long at, String process, String text) {}
 
-  /** A warning that names a job and a tick. */
-  record Warning(String job, long tick, long wallNanos, String text) {}
+  /** An event of the log, and the wall time of the process that has logged it. */
+  private record Logged(JobEvent event, long wallNanos) {}
+
+  /** From a true time on, the wall time is that time plus {@code nanos}, without skew. */
+  private record Offset(long sinceAt, long nanos) {}
 
   final JobPlan plan;
   final Timeline timeline;
   final Excuses excuses;
-  final List<Warning> warnings = new ArrayList<>();
+  private final List<Logged> logged = new ArrayList<>();
+  private final List<Offset> offsets = new ArrayList<>();
+
+  /** The jobs that no process may have at present. */
+  private final Set<Job> switchedOff = new HashSet<>();
+
   private final SplittableRandom random;
   private final List<JobProcess> processes = new ArrayList<>();
   private final Map<Job, List<JobThread>> runs = new HashMap<>();
@@ -67,8 +77,38 @@ public final class JobHistory {
     this.timeline = timeline;
     this.random = random;
     offsetNanos = plan.day().startNanos;
+    offsets.add(new Offset(0, offsetNanos));
     excuses = new Excuses(this, offsetNanos);
+    if (plan.closesRegistrations()) {
+      timeline.after(random.nextLong(20 * SECOND), this::closeRegistrations);
+    }
     timeline.after(CHECK_NANOS, this::checkProcesses);
+  }
+
+  /** Closes a job's registration in one process or in all, and registers the job again later. */
+  private void closeRegistrations() {
+    Job job = plan.jobs().get(random.nextInt(plan.jobs().size()));
+    boolean everywhere = random.nextBoolean();
+    long nanos = random.nextLong(random.nextBoolean() ? 300 * MILLISECOND : 20 * SECOND);
+    if (everywhere) {
+      switchedOff.add(job);
+    }
+    processes.stream()
+        .filter(
+            process ->
+                everywhere || (process.leads() ? random.nextBoolean() : random.nextInt(4) == 0))
+        .forEach(process -> process.unschedule(job));
+    timeline.after(
+        nanos,
+        () -> {
+          switchedOff.remove(job);
+          processes.forEach(process -> process.scheduleIfDeployed(job));
+          timeline.after(random.nextLong(20 * SECOND), this::closeRegistrations);
+        });
+  }
+
+  boolean isSwitchedOff(Job job) {
+    return switchedOff.contains(job);
   }
 
   private void checkProcesses() {
@@ -93,6 +133,42 @@ public final class JobHistory {
     return processes.stream().flatMap(process -> process.tenures.stream());
   }
 
+  List<JobTenure> tenuresFromLatest() {
+    return tenures().sorted(Comparator.comparingLong(tenure -> -tenure.gainedAt)).toList();
+  }
+
+  Stream<Possession> possessions() {
+    return processes.stream().flatMap(process -> process.possessions.stream());
+  }
+
+  Stream<Possession> possessionsOf(Job job) {
+    return possessions().filter(each -> each.job.equals(job));
+  }
+
+  /** The runs that the timetable has started. */
+  Stream<JobThread> ticksOf(Job job) {
+    return runsOf(job).stream().filter(run -> !run.byHand);
+  }
+
+  /** The runs of all versions of a job. */
+  Stream<JobThread> runsNamed(String name) {
+    return plan.jobs().stream()
+        .filter(job -> job.name().equals(name))
+        .flatMap(job -> runsOf(job).stream());
+  }
+
+  /** The offsets of the wall clock, without skew, that have been in force since a true time. */
+  LongStream offsetsSince(long at) {
+    return IntStream.range(0, offsets.size())
+        .filter(index -> index == offsets.size() - 1 || offsets.get(index + 1).sinceAt() >= at)
+        .mapToLong(index -> offsets.get(index).nanos());
+  }
+
+  /** No clock shows a later time now, and none would under an earlier setting. */
+  long latestWallNanos() {
+    return timeline.now() + offsetsSince(0).max().orElseThrow() + plan.skewNanos();
+  }
+
   /** The runs of a job in all processes, from the first. */
   List<JobThread> runsOf(Job job) {
     return runs.computeIfAbsent(job, absent -> new ArrayList<>());
@@ -108,7 +184,7 @@ public final class JobHistory {
 
   /** The number of runs that had a tick. */
   long ticks() {
-    return plan.jobs().stream().filter(Job::hasTicks).mapToLong(job -> runsOf(job).size()).sum();
+    return plan.jobs().stream().filter(Job::hasTicks).mapToLong(job -> ticksOf(job).count()).sum();
   }
 
   // ---- what happens
@@ -116,7 +192,8 @@ public final class JobHistory {
   void setClocks(long jumpNanos) {
     excuses.onClocksSet(jumpNanos);
     offsetNanos += jumpNanos;
-    processes.forEach(process -> process.setClock(jumpNanos));
+    offsets.add(new Offset(timeline.now(), offsetNanos));
+    processes.forEach(process -> process.platform.jumpWallClock(jumpNanos));
     note("all", "set their clocks by %d ms".formatted(jumpNanos / MILLISECOND));
   }
 
@@ -134,14 +211,31 @@ public final class JobHistory {
     excuses.onFault(faultBeganWall, wallNanos());
   }
 
-  void onWarning(String process, long wallNanos, String text) {
-    note(process, "warns: " + text);
-    Matcher found = JOB_AND_TICK.matcher(text);
-    if (found.find()) {
-      warnings.add(
-          new Warning(
-              found.group(1), JobPlan.nanosOf(Instant.parse(found.group(2))), wallNanos, text));
+  void onEvent(String process, long wallNanos, JobEvent event) {
+    note(
+        process,
+        "logs "
+            + event.kind()
+            + " "
+            + event.job()
+            + " of "
+            + trueTimeOf(JobPlan.nanosOf(event.tick())) / MILLISECOND
+            + " ms");
+    logged.add(new Logged(event, wallNanos));
+  }
+
+  /** Tells the excuses if a crash has left too few of these voters running. */
+  void onCrash(Configuration members) {
+    List<JobProcess> alive = processes.stream().filter(JobProcess::isRunning).toList();
+    if (alive.stream().filter(other -> members.isVoter(other.id)).count() < members.quorum()) {
+      onFewRemember(alive);
     }
+  }
+
+  /** Only these processes can give their records to the next leader. */
+  void onFewRemember(List<JobProcess> reachable) {
+    excuses.onFewRemember(
+        reachable.stream().mapToLong(other -> other.hasRecordsOfAt).max().orElse(0));
   }
 
   // ---- what the checks ask
@@ -166,22 +260,25 @@ public final class JobHistory {
     return disturbances.stream().noneMatch(times -> times[0] <= untilAt && times[1] >= fromAt);
   }
 
-  /** Whether a warning names a tick of the job in a range, which includes both ends. */
-  boolean wasWarnedOf(Job job, long fromTick, long toTick) {
-    return warnings.stream()
+  boolean wasReported(Job job, long tick, JobEvent.Kind kind) {
+    return logged.stream()
+        .map(Logged::event)
         .anyMatch(
-            warning ->
-                warning.job().equals(job.name())
-                    && warning.tick() >= fromTick
-                    && warning.tick() <= toTick);
+            event ->
+                event.kind() == kind
+                    && event.job().equals(job.name())
+                    && JobPlan.nanosOf(event.tick()) == tick);
   }
 
-  /** How many warnings say {@code effect} of a period that contains this tick. */
-  long countDoubts(Job job, long tick, String effect) {
-    return warnings.stream()
-        .filter(warning -> warning.job().equals(job.name()) && warning.text().contains(effect))
-        .filter(warning -> warning.tick() <= tick && tick <= warning.wallNanos())
-        .count();
+  /** Whether a leader has warned of its doubt about a period that contains this tick. */
+  boolean wasDoubted(Job job, long tick) {
+    return logged.stream()
+        .filter(each -> each.event.job().equals(job.name()))
+        .filter(
+            each ->
+                each.event.kind() == JobEvent.Kind.SKIPPED_IN_DOUBT
+                    || each.event.kind() == JobEvent.Kind.RUN_IN_DOUBT)
+        .anyMatch(each -> JobPlan.nanosOf(each.event.tick()) <= tick && tick <= each.wallNanos);
   }
 
   // ---- the report

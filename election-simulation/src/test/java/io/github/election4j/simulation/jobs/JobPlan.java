@@ -34,6 +34,8 @@ record JobPlan(
     long maxTaskEndNanos,
     int legacyPercent,
     long deployedAt,
+    boolean runsByHand,
+    boolean closesRegistrations,
     List<Job> jobs) {
 
   /** The longest that a repeated tick can wait, for an initial delay or for a run that hangs. */
@@ -43,6 +45,8 @@ record JobPlan(
   enum Versions {
     BOTH,
     ADDED,
+    /** The second version lacks the job, and a third version restores it. */
+    REMOVED,
     BEFORE_CHANGE,
     AFTER_CHANGE
   }
@@ -51,6 +55,7 @@ record JobPlan(
   static final Duration GRACE = Duration.ofSeconds(15);
 
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
+  private static final long RESTORED_AFTER_NANOS = 25 * SECOND;
   private static final long DAY_NANOS = 86_400 * SECOND;
 
   /** A story begins shortly before 01:00 UTC, which is when summer time begins and ends. */
@@ -122,12 +127,18 @@ record JobPlan(
     if (startedAt <= deployedAt) {
       return jobs.stream()
           .filter(
-              job -> job.versions() == Versions.BOTH || job.versions() == Versions.BEFORE_CHANGE)
+              job -> job.versions() != Versions.ADDED && job.versions() != Versions.AFTER_CHANGE)
           .toList();
     }
     return random.nextInt(8) == 0
         ? List.of()
-        : jobs.stream().filter(job -> job.versions() != Versions.BEFORE_CHANGE).toList();
+        : jobs.stream()
+            .filter(job -> job.versions() != Versions.BEFORE_CHANGE)
+            .filter(
+                job ->
+                    job.versions() != Versions.REMOVED
+                        || startedAt - deployedAt > RESTORED_AFTER_NANOS)
+            .toList();
   }
 
   static JobPlan draw(RandomGenerator random, boolean mayHaveLegacyMembers) {
@@ -142,7 +153,9 @@ record JobPlan(
               random,
               "job" + jobs.size(),
               drawShape(random, day),
-              deploys && random.nextInt(3) == 0 ? Versions.ADDED : Versions.BOTH));
+              deploys && random.nextBoolean()
+                  ? (random.nextBoolean() ? Versions.ADDED : Versions.REMOVED)
+                  : Versions.BOTH));
     }
     if (deploys) {
       // The two schedules have no tick in common.
@@ -173,6 +186,8 @@ record JobPlan(
         (random.nextInt(4) == 0 ? 850 : 5) * MILLISECOND,
         legacyPercent,
         deploys ? random.nextLong(5 * SECOND, 30 * SECOND) : Long.MAX_VALUE,
+        legacyPercent == 0 && random.nextInt(3) == 0,
+        legacyPercent == 0 && random.nextInt(3) == 0,
         List.copyOf(jobs));
   }
 

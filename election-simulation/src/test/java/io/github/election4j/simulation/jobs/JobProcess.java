@@ -20,6 +20,8 @@ import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.schedule.JobEvent;
+import io.github.election4j.internal.work.CallTrigger;
 import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.simulation.jobs.JobPlan.Habit;
@@ -30,10 +32,11 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -52,19 +55,22 @@ public final class JobProcess implements TaskLauncher {
   final JobHistory history;
   final SimulatedPlatform platform;
   final long startedAt;
-  final List<Job> jobs;
+  final String id;
   final List<JobTenure> tenures = new ArrayList<>();
-  private final String id;
+  final List<Possession> possessions = new ArrayList<>();
+
+  /** This process certainly has the records as they were at this time. */
+  long hasRecordsOfAt;
+
+  /** The jobs of this process's version of the application. */
+  private final List<Job> deployed;
+
+  private final Map<Job, Registration> registrations = new LinkedHashMap<>();
   private final SplittableRandom random;
-  private final long startWallNanos;
-
-  /** The earliest wall time that its start has had, under any setting of the clock. */
-  private long earliestStartWallNanos;
-
   private final SimulatedEnvelopes envelopes;
   private final TickPromise promise;
   private final JobTimes times;
-  private final Map<Job, List<JobThread>> runs = new HashMap<>();
+  private final Map<Job, List<JobThread>> runs = new LinkedHashMap<>();
   private WiredDriver wired;
   private Optional<Job> registering = Optional.empty();
 
@@ -76,6 +82,7 @@ public final class JobProcess implements TaskLauncher {
   private long viewCheckedAt;
   private boolean wasPaused;
   private boolean closing;
+  private boolean ended;
 
   private record Body(Consumer<ScheduledRun> onCall, boolean throwing) {}
 
@@ -85,9 +92,7 @@ public final class JobProcess implements TaskLauncher {
     this.platform = platform;
     this.random = random;
     startedAt = now();
-    startWallNanos = wallNanos();
-    earliestStartWallNanos = startWallNanos;
-    jobs = history.plan.drawDeployment(random, startedAt);
+    deployed = history.plan.drawDeployment(random, startedAt);
     envelopes =
         new SimulatedEnvelopes(this, id, random.nextInt(100) < history.plan.legacyPercent());
     promise = new TickPromise(this);
@@ -102,12 +107,19 @@ public final class JobProcess implements TaskLauncher {
     return wired.handler();
   }
 
-  /** Returns a listener that also gives the warnings about jobs to the history. */
+  /** Returns a listener that also gives the events about jobs to the history. */
   public GroupListener listen(GroupListener others) {
     InvocationHandler calls =
         (proxy, method, arguments) -> {
-          if (method.getName().equals("onWorkLog") && arguments[0] != WorkHost.Level.INFO) {
-            onWarning((String) arguments[3]);
+          if (method.getName().equals("onJobEvent")) {
+            onEvent((JobEvent) arguments[0]);
+          } else if (method.getName().equals("onWorkLog") && arguments[0] == WorkHost.Level.ERROR) {
+            Optional<?> cause = (Optional<?>) arguments[4];
+            require(
+                cause.orElse(null) instanceof IOException,
+                Invariant.NODE_FAILS_FOR_A_REASON,
+                "the log",
+                "has an error that no job has caused: " + cause);
           }
           try {
             return method.invoke(others, arguments);
@@ -120,30 +132,99 @@ public final class JobProcess implements TaskLauncher {
             GroupListener.class.getClassLoader(), new Class<?>[] {GroupListener.class}, calls);
   }
 
-  private void onWarning(String text) {
-    require(
-        !text.contains("Internal error") && !text.contains("schedule failed"),
-        Invariant.NODE_FAILS_FOR_A_REASON,
-        "the log",
-        "says: " + text);
-    int known = history.warnings.size();
-    history.onWarning(id, wallNanos(), text);
-    history.warnings.subList(known, history.warnings.size()).forEach(promise::checkWarning);
+  private void onEvent(JobEvent event) {
+    history.onEvent(id, wallNanos(), event);
+    Stream.concat(jobs().stream(), history.plan.jobs().stream())
+        .filter(job -> job.name().equals(event.job()))
+        .findFirst()
+        .ifPresent(job -> promise.checkEvent(job, event.kind(), JobPlan.nanosOf(event.tick())));
   }
 
   public void start(WiredDriver driver) {
     wired = driver;
-    history.note(
-        id,
-        (envelopes.isLegacy ? "starts as a legacy member with " : "starts with ")
-            + jobs.stream().map(Job::name).toList());
+    history.note(id, envelopes.isLegacy ? "starts as a legacy member" : "starts");
     Registration unusedWatch = wired.view().watch(this::onPublished);
-    for (Job job : jobs) {
-      runs.put(job, new ArrayList<>());
-      registering = Optional.of(job);
-      Registration unused = wired.driver().work().schedule(job.name(), job.schedule(), this::work);
+    deployed.forEach(this::schedule);
+    if (history.plan.runsByHand()) {
+      callLater(0);
     }
-    registering = Optional.empty();
+  }
+
+  // ---- the application
+
+  /** The jobs that are registered now. */
+  Set<Job> jobs() {
+    return registrations.keySet();
+  }
+
+  Set<Job> jobsEverHad() {
+    return runs.keySet();
+  }
+
+  /** The latest registration of a job that this process has had. */
+  Possession possessionOf(Job job) {
+    return possessions.reversed().stream()
+        .filter(each -> each.job.equals(job))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void schedule(Job job) {
+    if (!closing && !history.isSwitchedOff(job) && !jobs().contains(job)) {
+      history.note(id, "schedules " + job.name() + " " + job.schedule());
+      runs.putIfAbsent(job, new ArrayList<>());
+      possessions.add(new Possession(this, job));
+      registering = Optional.of(job);
+      registrations.put(
+          job, wired.driver().work().schedule(job.name(), job.schedule(), this::work));
+      registering = Optional.empty();
+    }
+  }
+
+  void scheduleIfDeployed(Job job) {
+    if (deployed.contains(job)) {
+      platform.run(() -> schedule(job));
+    }
+  }
+
+  void unschedule(Job job) {
+    platform.run(
+        () -> {
+          if (jobs().contains(job)) {
+            history.note(id, "closes " + job.name());
+            possessionOf(job).untilAt = now();
+            running()
+                .filter(run -> run.job.equals(job) && !run.byHand)
+                .forEach(run -> run.wasCancelled = true);
+            registrations.remove(job).close();
+          }
+        });
+  }
+
+  /** Calls come alone, or in a burst that is faster than a round trip. */
+  private void callLater(int leftInBurst) {
+    int next = leftInBurst > 0 ? leftInBurst - 1 : random.nextInt(8) == 0 ? 400 : 0;
+    platform.runAfter(
+        random.nextLong(leftInBurst > 0 ? 3 * MILLISECOND : 4 * SECOND),
+        () -> {
+          List<Job> quick = jobs().stream().filter(job -> job.runNanos() < 3 * SECOND).toList();
+          if (!quick.isEmpty()) {
+            call(quick.get(leftInBurst > 0 ? 0 : random.nextInt(quick.size())));
+          }
+          callLater(leads() ? next : 0);
+        });
+  }
+
+  private void call(Job job) {
+    if (leads()) {
+      JobThread thread = new JobThread(job, () -> {}, () -> {}, true);
+      wired
+          .driver()
+          .work()
+          .calls()
+          .begin(Optional.of(job.name()), run -> thread)
+          .ifPresent(thread::startByHand);
+    }
   }
 
   private void work(ScheduledRun run) throws IOException {
@@ -160,7 +241,7 @@ public final class JobProcess implements TaskLauncher {
   }
 
   private TaskLauncher launcherOf(Job job) {
-    return (task, leadership, onEnd) -> new JobThread(job, task, onEnd);
+    return (task, leadership, onEnd) -> new JobThread(job, task, onEnd, false);
   }
 
   /** The task of {@code whileLeader}, which a hand-over waits for too. */
@@ -190,23 +271,22 @@ public final class JobProcess implements TaskLauncher {
     return JobPlan.nanosOf(platform.wallTime());
   }
 
-  void setClock(long jumpNanos) {
-    earliestStartWallNanos = earliestStartWallNanos();
-    platform.jumpWallClock(jumpNanos);
+  private long skewNanos() {
+    return wallNanos() - history.wallNanos();
   }
 
-  /** The wall time of its start differs from this one if the clock was set since. */
-  long earliestStartWallNanos() {
-    return Math.min(earliestStartWallNanos, wallNanos() - (now() - startedAt));
+  /** The earliest wall time that a true time has had here, under any later setting of the clock. */
+  long earliestWallOf(long at) {
+    return at + history.offsetsSince(at).min().orElseThrow() + skewNanos();
   }
 
-  long latestStartWallNanos() {
-    return Math.max(startWallNanos, wallNanos() - (now() - startedAt));
+  long latestWallOf(long at) {
+    return Math.min(at, now()) + history.offsetsSince(0).max().orElseThrow() + skewNanos();
   }
 
-  /** Whether a tick fell into a leadership in which this process could not run all jobs. */
-  boolean lacksJobsAt(long tickAt, JobTenure tenure) {
-    return jobs.size() < history.plan.jobs().size() && tickAt <= tenure.endedAt + SECOND;
+  /** From this true time on, the clock of this process has been past a tick. */
+  long latestTimeOf(long tick) {
+    return tick - history.offsetsSince(0).min().orElseThrow() - skewNanos();
   }
 
   /** Whether it has led for some seconds in which nothing has happened to the cluster. */
@@ -228,6 +308,11 @@ public final class JobProcess implements TaskLauncher {
                         .anyMatch(other -> other.isAlive() && other.id.equals(member.id())));
   }
 
+  /** Unlike {@link #isAlive}, false as soon as {@link #onEnded} has begun. */
+  boolean isRunning() {
+    return isAlive() && !ended;
+  }
+
   boolean isAlive() {
     return !platform.isKilled();
   }
@@ -242,7 +327,7 @@ public final class JobProcess implements TaskLauncher {
   }
 
   Stream<JobThread> running() {
-    return jobs.stream()
+    return runs.keySet().stream()
         .flatMap(job -> lastRunOf(job).stream())
         .filter(run -> isAlive() && run.endedAt == NEVER);
   }
@@ -321,6 +406,11 @@ public final class JobProcess implements TaskLauncher {
   /** Must be called before the platform is killed. */
   public void onEnded() {
     tenure().ifPresent(tenure -> endTenure(tenure, "crashes"));
+    possessions.forEach(each -> each.untilAt = Math.min(each.untilAt, now()));
+    ended = true;
+    if (!closing && !members.members().isEmpty()) {
+      history.onCrash(members);
+    }
   }
 
   /** Looks for what should have happened by now. A process that has just woken up gets time. */
@@ -345,15 +435,16 @@ public final class JobProcess implements TaskLauncher {
     }
     if (now() - viewCheckedAt > SECOND
         && !history.plan.hasLegacyMembers()
-        && !jobs.isEmpty()
+        && !jobs().isEmpty()
         && leadsSteadily()) {
       viewCheckedAt = now();
       history.processes().stream()
           .filter(other -> other.isAlive() && members.names(other.id))
           .forEach(
-              other ->
-                  other.promise.checkView(
-                      other.wired.driver().work().jobs(), now() - VIEW_LAG_NANOS));
+              other -> {
+                other.hasRecordsOfAt = now() - VIEW_LAG_NANOS + JobTimes.RECORD_NANOS;
+                other.promise.checkView(other.wired.driver().work().jobs(), now() - VIEW_LAG_NANOS);
+              });
     }
   }
 
@@ -367,33 +458,61 @@ public final class JobProcess implements TaskLauncher {
    * One run. A call cannot take virtual time, so the driver's task is called twice: at the start,
    * to learn the arguments of the run, and at the end, to give the driver the outcome.
    */
-  final class JobThread extends FakeTaskThread {
-
+  final class JobThread extends FakeTaskThread implements TaskLauncher.Borrowed {
     final Job job;
+    final Possession possession;
+    final boolean byHand;
     final JobTenure tenure = tenures.getLast();
     final long startedAt = now();
     long endedAt = NEVER;
     long endedWallNanos;
     long scheduledNanos;
     boolean hasSucceeded;
+    boolean wasCancelled;
+    private Optional<CallTrigger.Call> handCall = Optional.empty();
     private boolean cut;
 
     private final Runnable task;
 
-    JobThread(Job job, Runnable task, Runnable onEnd) {
+    JobThread(Job job, Runnable task, Runnable onEnd, boolean byHand) {
       super(onEnd);
+      this.byHand = byHand;
+      possession = possessionOf(job);
       this.job = job;
       this.task = task;
     }
 
     @Override
     public void start() {
-      call(new Body(this::onStarted, false));
+      call(new Body(run -> onStarted(run.term(), JobPlan.nanosOf(run.scheduledTime())), false));
+      endLater();
+    }
+
+    void startByHand(CallTrigger.Call begun) {
+      handCall = Optional.of(begun);
+      onStarted(tenure.term, wallNanos());
+      endLater();
+    }
+
+    @Override
+    public boolean giveBack() {
+      return isInterrupted();
+    }
+
+    private void endLater() {
       long nanos = job.runNanos() + random.nextLong(job.runNanos() / 4);
       platform.runAfter(nanos, () -> end(this::finish));
     }
 
     private void call(Body next) {
+      if (handCall.isPresent()) {
+        handCall
+            .get()
+            .end(
+                Optional.<Throwable>of(new IOException("the call fails"))
+                    .filter(thrown -> next.throwing()));
+        return;
+      }
       body = Optional.of(next);
       try {
         task.run();
@@ -402,12 +521,12 @@ public final class JobProcess implements TaskLauncher {
       }
     }
 
-    private void onStarted(ScheduledRun run) {
-      scheduledNanos = JobPlan.nanosOf(run.scheduledTime());
+    private void onStarted(long term, long scheduled) {
+      scheduledNanos = scheduled;
       history.note(id, "starts " + this);
       require(!tenure.released, Invariant.RELEASED_WHEN_DONE, this, "starts after the release");
       require(
-          run.term() == tenure.term && isExclusive(run.term()) && now() <= tenure.interruptAt(),
+          term == tenure.term && isExclusive(term) && now() <= tenure.interruptAt(),
           Invariant.RUN_HAS_LEASE,
           this,
           "starts without the lease of its term");
@@ -432,7 +551,7 @@ public final class JobProcess implements TaskLauncher {
     protected void onInterrupt() {
       history.note(id, "interrupts " + this);
       require(
-          !isExclusive(tenure.term) || now() >= tenure.interruptAt(),
+          wasCancelled || !isExclusive(tenure.term) || now() >= tenure.interruptAt(),
           Invariant.RUN_HAS_LEASE,
           this,
           "is interrupted early");
@@ -485,7 +604,7 @@ public final class JobProcess implements TaskLauncher {
 
     @Override
     public String toString() {
-      return history.describe(job, scheduledNanos);
+      return history.describe(job, scheduledNanos) + (byHand ? " by hand" : "");
     }
   }
 

@@ -12,6 +12,12 @@ import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.Violation;
 import io.github.election4j.simulation.checks.LongSearch;
 import io.github.election4j.simulation.checks.Summary;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +41,7 @@ class JobSimulationTest {
     long first =
         seconds > 0 ? System.currentTimeMillis() * 1_000 : Long.getLong("simulation.first", 1);
     long end = System.nanoTime() + seconds * Nanos.SECOND;
+    Map<Excuses.Excuse, Long> excused = new EnumMap<>(Excuses.Excuse.class);
     long ticks = 0;
     long seed = first;
     for (; seconds > 0 ? System.nanoTime() - end < 0 : seed < first + RUNS; seed++) {
@@ -44,8 +51,11 @@ class JobSimulationTest {
       assertEquals(
           Optional.empty(), found, () -> "%s: %s%n".formatted(name, story.history.report()));
       ticks += story.history.ticks();
+      story.history.excuses.addCountsTo(excused);
     }
-    Summary.print("%d seeds of scheduled jobs, %d ticks".formatted(seed - first, ticks));
+    Summary.print(
+        "%d seeds of scheduled jobs, %d ticks; excused: %s"
+            .formatted(seed - first, ticks, excused));
     assertTrue(ticks > 0, "no tick ran");
   }
 
@@ -57,5 +67,18 @@ class JobSimulationTest {
 
     assertEquals(first, new JobStory(1).runForDigest());
     assertNotEquals(first, new JobStory(2).runForDigest());
+  }
+
+  @Test
+  @DisplayName("are excused only in the cases that the manual lists")
+  void excusesAreInManual() throws IOException {
+    String page = Files.readString(Path.of("../module-info-docs/reference/jobs.md"));
+    String section = page.split("## When a tick can be lost or repeated")[1].split("\n## ")[0];
+    List<String> rows = section.lines().filter(line -> line.startsWith("| ")).skip(1).toList();
+
+    assertEquals(Excuses.Excuse.values().length, rows.size());
+    for (Excuses.Excuse excuse : Excuses.Excuse.values()) {
+      assertTrue(rows.stream().anyMatch(row -> row.startsWith("| " + excuse.row)), excuse.row);
+    }
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.github.election4j.simulation.jobs;
 
+import static io.github.election4j.core.testkit.Nanos.MILLISECOND;
 import static io.github.election4j.core.testkit.Nanos.SECOND;
 
 import io.github.election4j.Election;
@@ -21,8 +22,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Scheduled jobs under the real driver, while the leadership moves. Three of four seeds have a
- * {@link JobCluster}. The others have replicas in rolling updates.
+ * Scheduled jobs under the real driver, while the leadership moves. Half of the seeds have a {@link
+ * JobCluster}. The others have one to six replicas, in rolling updates and crashes.
  */
 public final class JobStory implements Run {
 
@@ -32,12 +33,14 @@ public final class JobStory implements Run {
   final JobHistory history;
 
   private final long seed;
+  private final boolean crashes;
   private final SplittableRandom random;
 
   public JobStory(long seed) {
     this.seed = seed;
     random = new SplittableRandom(seed);
-    history = new JobHistory(JobPlan.draw(random, seed % 4 != 0), new Timeline(), random.split());
+    crashes = random.nextBoolean();
+    history = new JobHistory(JobPlan.draw(random, seed % 2 != 0), new Timeline(), random.split());
   }
 
   @Override
@@ -47,16 +50,19 @@ public final class JobStory implements Run {
 
   @Override
   public void run() {
-    if (seed % 4 == 0) {
+    if (seed % 2 == 0) {
       new ReplicaRun(replicaPlan(), seed, timeline(), Optional.of(history)).play(this::roll);
     } else {
       ReplicaRun.runSilently(new JobCluster(history, seed, random)::play);
     }
   }
 
-  /** Runs to the end. The result most probably differs between stories that differ. */
+  /**
+   * Runs to the end or to a violation. The result most probably differs between stories that
+   * differ.
+   */
   public long runForDigest() {
-    run();
+    violation().ifPresent(found -> history.note("the story", "breaks " + found.invariant()));
     return history.digest();
   }
 
@@ -74,16 +80,23 @@ public final class JobStory implements Run {
         listsPods ? ReplicaPlan.Source.PODS : ReplicaPlan.Source.NAME,
         listsPods ? 0 : 2 * SECOND,
         Set.of(),
-        List.of(ReplicaPlan.Fault.ROLL),
+        crashes
+            ? List.of(ReplicaPlan.Fault.ROLL, ReplicaPlan.Fault.KILL)
+            : List.of(ReplicaPlan.Fault.ROLL),
         0,
         Election.builder().settings().withHandOver(handOver),
         Election.builder().stretchUpTo());
   }
 
   private void roll(Application application) {
+
     application.pods.scale(random.nextInt(1, 5));
     awaitMembers(application);
     for (int roll = 0; roll < ROLLS; roll++) {
+      if (crashes && random.nextInt(3) > 0) {
+        crash(application);
+        continue;
+      }
       history.note("all", "are replaced");
       application.pods.roll(random.nextInt(1, 3));
       if (random.nextInt(3) == 0) {
@@ -93,7 +106,26 @@ public final class JobStory implements Run {
     }
   }
 
+  private void crash(Application application) {
+    history.beginFault("begins with a crash");
+    long downNanos = random.nextLong(MILLISECOND, 6 * SECOND);
+    switch (random.nextInt(6)) {
+      case 0 -> application.crashAny(downNanos);
+      case 1 -> application.crashAll(downNanos);
+      case 2 -> application.loseLeader(downNanos);
+      default -> application.crashLeader(downNanos);
+    }
+    awaitRightMembers(application);
+    history.endFault();
+    awaitMembers(application);
+  }
+
   private void awaitMembers(Application application) {
+    awaitRightMembers(application);
+    timeline().runUntil(timeline().now() + random.nextLong(12 * SECOND));
+  }
+
+  private void awaitRightMembers(Application application) {
     long deadline = timeline().now() + PATIENCE_NANOS;
     while (!application.areMembersRight()) {
       if (timeline().now() > deadline) {
@@ -101,6 +133,5 @@ public final class JobStory implements Run {
       }
       timeline().runUntil(timeline().now() + SECOND / 4);
     }
-    timeline().runUntil(timeline().now() + random.nextLong(12 * SECOND));
   }
 }

@@ -10,6 +10,7 @@ import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
+import java.util.Optional;
 
 /**
  * Checks when the runs of one process start: none that is not due, and each one that is. Names that
@@ -37,7 +38,7 @@ final class JobTimes {
   }
 
   private long readyAt(Job job) {
-    return process.startedAt + job.schedule().initialDelay().toNanos();
+    return process.possessionOf(job).fromAt + job.schedule().initialDelay().toNanos();
   }
 
   private long idleAt(Job job) {
@@ -48,6 +49,10 @@ final class JobTimes {
 
   void checkStart(JobThread run) {
     Job job = run.job;
+    if (run.byHand) {
+      checkStarvesNoTick(run);
+      return;
+    }
     process.require(
         process.now() >= readyAt(job),
         Invariant.JOB_KEEPS_SCHEDULE,
@@ -70,6 +75,19 @@ final class JobTimes {
     }
   }
 
+  /** A tick that is due waits for the call under way, and for no further call. */
+  private void checkStarvesNoTick(JobThread run) {
+    Optional<JobThread> previous = process.lastRunOf(run.job).filter(last -> last.byHand);
+    if (run.job.hasTicks() && previous.isPresent() && !history.hadFault()) {
+      long dueAt = previous.get().startedAt - SLACK_NANOS;
+      long tick = run.job.ticks().latest(process.wallNanos());
+      if (process.latestTimeOf(tick) < dueAt
+          && Math.max(readyAt(run.job), run.tenure.gainedAt + RECORD_NANOS) < dueAt) {
+        promise.checkMissedTick(run.job, tick);
+      }
+    }
+  }
+
   private void checkTick(JobThread run) {
     long tick = run.scheduledNanos;
     JobPlan.Ticks ticks = run.job.ticks();
@@ -79,12 +97,14 @@ final class JobTimes {
         run,
         "is no tick that has come");
     boolean isFirst =
-        process.lastRunOf(run.job).filter(last -> last.tenure.equals(run.tenure)).isEmpty();
+        process.runsOf(run.job).stream()
+            .noneMatch(last -> !last.byHand && last.tenure.equals(run.tenure));
     long atGain = ticks.latest(run.tenure.gainedWallNanos);
-    if (history.isCalm()
-        && !history.excuses.allowLossOrRepetition(ticks.latest(process.wallNanos()))) {
+    if (history.isCalm()) {
       process.require(
-          tick >= ticks.latest(process.wallNanos() - RECORD_NANOS) || (isFirst && tick == atGain),
+          tick >= ticks.latest(process.wallNanos() - RECORD_NANOS)
+              || (isFirst && tick == atGain)
+              || history.excuses.allowAnything(run.job, ticks.latest(process.wallNanos())),
           Invariant.TICK_RUNS_ONCE,
           run,
           "is not the latest of the missed ticks");
@@ -94,7 +114,7 @@ final class JobTimes {
         && idleAt(run.job) <= run.tenure.gainedAt
         && !run.tenure.isHandingOver()
         && !history.hadFault()) {
-      promise.checkMissedTick(run.job, atGain, run.tenure);
+      promise.checkMissedTick(run.job, atGain);
     }
   }
 
@@ -121,7 +141,7 @@ final class JobTimes {
   /** When the oldest work began that the hand-over has had to wait for until a time. */
   private long oldestAwaitedAt(JobTenure tenure, long untilAt) {
     long oldestAt = tenure.taskEndedAt >= untilAt ? tenure.handOverAt : NEVER;
-    for (Job job : process.jobs) {
+    for (Job job : process.jobsEverHad()) {
       for (JobThread run : process.runsOf(job).reversed()) {
         if (run.endedAt < untilAt) {
           break;
@@ -140,6 +160,7 @@ final class JobTimes {
     return process
         .lastRunOf(job)
         .filter(last -> last.tenure.equals(tenure) && last.endedAt != NEVER)
+        .filter(last -> last.possession.equals(process.possessionOf(job)))
         .map(last -> last.endedAt + delayNanos)
         .orElse(tenure.gainedAt);
   }
@@ -148,7 +169,7 @@ final class JobTimes {
 
   void checkNothingIsOverdue(JobTenure tenure) {
     long settledAt = Math.max(tenure.gainedAt + RECORD_NANOS, history.calmAt());
-    for (Job job : process.jobs) {
+    for (Job job : process.jobs()) {
       if (!job.hasTicks()) {
         checkPoller(job, tenure);
       } else if (isPast(settledAt)
@@ -156,11 +177,11 @@ final class JobTimes {
           && !tenure.isHandingOver()) {
         long tick = job.ticks().latest(process.wallNanos());
         if (process.wallNanos() - tick > RECORD_NANOS) {
-          promise.checkLatestTick(job, tick, tenure);
+          promise.checkLatestTick(job, tick);
         }
       }
     }
-    if (isPast(settledAt) && !tenure.unfinishedChecked && !process.jobs.isEmpty()) {
+    if (isPast(settledAt) && !tenure.unfinishedChecked && !process.jobs().isEmpty()) {
       tenure.unfinishedChecked = true;
       promise.checkUnfinishedRuns(tenure);
     }
@@ -198,7 +219,7 @@ final class JobTimes {
   /** A hand-over ends when its runs have, apart from the flush and the pause near a tick. */
   private void checkHandOver(JobTenure tenure) {
     long workedUntil = Math.max(Math.max(tenure.handOverAt, tenure.taskEndedAt), history.calmAt());
-    for (Job job : process.jobs) {
+    for (Job job : process.jobsEverHad()) {
       workedUntil =
           Math.max(workedUntil, process.lastRunOf(job).map(run -> run.endedAt).orElse(0L));
     }

@@ -148,7 +148,9 @@ public final class SimulatedEnvelopes implements Router.Receiver {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-    if (message.kind() == Kind.APPEND) {
+    // A call by hand and the close of a registration are reported at once, even for a fixed delay.
+    JobPlan plan = process.history.plan;
+    if (message.kind() == Kind.APPEND && !plan.runsByHand() && !plan.closesRegistrations()) {
       // Records that do not fit into one envelope follow at once. Only the last part has a memory.
       backlogs.computeIfAbsent(peer, absent -> new ArrayList<>()).addAll(message.records());
       if (message.memory().configuration() == 0) {

@@ -5,34 +5,37 @@
 package io.github.election4j.simulation.jobs;
 
 import static io.github.election4j.core.testkit.Nanos.SECOND;
-import static io.github.election4j.simulation.jobs.JobTenure.NEVER;
 
 import io.github.election4j.JobStatus;
 import io.github.election4j.core.testkit.Invariant;
+import io.github.election4j.internal.schedule.JobEvent.Kind;
 import io.github.election4j.simulation.jobs.JobPlan.Job;
 import io.github.election4j.simulation.jobs.JobProcess.JobThread;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks the promise for one process: a tick starts at most once, and no tick or run is lost
- * without a warning. It knows the runs and the log, and nothing of the records. Names that end in
- * {@code At} are true times, and ticks are wall times.
+ * without a warning. It knows the runs and the events of the log, and nothing of the records. Every
+ * exception is in {@link Excuses}. Names that end in {@code At} are true times, and ticks are wall
+ * times.
  */
 final class TickPromise {
 
   private static final int MAX_CRASHES = 3;
 
-  /** How far a clock can be set back, or differ, while no tick is repeated. */
+  /** A tick that is further in the future has run under a wrong clock, and replaces no other. */
   private static final long MINUTE = 60 * SECOND;
 
   private final JobProcess process;
   private final JobHistory history;
+  private final Excuses excuses;
 
   TickPromise(JobProcess process) {
     this.process = process;
     history = process.history;
+    excuses = history.excuses;
   }
 
   private void require(boolean holds, Object subject, String found) {
@@ -40,7 +43,15 @@ final class TickPromise {
   }
 
   private List<JobThread> startsOf(Job job, long tick) {
-    return history.runsOf(job).stream().filter(run -> run.scheduledNanos == tick).toList();
+    return history.ticksOf(job).filter(run -> run.scheduledNanos == tick).toList();
+  }
+
+  /** A later tick stands for all earlier ones that were missed. */
+  private Stream<JobThread> laterThan(Job job, long tick) {
+    return history
+        .ticksOf(job)
+        .filter(
+            run -> run.scheduledNanos > tick && run.scheduledNanos <= process.wallNanos() + MINUTE);
   }
 
   // ---- at the start of a run
@@ -49,177 +60,127 @@ final class TickPromise {
     Job job = run.job;
     long tick = run.scheduledNanos;
     List<JobThread> earlier = startsOf(job, tick);
-    if (history.excuses.allowLossOrRepetition(tick)) {
-      require(
-          job.windowNanos() > 0
-              || earlier.stream().noneMatch(other -> other.process().equals(process)),
-          run,
-          "has run in this process before");
-    } else if (earlier.isEmpty()) {
-      require(!isSuperseded(job, tick), run, "starts after a later tick");
-      require(
-          job.windowNanos() > 0 || tick > deployedWall(job), run, "is from before its deployment");
-    } else {
+    require(
+        laterThan(job, tick).allMatch(later -> excuses.allowStartAfter(later, run)),
+        run,
+        "starts after a later tick");
+    if (job.windowNanos() > 0) {
       checkRepetition(run, earlier);
+      return;
     }
+    for (JobThread other : earlier) {
+      require(!other.possession.equals(run.possession), run, "has run in this process before");
+      require(excuses.allowStartAfter(other, run), run, "has started before");
+    }
+    require(
+        history.possessionsOf(job).anyMatch(each -> each.mayInclude(tick))
+            || excuses.allowTickWithoutJob(job, tick),
+        run,
+        "is from a time at which no process had the job");
+    require(
+        run.possession.mayInclude(tick) || history.hadFault() || !followsOtherSchedule(job),
+        run,
+        "is from before its schedule was deployed");
   }
 
-  private boolean isSuperseded(Job job, long tick) {
-    return history.runsOf(job).stream()
-        .anyMatch(
-            run ->
-                run.scheduledNanos > tick
-                    && run.scheduledNanos <= process.wallNanos() + MINUTE
-                    && !history.excuses.allowLossOrRepetition(run.scheduledNanos));
-  }
-
-  /** If the previous leader had another schedule under that name, only this process counts. */
-  private long deployedWall(Job job) {
-    boolean changed =
-        !history.hadFault()
-            && previousWith(job.name())
-                .filter(other -> !other.process.jobs.contains(job))
-                .isPresent();
-    return history.processes().stream()
-        .filter(other -> changed ? other.equals(process) : other.jobs.contains(job))
-        .mapToLong(JobProcess::earliestStartWallNanos)
-        .min()
-        .orElseThrow();
-  }
-
-  private Optional<JobTenure> previousWith(String name) {
-    return history
-        .tenures()
-        .filter(
-            tenure ->
-                tenure.hasEnded()
-                    && tenure.process.jobs.stream().anyMatch(job -> job.name().equals(name)))
-        .max(Comparator.comparingLong(tenure -> tenure.gainedAt));
+  private boolean followsOtherSchedule(Job job) {
+    return history.tenuresFromLatest().stream()
+        .filter(JobTenure::hasEnded)
+        .flatMap(tenure -> history.possessions().filter(each -> each.spans(tenure)))
+        .filter(each -> each.job.name().equals(job.name()))
+        .findFirst()
+        .filter(previous -> !previous.job.equals(job))
+        .isPresent();
   }
 
   private void checkRepetition(JobThread run, List<JobThread> earlier) {
-    require(run.job.windowNanos() > 0, run, "has started before");
-    if (history.plan.hasLegacyMembers()) {
-      // No member may know that the tick has ended, and then it must be repeated.
+    if (earlier.isEmpty()) {
       return;
     }
     require(
-        earlier.stream().noneMatch(JobThread::isKnownToHaveEnded),
+        earlier.stream()
+            .filter(JobThread::hasFinished)
+            .allMatch(finished -> excuses.allowRepetitionOf(finished, run)),
         run,
         "is repeated after its end");
+    long plannedWall =
+        Math.max(run.tenure.gainedWallNanos, process.wallNanos() - JobPlan.LONGEST_WAIT_NANOS);
     require(
-        Math.max(run.tenure.gainedWallNanos, process.wallNanos() - JobPlan.LONGEST_WAIT_NANOS)
-                - run.scheduledNanos
-            < run.job.windowNanos(),
+        plannedWall - run.scheduledNanos < run.job.windowNanos()
+            || excuses.allowStartAfter(earlier.getFirst(), run),
         run,
         "is repeated although it is too old");
+    List<JobThread> crashed = earlier.stream().filter(JobThread::hasCrashed).toList();
     require(
-        earlier.stream().filter(JobThread::hasCrashed).count()
-            < MAX_CRASHES + history.excuses.countUnknownCrashes(earlier.getFirst()),
+        crashed.size() < MAX_CRASHES
+            || excuses.allowUnreported(crashed.get(crashed.size() - MAX_CRASHES)),
         run,
         "is repeated after three crashes");
   }
 
   // ---- when a leader has had time for everything that is due
 
-  /** The tick must have started, or a warning must say that it has not. */
-  void checkMissedTick(Job job, long tick, JobTenure tenure) {
-    if (history.excuses.allowLossOrRepetition(tick) || isSuperseded(job, tick)) {
+  /** The tick must have started. Without {@code atLeastOnceWithin}, a warning will do. */
+  void checkMissedTick(Job job, long tick) {
+    if (!startsOf(job, tick).isEmpty() || laterThan(job, tick).findAny().isPresent()) {
       return;
     }
-    String subject = history.describe(job, tick);
-    List<JobThread> starts = startsOf(job, tick);
-    if (starts.isEmpty() && tick > owedAfterWall(job, tenure)) {
-      long previous =
-          history.runsOf(job).stream()
-              .mapToLong(run -> run.scheduledNanos)
-              .filter(time -> time < tick)
-              .max()
-              .orElse(0);
-      boolean missed =
-          tick <= tenure.gainedWallNanos + history.plan.skewNanos()
-              || (history.hadFault() && wasClaimedEarlier(job, tick));
-      boolean warned =
-          history.wasWarnedOf(job, previous + 1, tick)
-              || history.countDoubts(job, tick, "skips its ticks") > 0;
-      require(missed && warned, subject, "has not started");
-    }
+    boolean isWarned =
+        isWithinWindow(job, tick)
+            ? history.wasReported(job, tick, Kind.GIVEN_UP) || wasRunByHandSince(job, tick)
+            : history.wasReported(job, tick, Kind.UNFINISHED) || history.wasDoubted(job, tick);
+    require(
+        isWarned || excuses.allowSilentLoss(job, tick),
+        history.describe(job, tick),
+        "has not started");
+  }
+
+  private boolean isWithinWindow(Job job, long tick) {
+    return history.latestWallNanos() - tick < job.windowNanos();
+  }
+
+  /** A call with the job's name counts as a run of that job, so it completes an open tick. */
+  private boolean wasRunByHandSince(Job job, long tick) {
+    return history.runsOf(job).stream()
+        .anyMatch(
+            run ->
+                run.byHand
+                    && run.hasFinished()
+                    && run.process().latestWallOf(run.startedAt) + history.plan.skewNanos() >= tick
+                    && (history.wasReported(job, tick, Kind.UNFINISHED)
+                        || history.wasDoubted(job, tick)
+                        || !startsOf(job, tick).isEmpty()));
   }
 
   /** {@code tick} is the latest tick of a job that is idle here. */
-  void checkLatestTick(Job job, long tick, JobTenure tenure) {
-    checkMissedTick(job, tick, tenure);
-    String subject = history.describe(job, tick);
+  void checkLatestTick(Job job, long tick) {
+    checkMissedTick(job, tick);
     List<JobThread> starts = startsOf(job, tick);
-    boolean mustEnd =
-        !history.excuses.allowLossOrRepetition(tick)
-            && !isSuperseded(job, tick)
-            && !history.plan.hasLegacyMembers()
-            && process.wallNanos() - tick < job.windowNanos()
-            && !starts.isEmpty()
-            && !job.isChanged();
-    if (mustEnd && starts.stream().noneMatch(JobThread::hasFinished)) {
-      require(wasGivenUp(job, tick), subject, "is not repeated");
+    if (isWithinWindow(job, tick)
+        && !starts.isEmpty()
+        && laterThan(job, tick).findAny().isEmpty()) {
+      require(
+          starts.stream().anyMatch(JobThread::hasFinished)
+              || history.wasReported(job, tick, Kind.GIVEN_UP)
+              || wasRunByHandSince(job, tick)
+              || excuses.allowNoRepetition(starts.getLast()),
+          history.describe(job, tick),
+          "is not repeated");
     }
   }
 
-  /** A clock that was set back shows a tick again, which an earlier leader may have claimed. */
-  private boolean wasClaimedEarlier(Job job, long tick) {
-    return history.tenures().anyMatch(tenure -> tenure.gainedWallNanos >= tick)
-        || history.wasWarnedOf(job, tick, tick);
-  }
-
-  private boolean wasGivenUp(Job job, long tick) {
-    return history.warnings.stream()
-        .anyMatch(
-            warning ->
-                warning.job().equals(job.name())
-                    && warning.tick() == tick
-                    && warning.text().contains("does not repeat"));
-  }
-
-  /** A leader owes the ticks since its own start, and those since an earlier leader had the job. */
-  private long owedAfterWall(Job job, JobTenure tenure) {
-    long skewNanos = history.plan.skewNanos();
-    if (job.isChanged()) {
-      // The record of the other schedule may cover any time that the clocks have shown.
-      return Math.max(tenure.gainedWallNanos, history.excuses.latestWall()) + skewNanos;
-    }
-    long firstLed =
-        history
-            .tenures()
-            .filter(
-                other ->
-                    other.process.jobs.contains(job)
-                        && !history.excuses.isForgotten(other)
-                        && Math.min(other.endedAt, process.now()) - other.gainedAt > SECOND)
-            .mapToLong(other -> other.gainedWallNanos)
-            .min()
-            .orElse(NEVER - skewNanos);
-    long firstRegistered =
-        history
-            .tenures()
-            .filter(other -> other.process.jobs.contains(job))
-            .min(Comparator.comparingLong(other -> other.gainedAt))
-            .orElseThrow()
-            .process
-            .latestStartWallNanos();
-    return Math.max(firstRegistered, Math.min(firstLed, process.latestStartWallNanos()))
-        + skewNanos;
-  }
-
-  /** The runs of earlier leaderships that have not finished must have been reported by now. */
+  /**
+   * The runs of earlier leaderships that have not finished must have been reported by now. The
+   * process that closes a registration reports that run itself.
+   */
   void checkUnfinishedRuns(JobTenure tenure) {
     for (Job job : history.plan.jobs().stream().filter(Job::hasTicks).toList()) {
-      for (JobThread run : history.runsOf(job)) {
-        long tick = run.scheduledNanos;
-        if (!run.tenure.equals(tenure)
-            && !run.hasFinished()
-            && !history.plan.hasLegacyMembers()
-            && !history.excuses.isForgotten(run.tenure)
-            && !history.excuses.allowLossOrRepetition(tick)) {
+      for (JobThread run : history.ticksOf(job).toList()) {
+        if (!run.tenure.equals(tenure) && !run.hasFinished() && !run.wasCancelled) {
           require(
-              history.wasWarnedOf(job, tick, tick) || (history.hadFault() && wasInDoubt(job, tick)),
+              history.wasReported(job, run.scheduledNanos, Kind.UNFINISHED)
+                  || history.wasDoubted(job, run.scheduledNanos)
+                  || excuses.allowUnreported(run),
               run,
               "has not finished, and no warning says so");
         }
@@ -227,41 +188,31 @@ final class TickPromise {
     }
   }
 
-  private boolean wasInDoubt(Job job, long tick) {
-    return history.warnings.stream()
-        .anyMatch(
-            warning ->
-                warning.job().equals(job.name())
-                    && warning.tick() <= tick
-                    && warning.text().contains("Too few"));
-  }
-
-  /** Without a fault, only a run that was really interrupted causes a warning. */
-  void checkWarning(JobHistory.Warning warning) {
-    if (!history.hadFault()
-        && !history.plan.hasLegacyMembers()
-        && !history.excuses.allowDoubt(warning)) {
-      boolean isTrue =
-          history.plan.jobs().stream()
-              .filter(job -> job.name().equals(warning.job()))
-              .flatMap(job -> startsOf(job, warning.tick()).stream())
-              .anyMatch(run -> !run.hasFinished());
-      require(isTrue, "a warning", "has no cause: " + warning.text());
-    }
+  /** A warning must be true, and only a fault can make a leader doubt. */
+  void checkEvent(Job job, Kind kind, long tick) {
+    boolean hasCause =
+        switch (kind) {
+          case SKIPPED_IN_DOUBT, RUN_IN_DOUBT -> excuses.allowDoubt(job, tick);
+          case UNFINISHED, GIVEN_UP ->
+              history.hadFault()
+                  || history.plan.hasLegacyMembers()
+                  || history
+                      .runsNamed(job.name())
+                      .anyMatch(run -> run.scheduledNanos == tick && !run.hasFinished());
+          case WRONG_CLOCK -> history.hadFault();
+          case LEFT_TO_LEGACY_MEMBER -> history.plan.hasLegacyMembers();
+          case REPEATED, RUN_WITHOUT_RECORD -> job.windowNanos() > 0;
+        };
+    require(hasCause, kind + " of " + history.describe(job, tick), "has no cause");
   }
 
   /** Every member lists the last success of each job, at most two reports late. */
   void checkView(List<JobStatus> view, long knownAt) {
-    for (Job job : history.plan.jobs()) {
+    for (Job job : process.jobs()) {
       Optional<JobThread> success =
           history.runsOf(job).reversed().stream()
               .filter(run -> run.hasSucceeded && run.endedAt < knownAt && run.isKnownToHaveEnded())
-              .findFirst()
-              .filter(
-                  run ->
-                      !history.excuses.allowLossOrRepetition(
-                              run.endedWallNanos - run.durationNanos())
-                          && !job.isChanged());
+              .findFirst();
       if (success.isPresent()) {
         long shown =
             view.stream()
@@ -271,11 +222,15 @@ final class TickPromise {
                 .findAny()
                 .orElse(0);
         boolean isLater =
-            history.runsOf(job).stream()
+            history
+                .runsNamed(job.name())
                 .anyMatch(
                     run -> run.endedWallNanos == shown && run.endedAt >= success.get().endedAt);
         process.require(
-            isLater, Invariant.JOB_IS_ON_RECORD, success.get(), "has succeeded, but is not listed");
+            isLater || excuses.allowUnreported(success.get()),
+            Invariant.JOB_IS_ON_RECORD,
+            success.get(),
+            "has succeeded, but is not listed");
       }
     }
   }

@@ -80,6 +80,23 @@ public final class Application {
         .findFirst();
   }
 
+  public void crashLeader(long downNanos) {
+    leader().ifPresent(pod -> pod.crash(downNanos));
+  }
+
+  /** The leader's machine is lost, and a new pod replaces the leader's. */
+  public void loseLeader(long listedNanos) {
+    leader().ifPresent(pod -> pod.lose(true, listedNanos));
+  }
+
+  public void crashAny(long downNanos) {
+    anyPod().crash(downNanos);
+  }
+
+  public void crashAll(long downNanos) {
+    pods.all().forEach(pod -> pod.crash(downNanos));
+  }
+
   Pod anyPod() {
     return pods.all().get(site.random().nextInt(pods.all().size()));
   }

@@ -87,7 +87,7 @@ public final class ReplicaRun implements Run, ReplicaHosts {
             .toList();
     clocks.forEach(clock -> processes.add(Optional.empty()));
     cutUntil = new long[plan.hosts()][plan.hosts()];
-    lossOdds = !plan.isLossy() || random.nextBoolean() ? Integer.MAX_VALUE : 30;
+    lossOdds = !plan.isLossy() || jobs.isPresent() || random.nextBoolean() ? Integer.MAX_VALUE : 30;
     orchestrator = new Orchestrator(plan, timeline, random, this);
   }
 

@@ -10,6 +10,7 @@ import io.github.election4j.core.machine.Cause;
 import io.github.election4j.core.machine.Effect;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.PeerRequest;
@@ -110,4 +111,7 @@ public interface GroupListener {
 
   /** Called when this replica has moved to another address, which also changes its member id. */
   default void onMoved(Member self) {}
+
+  /** Called on the worker of the jobs. */
+  default void onJobEvent(JobEvent event) {}
 }
