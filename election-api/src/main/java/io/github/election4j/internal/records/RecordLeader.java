@@ -32,21 +32,52 @@ public final class RecordLeader {
    */
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /** The steps of a leader, in their order. */
+  private enum Phase {
+    /** No write is allowed, because it could replace a record that is still unread. */
+    READING,
+    /** The records may lack a tick, so the peers are not told to rely on them. */
+    IN_DOUBT,
+    /** A peer that has all records may rely on them. */
+    COMPLETE,
+    /** No further claim follows in this term, and the peers are told so. */
+    FLUSHING
+  }
+
+  /** What the latest call to a peer has shown. */
+  private enum PeerState {
+    RESPONSIVE,
+    /** The call has reached the peer before the first heartbeat, and is repeated soon. */
+    TOO_EARLY,
+    /** The peer gets empty messages, with growing pauses, until it answers. */
+    FAILING,
+    /** The peer has no envelopes, and gets no call until it restarts. */
+    LEGACY
+  }
+
+  /** Whether a peer has the message that completes {@link #flush}. */
+  private enum Flush {
+    NOT_SENT,
+    SENT,
+    CONFIRMED
+  }
+
   private final RecordStore store;
+  private final LegacyMembers legacy;
   private final String self;
   private final long term;
 
   private final Map<String, Peer> peers = new LinkedHashMap<>();
   private Configuration configuration = Configuration.NONE;
-  private boolean reading = true;
-  private boolean doubtful;
-  private boolean flushing;
+  private Phase phase = Phase.READING;
+  private ReadResult result = new ReadResult.InDoubt();
 
   /** The voters must get the records up to this position without delay. */
   private long urgentPosition;
 
-  RecordLeader(RecordStore store, String self, long term) {
+  RecordLeader(RecordStore store, LegacyMembers legacy, String self, long term) {
     this.store = store;
+    this.legacy = legacy;
     this.self = self;
     this.term = term;
   }
@@ -61,18 +92,18 @@ public final class RecordLeader {
 
   /** Takes the present configuration, and returns whether the read has ended now. */
   boolean update(Configuration current, long nowNanos) {
-    boolean wasReading = reading;
-    if (reading && !configuration.members().isEmpty()) {
+    boolean wasReading = isReading();
+    if (isReading() && !configuration.members().isEmpty()) {
       tryEndRead();
     }
     // A predecessor that leaves may be removed before its answer arrives, and it knows the most.
-    if (!reading || !awaitsAnswer()) {
+    if (!isReading() || !awaitsAnswer()) {
       setConfiguration(current, nowNanos);
     }
-    if (reading) {
+    if (isReading()) {
       tryEndRead();
     }
-    return wasReading && !reading;
+    return wasReading && !isReading();
   }
 
   private void setConfiguration(Configuration current, long nowNanos) {
@@ -81,12 +112,10 @@ public final class RecordLeader {
       peers.keySet().removeIf(id -> !current.names(id));
       for (ConfigurationMember member : current.members()) {
         if (!member.id().equals(self)) {
-          Peer peer = peers.computeIfAbsent(member.id(), id -> new Peer(id, nowNanos));
-          peer.voter = member.voter();
-          peer.needsCall = true;
+          peers.computeIfAbsent(member.id(), id -> new Peer(member, nowNanos)).member = member;
         }
       }
-      vouch();
+      announce();
     }
   }
 
@@ -97,8 +126,7 @@ public final class RecordLeader {
     Peer peer = peers.get(id);
     if (peer != null) {
       peer.needsCall = true;
-      peer.legacy = false;
-      peer.failed = false;
+      peer.state = peer.mayAnswer() ? peer.state : PeerState.RESPONSIVE;
     }
   }
 
@@ -106,7 +134,7 @@ public final class RecordLeader {
   private int voters(Predicate<Peer> condition) {
     int count = 0;
     for (Peer peer : peers.values()) {
-      count += peer.voter && condition.test(peer) ? 1 : 0;
+      count += peer.member.voter() && condition.test(peer) ? 1 : 0;
     }
     return count;
   }
@@ -126,21 +154,28 @@ public final class RecordLeader {
         isMajority(remembering, selfRemembers)
             || hasPreviousTerm(store.memory())
             || voters(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent()) > 0;
-    int silent = voters(peer -> peer.answer.isEmpty() && !peer.legacy);
+    int silent = voters(peer -> peer.answer.isEmpty() && !peer.isLegacy());
     boolean heardAllReachable = isMajority(voters(peer -> true) - silent, true) && !awaitsAnswer();
     if (certain || heardAllReachable) {
-      reading = false;
       // The records may be out of date, or silent voters may have some that we lack. With neither,
       // the cluster is new or has forgotten everything.
       boolean mayLackStart = !store.isEmpty() || isMajority(remembering + silent, selfRemembers);
-      doubtful = !certain && mayLackStart && !hasLegacyVoter();
-      peers.values().forEach(peer -> peer.needsCall = true);
-      vouch();
+      OptionalLong assumedNanos = legacy.ranUntilNanos();
+      if (!certain && mayLackStart && !hasLegacyVoter() && !legacy.wasPredecessor()) {
+        result = new ReadResult.InDoubt();
+      } else {
+        result =
+            assumedNanos.isPresent()
+                ? new ReadResult.AssumedUntil(assumedNanos.getAsLong())
+                : new ReadResult.Certain();
+      }
+      phase = result instanceof ReadResult.InDoubt ? Phase.IN_DOUBT : Phase.COMPLETE;
+      announce();
     }
   }
 
   private boolean awaitsAnswer() {
-    return voters(peer -> peer.answer.isEmpty() && !peer.legacy && !peer.failed) > 0;
+    return voters(peer -> peer.answer.isEmpty() && peer.mayAnswer()) > 0;
   }
 
   /**
@@ -158,27 +193,31 @@ public final class RecordLeader {
     return memory.completeTerm() > 0 && memory.completeTerm() == term - 1;
   }
 
-  /** No write is allowed while this is true, because it could replace a record that is unread. */
-  public boolean isReading() {
-    return reading;
+  boolean isReading() {
+    return phase == Phase.READING;
   }
 
-  /** Whether an earlier leader may have started a tick that the read has not found. */
-  public boolean isDoubtful() {
-    return doubtful;
+  /** Only for a leader whose read has ended. */
+  public ReadResult result() {
+    return result;
   }
 
   /** The records now cover all ticks in doubt, so a later leader can rely on them. */
   public void onDoubtRecorded() {
-    if (doubtful) {
-      doubtful = false;
-      peers.values().forEach(peer -> peer.needsCall = true);
-      vouch();
+    if (phase == Phase.IN_DOUBT) {
+      phase = Phase.COMPLETE;
+      announce();
     }
   }
 
-  private void vouch() {
-    if (!reading && !doubtful) {
+  private boolean isComplete() {
+    return phase == Phase.COMPLETE || phase == Phase.FLUSHING;
+  }
+
+  /** Tells this member's store and all peers of a new phase or configuration. */
+  private void announce() {
+    peers.values().forEach(peer -> peer.needsCall = true);
+    if (isComplete()) {
       store.setMemory(new Memory(configuration.id().version(), term));
     }
   }
@@ -197,9 +236,10 @@ public final class RecordLeader {
    * count once each other voter has confirmed or failed.
    */
   public boolean isCommitted(long position) {
-    int holding = voters(peer -> !peer.legacy && peer.held >= position);
+    int holding = voters(peer -> !peer.isLegacy() && peer.held >= position);
     return isMajority(holding, true)
-        || (isMajority(holding + voters(peer -> peer.legacy), true) && !awaitsAnyVoter(position));
+        || (isMajority(holding + voters(peer -> peer.isLegacy()), true)
+            && !awaitsAnyVoter(position));
   }
 
   /**
@@ -207,7 +247,7 @@ public final class RecordLeader {
    * whenever the read, or the position that a majority holds, advances.
    */
   OptionalLong progress() {
-    if (reading) {
+    if (isReading()) {
       return OptionalLong.of(-1 - peers.values().stream().mapToLong(peer -> peer.read).sum());
     }
     return isCommitted(urgentPosition)
@@ -221,7 +261,7 @@ public final class RecordLeader {
   }
 
   private boolean awaitsAnyVoter(long position) {
-    return voters(peer -> !peer.legacy && !peer.failed && peer.held < position) > 0;
+    return voters(peer -> peer.mayAnswer() && peer.held < position) > 0;
   }
 
   /**
@@ -231,21 +271,22 @@ public final class RecordLeader {
    */
   public boolean flush() {
     urgentPosition = store.position();
-    if (!flushing) {
-      flushing = true;
-      for (Peer peer : peers.values()) {
-        // An earlier failure says little about now, so each voter gets another call.
-        peer.failed = false;
-        peer.needsCall = true;
-      }
+    if (phase != Phase.FLUSHING) {
+      phase = Phase.FLUSHING;
+      announce();
+      // An earlier failure says little about now, so each voter gets another call.
+      peers.values().stream()
+          .filter(Peer::isFailing)
+          .forEach(peer -> peer.state = PeerState.RESPONSIVE);
     }
-    Predicate<Peer> isFlushed = peer -> peer.flushed && peer.held >= urgentPosition;
+    Predicate<Peer> isFlushed =
+        peer -> peer.flush == Flush.CONFIRMED && peer.held >= urgentPosition;
     return isMajority(voters(isFlushed), true)
-        || voters(peer -> !peer.legacy && !peer.failed && !isFlushed.test(peer)) == 0;
+        || voters(peer -> peer.mayAnswer() && !isFlushed.test(peer)) == 0;
   }
 
   public boolean hasLegacyVoter() {
-    return voters(peer -> peer.legacy) > 0;
+    return voters(peer -> peer.isLegacy()) > 0;
   }
 
   // ---- calls
@@ -265,25 +306,17 @@ public final class RecordLeader {
   }
 
   private final class Peer implements RecordCall.Receiver {
-
-    private final String id;
     private final long addedNanos;
-    private boolean voter;
-    private boolean legacy;
+    private ConfigurationMember member;
+    private PeerState state = PeerState.RESPONSIVE;
+    private Flush flush = Flush.NOT_SENT;
     private boolean inFlight;
-
-    /** Whether the latest call has failed. */
-    private boolean failed;
-
-    private long failedSinceNanos;
-
-    /** Whether the latest call has reached the peer before the first heartbeat. */
-    private boolean tooEarly;
 
     /** Whether the peer must get a message even if no record has changed. */
     private boolean needsCall;
 
     private long lastCallNanos;
+    private long failingSinceNanos;
 
     /** The position in the peer's store up to which this leader has read. */
     private long read;
@@ -294,32 +327,39 @@ public final class RecordLeader {
     /** The position in this leader's store up to which the peer has confirmed. */
     private long held;
 
-    /** Whether the latest call completes {@link #flush}, and whether such a call was confirmed. */
-    private boolean sendsFlush;
-
-    private boolean flushed;
-
-    Peer(String id, long nowNanos) {
-      this.id = id;
+    Peer(ConfigurationMember member, long nowNanos) {
+      this.member = member;
       addedNanos = nowNanos;
       lastCallNanos = nowNanos - REPORT_NANOS;
     }
 
+    boolean isLegacy() {
+      return state == PeerState.LEGACY;
+    }
+
+    boolean isFailing() {
+      return state == PeerState.FAILING;
+    }
+
+    /** Whether it makes sense to wait for this peer. */
+    boolean mayAnswer() {
+      return !isLegacy() && !isFailing();
+    }
+
     long nanosUntilCall(long nowNanos) {
-      boolean wanted = reading ? voter && answer.isEmpty() : needsCall || held < store.position();
-      if (inFlight || legacy || !wanted) {
+      boolean wanted =
+          isReading() ? member.voter() && answer.isEmpty() : needsCall || held < store.position();
+      if (inFlight || isLegacy() || !wanted) {
         return Long.MAX_VALUE;
       }
-      long pauseNanos;
-      if (failed) {
-        long growingNanos =
-            Math.clamp((lastCallNanos - failedSinceNanos) / 8, RETRY_NANOS, REPORT_NANOS);
-        pauseNanos =
-            voter && (reading || !isCommitted(urgentPosition)) ? growingNanos : REPORT_NANOS;
-      } else if (reading || needsCall || (voter && held < urgentPosition)) {
-        pauseNanos = tooEarly ? RETRY_NANOS : 0;
-      } else {
-        pauseNanos = REPORT_NANOS;
+      long pauseNanos = REPORT_NANOS;
+      if (isFailing()) {
+        if (member.voter() && (isReading() || !isCommitted(urgentPosition))) {
+          pauseNanos =
+              Math.clamp((lastCallNanos - failingSinceNanos) / 8, RETRY_NANOS, REPORT_NANOS);
+        }
+      } else if (isReading() || needsCall || (member.voter() && held < urgentPosition)) {
+        pauseNanos = state == PeerState.TOO_EARLY ? RETRY_NANOS : 0;
       }
       return pauseNanos - (nowNanos - lastCallNanos);
     }
@@ -327,32 +367,33 @@ public final class RecordLeader {
     RecordCall call(long nowNanos) {
       inFlight = true;
       needsCall = false;
-      sendsFlush = false;
+      flush = flush == Flush.SENT ? Flush.NOT_SENT : flush;
       lastCallNanos = nowNanos;
-      if (reading) {
-        return new RecordCall(id, RecordMessage.of(Kind.READ, term, read), this);
-      }
-      if (failed) {
-        // The peer may be dead, so it gets no records until it answers.
-        return new RecordCall(id, RecordMessage.of(Kind.APPEND, term, held), this);
+      return new RecordCall(
+          member.id(), isReading() ? RecordMessage.of(Kind.READ, term, read) : nextAppend(), this);
+    }
+
+    private RecordMessage nextAppend() {
+      if (isFailing()) {
+        return RecordMessage.of(Kind.APPEND, term, held);
       }
       RecordMessage append = store.changesAfter(held, Kind.APPEND, term);
-      boolean isLast = append.through() == store.position();
-      needsCall = !isLast;
-      sendsFlush = flushing && isLast;
-      Memory memory =
-          isLast && !doubtful
-              ? new Memory(
-                  store.memory().configuration(), sendsFlush && !hasLegacyVoter() ? term : 0)
-              : Memory.NONE;
-      return new RecordCall(id, append.with(Kind.APPEND, memory), this);
+      needsCall = append.through() < store.position();
+      if (needsCall || !isComplete()) {
+        return append;
+      }
+      boolean isFinal = phase == Phase.FLUSHING;
+      flush = isFinal && flush == Flush.NOT_SENT ? Flush.SENT : flush;
+      return append.with(
+          Kind.APPEND,
+          new Memory(configuration.id().version(), isFinal && !hasLegacyVoter() ? term : 0));
     }
 
     @Override
     public void onReply(RecordMessage reply, long nowNanos) {
-      tooEarly = reply.kind() == Kind.NOT_FOLLOWING && nowNanos - addedNanos < REPORT_NANOS;
-      if (tooEarly) {
-        inFlight = false;
+      inFlight = false;
+      if (reply.kind() == Kind.NOT_FOLLOWING && nowNanos - addedNanos < REPORT_NANOS) {
+        state = isFailing() ? state : PeerState.TOO_EARLY;
         needsCall = true;
       } else if (reply.term() != term) {
         onFailure(nowNanos);
@@ -366,10 +407,9 @@ public final class RecordLeader {
     }
 
     private void onRecords(RecordMessage reply) {
-      inFlight = false;
-      failed = false;
+      state = PeerState.RESPONSIVE;
       // After the read, a merge could change a record on which a tick of this leader relies.
-      if (reading) {
+      if (isReading()) {
         reply.records().forEach(store::merge);
         read = reply.through();
         answer = reply.kind() == Kind.LAST_RECORDS ? Optional.of(reply.memory()) : Optional.empty();
@@ -378,25 +418,24 @@ public final class RecordLeader {
 
     private void onAppended(long position) {
       // The position decreases if the peer has restarted.
-      needsCall |= failed || position < held;
+      needsCall |= isFailing() || position < held;
       held = position;
-      flushed |= sendsFlush;
-      inFlight = false;
-      failed = false;
+      flush = flush == Flush.SENT ? Flush.CONFIRMED : flush;
+      state = PeerState.RESPONSIVE;
     }
 
     @Override
     public void onFailure(long nowNanos) {
       inFlight = false;
-      failedSinceNanos = failed ? failedSinceNanos : nowNanos;
-      failed = true;
+      failingSinceNanos = isFailing() ? failingSinceNanos : nowNanos;
+      state = PeerState.FAILING;
       needsCall = true;
     }
 
     @Override
     public void onUnsupported() {
       inFlight = false;
-      legacy = true;
+      state = PeerState.LEGACY;
     }
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 public record RecordMessage(
     Kind kind, long term, long after, long through, Memory memory, List<JobRecord> records) {
 
-  /** The order gives the codes on the wire, from 1. */
+  /** {@link RecordCodec} gives each kind its code. */
   public enum Kind {
     /** A new leader asks for the records of a follower, from the position {@code after}. */
     READ,

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 
 /**
  * One member's part in keeping the records: as a follower it answers its leader, and as the elected
@@ -24,7 +23,7 @@ public final class Replication {
   private static final long SWEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
   private final RecordStore store;
-  private final LongConsumer onLegacyLeader;
+  private final LegacyMembers legacy;
   private Optional<RecordLeader> leader = Optional.empty();
   private boolean wanted;
 
@@ -37,10 +36,9 @@ public final class Replication {
   private Probe probe = new Probe(0);
   private long sweptNanos;
 
-  /** {@code onLegacyLeader} gets the term of each leader that turns out to keep no records. */
-  public Replication(RecordStore store, LongConsumer onLegacyLeader) {
+  public Replication(RecordStore store, LegacyMembers legacy) {
     this.store = store;
-    this.onLegacyLeader = onLegacyLeader;
+    this.legacy = legacy;
   }
 
   /** This member has a job, so the cluster needs records. */
@@ -78,7 +76,7 @@ public final class Replication {
     if (!members.isLedBy(members.self())) {
       leader = Optional.empty();
     } else if (leader.isEmpty() && (wanted || !store.isEmpty())) {
-      leader = Optional.of(new RecordLeader(store, members.self(), term));
+      leader = Optional.of(new RecordLeader(store, legacy, members.self(), term));
     }
     return leader.isPresent() && leader.get().update(members.configuration(), nowNanos);
   }
@@ -179,7 +177,7 @@ public final class Replication {
     @Override
     public void onUnsupported() {
       answered = true;
-      onLegacyLeader.accept(leaderTerm);
+      legacy.onLegacyLeader(leaderTerm);
     }
   }
 }

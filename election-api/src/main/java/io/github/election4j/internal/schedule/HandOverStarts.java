@@ -19,6 +19,15 @@ import java.util.SequencedSet;
  */
 final class HandOverStarts {
 
+  /**
+   * How far a hand-over to a legacy member keeps away from a tick, to cover a heartbeat interval
+   * and clock skew. Such a member assumes that all ticks have run up to the last heartbeat.
+   */
+  private static final long MARGIN_NANOS = Duration.ofMillis(200).toNanos();
+
+  /** Long enough to wait for a tick that is close, and for the margin after that tick. */
+  private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+
   private final long beganNanos;
   private final long interruptNanos;
 
@@ -56,10 +65,7 @@ final class HandOverStarts {
       return JobState.NEVER;
     }
     if (nanosLeftOfPause(now) > 0) {
-      return job.ticks
-              .next()
-              .filter(tick -> -now.nanosUntil(tick) < LegacyMembers.MARGIN_NANOS)
-              .isPresent()
+      return job.ticks.next().filter(tick -> -now.nanosUntil(tick) < MARGIN_NANOS).isPresent()
           ? 0
           : JobState.NEVER;
     }
@@ -84,7 +90,21 @@ final class HandOverStarts {
     return pauseNanos.isEmpty()
         ? 0
         : Math.min(
-            LegacyMembers.MAX_PAUSE_NANOS - (now.nanos() - pauseNanos.getAsLong()),
-            interruptNanos - now.nanos());
+            MAX_PAUSE_NANOS - (now.nanos() - pauseNanos.getAsLong()), interruptNanos - now.nanos());
+  }
+
+  /** Positive while a tick is too close for a hand-over: the time after which to ask again. */
+  static long nanosUntilClear(Ticks ticks, Now now) {
+    long untilNext =
+        ticks.next().map(now::nanosUntil).filter(time -> time > 0).orElse(JobState.NEVER);
+    long sinceLast =
+        ticks
+            .last()
+            .map(tick -> -now.nanosUntil(tick))
+            .filter(time -> time >= 0)
+            .orElse(JobState.NEVER);
+    // With frequent ticks the margin shrinks, so that half of the time remains clear.
+    long margin = Math.min(MARGIN_NANOS, untilNext / 4 + sinceLast / 4);
+    return untilNext < margin ? untilNext : margin - sinceLast;
   }
 }

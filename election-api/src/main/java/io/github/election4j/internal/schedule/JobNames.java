@@ -16,15 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** The names of the scheduled jobs of one election, and the checks of a new job. Thread-safe. */
 public final class JobNames {
 
   private static final int MAX_JOBS = 10_000;
 
-  private record Added(Schedule schedule, Instant time) {}
-
-  private final Map<String, Added> names = new ConcurrentHashMap<>();
+  private final Map<String, JobState> names = new ConcurrentHashMap<>();
 
   private final int maxRecordBytes;
 
@@ -34,7 +33,8 @@ public final class JobNames {
   }
 
   /** Checks a new job, and reserves its name. Calls the function of its schedule. */
-  public void add(String name, Schedule schedule, Instant now) {
+  public JobState add(String name, Schedule schedule, Now added, Predicate<StartedRun> starter) {
+    Instant now = added.wall();
     if (name.isBlank() || name.length() > JobRecord.MAX_NAME_LENGTH) {
       String start = name.substring(0, Math.min(name.length(), JobRecord.MAX_NAME_LENGTH));
       throw refusal(start, "expected a name of 1 to 256 characters that is not blank");
@@ -64,9 +64,11 @@ public final class JobNames {
     if (names.size() >= MAX_JOBS) {
       throw refusal(name, "the election already has " + MAX_JOBS + " jobs, which is the limit");
     }
-    if (names.putIfAbsent(name, new Added(schedule, now)) != null) {
+    JobState job = new JobState(name, schedule, added.nanos(), starter);
+    if (names.putIfAbsent(name, job) != null) {
       throw refusal(name, "another job has that name; give each job a name of its own");
     }
+    return job;
   }
 
   private static IllegalArgumentException refusal(String name, String reason) {
@@ -85,6 +87,10 @@ public final class JobNames {
     return names.isEmpty();
   }
 
+  public Optional<JobState> find(String name) {
+    return Optional.ofNullable(names.get(name));
+  }
+
   public boolean contains(String name) {
     return names.containsKey(name);
   }
@@ -93,18 +99,19 @@ public final class JobNames {
    * Implements {@code Election.jobs}: the jobs of this member, and those of others on record. A job
    * that the leader lacks gets no record, and so becomes overdue.
    */
-  public List<JobStatus> list(RecordStore store, Instant now, boolean leaderKeepsRecords) {
+  public List<JobStatus> list(RecordStore store, Now now, boolean leaderKeepsRecords) {
     Map<String, JobStatus> jobs = new TreeMap<>();
     store
-        .all(now)
+        .all(now.wall())
         .filter(record -> contains(record.name()) || !record.isClosed())
         .forEach(record -> jobs.put(record.name(), record));
     names.forEach(
-        (name, added) ->
+        (name, job) ->
             jobs.computeIfAbsent(
                 name,
                 absent ->
-                    unrecorded(name, added.schedule(), leaderKeepsRecords ? added.time() : now)));
+                    unrecorded(
+                        name, job.schedule, leaderKeepsRecords ? job.added(now) : now.wall())));
     return List.copyOf(jobs.values());
   }
 

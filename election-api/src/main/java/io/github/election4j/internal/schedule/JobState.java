@@ -10,9 +10,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
-/** When one job is due in this process. */
-final class JobState {
+/** One registration of a job in this process, and when the job is due. */
+public final class JobState {
 
   static final long NEVER = Long.MAX_VALUE;
 
@@ -26,12 +27,14 @@ final class JobState {
   final Schedule schedule;
   final String description;
   final Ticks ticks;
+
+  /** Returns false if the run cannot start. Otherwise {@link Timetable#onRunEnded} must follow. */
+  final Predicate<StartedRun> starter;
+
   private final long addedNanos;
 
   /** For a fixed delay: when the latest run ended. Empty until a run of this leadership has. */
   private OptionalLong endedNanos = OptionalLong.empty();
-
-  private Optional<StartedRun> latestRun = Optional.empty();
 
   /** How long the latest run in this process took that was not interrupted. */
   private Duration lastDuration = Duration.ZERO;
@@ -43,7 +46,8 @@ final class JobState {
 
   private boolean scheduleFailed;
 
-  JobState(String name, Schedule schedule, long addedNanos) {
+  JobState(String name, Schedule schedule, long addedNanos, Predicate<StartedRun> starter) {
+    this.starter = starter;
     this.name = name;
     this.schedule = schedule;
     this.addedNanos = addedNanos;
@@ -61,19 +65,14 @@ final class JobState {
 
   void onLeadershipBegun() {
     endedNanos = OptionalLong.empty();
-    latestRun = Optional.empty();
   }
 
-  void onRunStarted(StartedRun run) {
-    latestRun = Optional.of(run);
+  void onRunStarted() {
     retryDelay = FIRST_RETRY;
   }
 
-  /** A run of an earlier leadership or registration does not begin the fixed delay. */
-  void onRunEnded(StartedRun run, long nowNanos) {
-    if (latestRun.equals(Optional.of(run))) {
-      endedNanos = OptionalLong.of(nowNanos);
-    }
+  void beginDelay(long nowNanos) {
+    endedNanos = OptionalLong.of(nowNanos);
   }
 
   void addDuration(Duration duration) {

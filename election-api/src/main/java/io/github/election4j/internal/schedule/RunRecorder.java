@@ -97,7 +97,7 @@ final class RunRecorder {
   }
 
   Claim claim(RecordLeader leader, JobState job, Ticks.Due due, Now now) {
-    StartedRun run = new StartedRun(job.name, Cause.TICK, leader.term(), due.tick(), now);
+    StartedRun run = new StartedRun(job, Cause.TICK, leader.term(), due.tick(), now);
     JobRecord before = recordOf(job, now);
     Optional<Instant> tick = Optional.of(due.tick());
     int crashes = before.plan().open().equals(tick) ? before.plan().crashes() : 0;

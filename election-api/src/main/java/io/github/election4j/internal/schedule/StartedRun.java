@@ -5,6 +5,8 @@
 package io.github.election4j.internal.schedule;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Supplier;
 
 /** One run under a job's name in this process. Two runs are never equal. */
 public final class StartedRun {
@@ -17,14 +19,16 @@ public final class StartedRun {
     CALL
   }
 
-  private final String name;
+  final JobState job;
   private final Cause cause;
   private final long term;
   private final Instant scheduledTime;
-  private final Now started;
+  private Now started;
+  private volatile Supplier<List<StackTraceElement>> stack = List::of;
+  private volatile boolean ended;
 
-  public StartedRun(String name, Cause cause, long term, Instant scheduledTime, Now started) {
-    this.name = name;
+  public StartedRun(JobState job, Cause cause, long term, Instant scheduledTime, Now started) {
+    this.job = job;
     this.cause = cause;
     this.term = term;
     this.scheduledTime = scheduledTime;
@@ -32,15 +36,33 @@ public final class StartedRun {
   }
 
   /**
-   * This run, if it starts only at {@code nanos} after a wait for its record. The wall time stays,
-   * because it identifies the run in that record.
+   * The run starts only at {@code nanos}, after a wait for its record. The wall time stays, because
+   * it identifies the run in that record.
    */
-  StartedRun delayedUntil(long nanos) {
-    return new StartedRun(name, cause, term, scheduledTime, new Now(nanos, started.wall()));
+  void delayUntil(long nanos) {
+    started = new Now(nanos, started.wall());
+  }
+
+  /** Takes the stack of the run's thread. For any thread. */
+  public void attach(Supplier<List<StackTraceElement>> ofThread) {
+    stack = ofThread;
+  }
+
+  public List<StackTraceElement> stack() {
+    return stack.get();
+  }
+
+  /** Must follow once the report of the end is queued for the timetable. For any thread. */
+  public void markEnded() {
+    ended = true;
+  }
+
+  boolean hasEnded() {
+    return ended;
   }
 
   public String name() {
-    return name;
+    return job.name;
   }
 
   public Cause cause() {

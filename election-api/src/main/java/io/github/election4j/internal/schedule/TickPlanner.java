@@ -7,13 +7,13 @@ package io.github.election4j.internal.schedule;
 import io.github.election4j.JobStatus;
 import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.JobRecord.Plan;
+import io.github.election4j.internal.records.ReadResult;
 import io.github.election4j.internal.records.RecordLeader;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.schedule.JobEvent.Kind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -29,31 +29,26 @@ final class TickPlanner {
   private final RecordLeader leader;
   private final RunLog log;
   private final long gainedNanos;
-  private final OptionalLong legacyNanos;
-  private final boolean doubtful;
 
-  TickPlanner(
-      RecordStore store, RecordLeader leader, LegacyMembers legacy, RunLog log, long gainedNanos) {
+  TickPlanner(RecordStore store, RecordLeader leader, RunLog log, long gainedNanos) {
     this.store = store;
     this.leader = leader;
     this.log = log;
     this.gainedNanos = gainedNanos;
-    legacyNanos = legacy.ranUntilNanos();
-    doubtful = leader.isDoubtful() && !legacy.wasPredecessor();
   }
 
   /** {@code mayRepeat} is false while a run of the job continues here, because it may yet end. */
   void plan(JobState job, boolean mayRepeat, Now now) {
     Optional<JobRecord> known = store.find(job.name);
     Instant covered = coveredByRecord(job, known, now);
-    if (legacyNanos.isPresent()) {
-      covered = later(covered, unlessRepeatable(job, now.wallAt(legacyNanos.getAsLong()), now));
+    if (leader.result() instanceof ReadResult.AssumedUntil(long nanos)) {
+      covered = later(covered, unlessRepeatable(job, now.wallAt(nanos), now));
     }
     JobRecord record =
         known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
     Instant gained = now.wallAt(gainedNanos);
     Optional<Instant> doubted =
-        doubtful
+        leader.result() instanceof ReadResult.InDoubt
             ? job.schedule.next(covered).filter(tick -> !tick.isAfter(gained))
             : Optional.empty();
     if (doubted.isPresent()) {
@@ -85,7 +80,8 @@ final class TickPlanner {
    */
   void recordDoubt(Predicate<String> isScheduledHere, Now now) {
     Instant gained = now.wallAt(gainedNanos);
-    for (JobRecord record : doubtful ? store.inOrder() : List.<JobRecord>of()) {
+    for (JobRecord record :
+        leader.result() instanceof ReadResult.InDoubt ? store.inOrder() : List.<JobRecord>of()) {
       Optional<Instant> missed = record.nextTick().filter(tick -> !tick.isAfter(gained));
       if (missed.isPresent() && !isScheduledHere.test(record.name())) {
         warnOfDoubt(record.name(), Kind.SKIPPED_IN_DOUBT, missed.get());

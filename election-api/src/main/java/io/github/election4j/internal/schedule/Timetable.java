@@ -7,7 +7,7 @@ package io.github.election4j.internal.schedule;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.JobStatus.Outcome;
-import io.github.election4j.Schedule;
+import io.github.election4j.internal.records.ReadResult;
 import io.github.election4j.internal.records.RecordLeader;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
@@ -57,12 +57,6 @@ public final class Timetable {
   /** Carries out the decisions. No method may call the timetable. */
   public interface Runner extends RunLog {
 
-    /** Whether a run has that name, even one that the timetable does not know. */
-    boolean isNameInUse(String name);
-
-    /** Returns false if the run cannot start now. Otherwise {@code onRunEnded} must follow. */
-    boolean tryStart(StartedRun run);
-
     /** Whether no tick can start, because too few voters answer. Called when that changes. */
     void setStalled(boolean stalled);
 
@@ -72,21 +66,17 @@ public final class Timetable {
 
   private final RecordStore store;
   private final Replication replication;
-  private final LegacyMembers legacy;
+  private final OpenNames openNames;
   private final Runner runner;
   private final RunRecorder recorder;
   private final Map<String, JobState> jobs = new LinkedHashMap<>();
 
-  /** The runs under way in this process, from the oldest. A run may outlive its job or its term. */
-  private final Map<String, StartedRun> running = new LinkedHashMap<>();
-
   private Optional<Tenure> tenure = Optional.empty();
 
-  public Timetable(
-      RecordStore store, Replication replication, LegacyMembers legacy, Runner runner) {
+  public Timetable(RecordStore store, Replication replication, OpenNames openNames, Runner runner) {
     this.store = store;
     this.replication = replication;
-    this.legacy = legacy;
+    this.openNames = openNames;
     this.runner = runner;
     recorder = new RunRecorder(store, replication, runner);
   }
@@ -99,10 +89,8 @@ public final class Timetable {
     return jobs * 2_000L;
   }
 
-  /** Adds a job whose name and schedule {@link JobNames} has accepted. */
-  public void add(String name, Schedule schedule, long addedNanos, Now now) {
-    JobState job = new JobState(name, schedule, addedNanos);
-    jobs.put(name, job);
+  public void add(JobState job, Now now) {
+    jobs.put(job.name, job);
     replication.onJobAdded();
     tenure.ifPresent(own -> own.plan(job, now));
   }
@@ -127,7 +115,7 @@ public final class Timetable {
       begun.plan(job, now);
     }
     // A call can start as soon as the lease is valid, which may be before this event.
-    running.values().stream().filter(run -> run.term() == term).forEach(begun::track);
+    openNames.owners().filter(run -> run.term() == term).forEach(begun::track);
   }
 
   /** Must follow when {@link Replication#update} says that a read has ended. */
@@ -135,13 +123,13 @@ public final class Timetable {
     RecordLeader leader = replication.writer().orElseThrow();
     // Safety: a doubtful leader may hold an old record. Rewriting it would replace the newer record
     // on all members, so that must wait for planAfterRead, which adds the doubt in the same step.
-    if (!leader.isDoubtful()) {
+    if (!(leader.result() instanceof ReadResult.InDoubt)) {
       reportUnfinishedRuns(leader);
     }
   }
 
   private void reportUnfinishedRuns(RecordLeader leader) {
-    recorder.onRead(leader, name -> Optional.ofNullable(running.get(name)));
+    recorder.onRead(leader, openNames::ownerOf);
   }
 
   /** Begins a hand-over, which interrupts the remaining runs at {@code interruptNanos}. */
@@ -163,7 +151,7 @@ public final class Timetable {
 
   /** The application has started a run itself. {@link #onRunEnded} must follow. */
   public void onCallStarted(StartedRun run) {
-    running.put(run.name(), run);
+
     Optional<JobState> job = Optional.ofNullable(jobs.get(run.name()));
     tenure.ifPresent(own -> job.ifPresent(own::withdraw));
     tenure.filter(own -> own.term == run.term()).ifPresent(own -> own.track(run));
@@ -171,7 +159,7 @@ public final class Timetable {
   }
 
   public void onRunEnded(StartedRun run, Outcome outcome, Now now) {
-    running.remove(run.name(), run);
+    openNames.release(run);
     Optional<JobState> job = Optional.ofNullable(jobs.get(run.name()));
     recorder.onEnded(run, outcome, job.flatMap(state -> state.schedule.delay()), now);
     if (outcome != Outcome.INTERRUPTED) {
@@ -179,6 +167,19 @@ public final class Timetable {
           state -> state.addDuration(Duration.ofNanos(now.nanos() - run.started().nanos())));
     }
     tenure.ifPresent(own -> own.onRunEnded(run, job, outcome, now));
+  }
+
+  /** A call that has acquired its name was refused. */
+  public void onCallRefused(StartedRun run, Now now) {
+    openNames.release(run);
+    tenure.ifPresent(own -> own.untrack(run));
+    onNameFreed(run.name(), now);
+  }
+
+  /** A call that the timetable does not know has given up a name. */
+  public void onNameFreed(String name, Now now) {
+    Optional.ofNullable(jobs.get(name))
+        .ifPresent(job -> tenure.ifPresent(own -> own.enqueue(job, now)));
   }
 
   /** Starts what is due, and returns the time after which to poll again at the latest. */
@@ -271,13 +272,13 @@ public final class Timetable {
     }
 
     private void planAfterRead(RecordLeader leader, Now now) {
-      if (leader.isDoubtful()) {
+      if (leader.result() instanceof ReadResult.InDoubt) {
         reportUnfinishedRuns(leader);
       }
-      planner = Optional.of(new TickPlanner(store, leader, legacy, runner, gainedNanos));
+      planner = Optional.of(new TickPlanner(store, leader, runner, gainedNanos));
       for (JobState job : jobs.values()) {
         plan(job, now);
-        if (job.nanosUntilReady(now) <= 0 && !running.containsKey(job.name)) {
+        if (job.nanosUntilReady(now) <= 0 && !openNames.isOpen(job.name)) {
           // A tick that has come during the read is this leader's own, and replaces no missed one.
           callSchedule(
               job,
@@ -299,7 +300,7 @@ public final class Timetable {
             job,
             now,
             () -> {
-              planner.get().plan(job, !running.containsKey(job.name), now);
+              planner.get().plan(job, !openNames.isOpen(job.name), now);
               if (job.onPlanned()) {
                 runner.onScheduleRecovered(job.name);
               }
@@ -310,7 +311,7 @@ public final class Timetable {
 
     /** Files a job under the time at which it is due. A job never overlaps itself. */
     private void enqueue(JobState job, Now now) {
-      if (running.containsKey(job.name)) {
+      if (openNames.isOpen(job.name) || claims.containsKey(job)) {
         return;
       }
       long untilNanos = job.nanosUntilReady(now);
@@ -337,15 +338,18 @@ public final class Timetable {
         enqueue(job, now);
         return;
       }
-      long untilNanos =
-          runner.isNameInUse(job.name) ? START_RETRY_NANOS : nanosUntilAllowed(job, now);
+      if (openNames.isOpen(job.name)) {
+        // The end of that run queues the job again.
+        return;
+      }
+      long untilNanos = nanosUntilAllowed(job, now);
       if (untilNanos > 0) {
         retryAfter(job, untilNanos, now);
       } else if (job.hasTicks()) {
         leader.ifPresent(
             own -> claims.put(job, recorder.claim(own, job, job.ticks.latestDue(now.wall()), now)));
       } else {
-        StartedRun run = new StartedRun(job.name, Cause.DELAY, term, now.wall(), now);
+        StartedRun run = new StartedRun(job, Cause.DELAY, term, now.wall(), now);
         if (tryStart(job, run, now)) {
           recorder.onStarted(job, run);
         }
@@ -367,7 +371,8 @@ public final class Timetable {
     private void startClaimed(JobState job, Claim claim, Now now) {
       // A hand-over may have begun since the claim. A legacy successor would not run the tick.
       long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
-      if (untilNanos <= 0 && tryStart(job, claim.run().delayedUntil(now.nanos()), now)) {
+      claim.run().delayUntil(now.nanos());
+      if (untilNanos <= 0 && tryStart(job, claim.run(), now)) {
         job.ticks.onStarted(claim.due(), now);
       } else {
         recorder.retract(claim);
@@ -376,11 +381,11 @@ public final class Timetable {
     }
 
     private boolean tryStart(JobState job, StartedRun run, Now now) {
-      boolean started = runner.tryStart(run);
+      boolean started = openNames.tryAcquire(run) && job.starter.test(run);
       if (started) {
-        running.put(job.name, run);
         track(run);
       } else {
+        openNames.release(run);
         retryAfter(job, START_RETRY_NANOS, now);
       }
       return started;
@@ -389,7 +394,13 @@ public final class Timetable {
     void track(StartedRun run) {
       runs.add(run);
       watched.addAt(run, run.started().nanos() + MIN_STUCK_NANOS);
-      Optional.ofNullable(jobs.get(run.name())).ifPresent(job -> job.onRunStarted(run));
+      run.job.onRunStarted();
+    }
+
+    void untrack(StartedRun run) {
+      runs.remove(run);
+      watched.remove(run);
+      handOver.ifPresent(ending -> ending.onRunEnded(run));
     }
 
     private void reportIfStuck(StartedRun run, Now now) {
@@ -406,10 +417,10 @@ public final class Timetable {
     }
 
     void onRunEnded(StartedRun run, Optional<JobState> job, Outcome outcome, Now now) {
-      runs.remove(run);
-      watched.remove(run);
-      handOver.ifPresent(ending -> ending.onRunEnded(run));
-      job.ifPresent(state -> state.onRunEnded(run, now.nanos()));
+      untrack(run);
+      if (run.term() == term) {
+        run.job.beginDelay(now.nanos());
+      }
       // The tick of an interrupted run may have to be repeated.
       if ((outcome == Outcome.INTERRUPTED && handOver.isEmpty())
           || job.filter(state -> state.needsPlan()).isPresent()) {
@@ -423,14 +434,12 @@ public final class Timetable {
     private long releaseIfComplete(HandOverStarts ending, RecordLeader leader, Now now) {
       if (hasLegacyVoter) {
         if (ending.tryBeginPause(now)) {
-          jobs.values().stream()
-              .filter(job -> !claims.containsKey(job))
-              .forEach(job -> enqueue(job, now));
+          jobs.values().forEach(job -> enqueue(job, now));
           return 0;
         }
         long untilClear =
             jobs.values().stream()
-                .mapToLong(job -> LegacyMembers.nanosUntilClear(job.ticks, now))
+                .mapToLong(job -> HandOverStarts.nanosUntilClear(job.ticks, now))
                 .max()
                 .orElse(0);
         long pauseNanos = Math.min(untilClear, ending.nanosLeftOfPause(now));

@@ -17,7 +17,7 @@ import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.TaskStatus;
-import io.github.election4j.internal.schedule.LegacyMembers;
+import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.PlainText;
@@ -42,7 +42,7 @@ public final class LeaderWork {
   private final TaskTrigger tasks;
   private final CallTrigger calls;
   private final TimetableTrigger jobs;
-  private final LegacyMembers legacy = new LegacyMembers();
+  private final RecordKeeper records;
 
   /**
    * {@code jobGrace} is the grace period of scheduled runs, and {@code taskGrace} of all others.
@@ -52,7 +52,8 @@ public final class LeaderWork {
     outcomes = new Outcomes(host);
     tasks = new TaskTrigger(host, registry, launcher, outcomes);
 
-    jobs = new TimetableTrigger(host, registry, launcher, outcomes, legacy);
+    jobs = new TimetableTrigger(host, registry, launcher, outcomes);
+    records = jobs.records;
     calls = new CallTrigger(host, registry, launcher, outcomes, jobs);
   }
 
@@ -80,7 +81,7 @@ public final class LeaderWork {
 
   /** Answers an envelope. The host must have verified that it comes from its stated sender. */
   public CompletableFuture<Envelope> answer(Envelope request) {
-    return jobs.answer(request);
+    return records.answer(request);
   }
 
   public CallTrigger calls() {
@@ -173,17 +174,17 @@ public final class LeaderWork {
 
   /** Must follow each change of {@link WorkHost#members}. */
   public void onMembersChanged() {
-    jobs.onMembersChanged();
+    records.onMembersChanged();
   }
 
   /** Another process than before has replied under this id. */
   public void onPeerRestarted(String id) {
-    jobs.onPeerRestarted(id);
+    records.onPeerRestarted(id);
   }
 
   /** Takes the signs of life of other leaders. */
   public LegacyMembers legacy() {
-    return legacy;
+    return records.legacy;
   }
 
   /** Interrupts the runs of a hand-over now, and starts no more. Returns whether there were any. */

@@ -110,13 +110,13 @@ final class Outcomes {
     failedSchedules.remove(name);
   }
 
-  void onStuck(StartedRun run, Duration taken, List<StackTraceElement> stack) {
+  void onStuck(StartedRun run, Duration taken) {
     stuck.add(run);
     String topic = "Job '" + run.name() + "' seems to be stuck";
     String text =
         "%s: its run of %s has taken %d s, which is longer than its period. The job does not run again until this run ends, so give its blocking calls a timeout."
             .formatted(topic, run.scheduledTime(), taken.toSeconds());
-    host.log(Level.WARNING, run.term(), topic, text, Optional.of(new StackOfRun(stack)));
+    host.log(Level.WARNING, run.term(), topic, text, Optional.of(new StackOfRun(run.stack())));
   }
 
   void onRunEnded(StartedRun run) {

@@ -26,14 +26,17 @@ abstract class Registered implements Registration {
     threads = launcher.withCallerContext(job);
   }
 
-  /** Calls the application, on the thread of the run. */
-  abstract void execute(Run run) throws Exception;
+  /** What one run does. */
+  interface Body {
+    /** Calls the application, on the thread of the run. */
+    void execute(Run run) throws Exception;
 
-  /** Follows {@link #execute}, or the failure to start a thread. The run is still registered. */
-  abstract void onReturned(Run run, Optional<Throwable> thrown);
+    /** Follows {@link #execute}, or the failure to start a thread. The run is still registered. */
+    void onReturned(Run run, Optional<Throwable> thrown);
 
-  /** Follows each successful {@link #launch}, on any thread, and possibly before it returns. */
-  abstract void onEnded(Run run);
+    /** Follows each successful {@link #launch}, on any thread, and possibly before it returns. */
+    void onEnded(Run run);
+  }
 
   /** Called once, on the thread that closes the registration. */
   abstract void onCancelled();
@@ -50,10 +53,11 @@ abstract class Registered implements Registration {
    * Starts a run, and returns false if the lease or the registration has ended. A thread that
    * cannot be started counts as a failed run. The previous run must have ended.
    */
-  final boolean launch(Group group) {
+  final boolean launch(Group group, Body body) {
     Run run = group.newRun(this::isCancelled);
     TaskLauncher.OwnThread thread =
-        run.attach(threads.prepare(() -> executeAndReport(run), run, () -> end(group, run)));
+        run.attach(
+            threads.prepare(() -> executeAndReport(run, body), run, () -> end(group, run, body)));
     job.ifPresent(run::enterJob);
     latest = Optional.of(run);
     // Read after the write of latest: close() finds this run, or this thread finds the close.
@@ -65,27 +69,27 @@ abstract class Registered implements Registration {
     try {
       thread.start();
     } catch (RuntimeException | Error noThread) {
-      onReturned(run, Optional.of(noThread));
-      end(group, run);
+      body.onReturned(run, Optional.of(noThread));
+      end(group, run, body);
     }
     return true;
   }
 
-  private void executeAndReport(Run run) {
+  private static void executeAndReport(Run run, Body body) {
     Optional<Throwable> thrown = Optional.empty();
     try {
-      execute(run);
+      body.execute(run);
     } catch (Throwable failure) {
       thrown = Optional.of(failure);
     }
-    onReturned(run, thrown);
+    body.onReturned(run, thrown);
   }
 
-  private void end(Group group, Run run) {
+  private static void end(Group group, Run run, Body body) {
     run.markEnded();
     try {
       // First, so that the trigger has learned of the end when a hand-over completes.
-      onEnded(run);
+      body.onEnded(run);
     } finally {
       group.unregister(run);
     }

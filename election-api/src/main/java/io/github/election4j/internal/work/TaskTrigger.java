@@ -78,7 +78,7 @@ final class TaskTrigger {
     failed.forEach(Task::endDelay);
   }
 
-  private final class Task extends Registered {
+  private final class Task extends Registered implements Registered.Body {
 
     private final LeadershipTask work;
     private final boolean onlyOnce;
@@ -122,18 +122,18 @@ final class TaskTrigger {
         failed.remove(this);
         failure = Optional.empty();
         launchedNanos = host.nanoTime();
-        started = launch(registry.groupOf(leadership, false));
+        started = launch(registry.groupOf(leadership, false), this);
         busy = started;
       }
     }
 
     @Override
-    void execute(Run run) throws Exception {
+    public void execute(Run run) throws Exception {
       work.run(run);
     }
 
     @Override
-    void onReturned(Run run, Optional<Throwable> thrown) {
+    public void onReturned(Run run, Optional<Throwable> thrown) {
       failure = thrown.filter(run::isFailure);
       if (failure.isEmpty()) {
         thrown.ifPresent(cause -> outcomes.onTaskStopped(run, cause));
@@ -141,7 +141,7 @@ final class TaskTrigger {
     }
 
     @Override
-    void onEnded(Run run) {
+    public void onEnded(Run run) {
       host.execute(() -> afterRun(run));
     }
 

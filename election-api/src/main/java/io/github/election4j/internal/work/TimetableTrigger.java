@@ -4,8 +4,6 @@
  */
 package io.github.election4j.internal.work;
 
-import static java.util.Objects.requireNonNull;
-
 import io.github.election4j.JobStatus;
 import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.Leadership;
@@ -14,48 +12,40 @@ import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
 import io.github.election4j.internal.records.Members;
-import io.github.election4j.internal.records.RecordCodec;
-import io.github.election4j.internal.records.RecordStore;
-import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.JobNames;
-import io.github.election4j.internal.schedule.LegacyMembers;
+import io.github.election4j.internal.schedule.JobState;
 import io.github.election4j.internal.schedule.Now;
+import io.github.election4j.internal.schedule.OpenNames;
 import io.github.election4j.internal.schedule.StartedRun;
 import io.github.election4j.internal.schedule.Timetable;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.internal.work.WorkHost.Level;
-import io.github.election4j.wire.Envelope;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Starts the runs that the {@link Timetable} chooses.
  *
  * <p>The timetable calls functions of the application, and a thousand runs may start at once. So it
  * is confined to {@link #worker}, which no lease depends on, and the executor only sends it events.
- * The same holds for the records of the jobs.
+ * The {@link RecordKeeper} shares that worker.
  */
-final class TimetableTrigger implements RunRegistry.Holder {
+final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listener {
+
+  final RecordKeeper records;
 
   private final WorkHost host;
   private final RunRegistry registry;
   private final TaskLauncher launcher;
   private final Outcomes outcomes;
-  private final LegacyMembers legacy;
+
   private final JobNames names;
   private final OpenNames openNames = new OpenNames();
-  private final RecordStore store;
-  private final BatchWorker worker;
-  private final RecordExchange exchange;
 
-  /** False until this member has a job or gets an envelope. The worker has no work until then. */
-  private volatile boolean inUse;
+  private final BatchWorker worker;
 
   /** The latest leadership, until it has a hold. Only the executor writes it. */
   private volatile Optional<Gain> unheld = Optional.empty();
@@ -64,48 +54,29 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private volatile boolean stalled;
 
   // Confined to the worker.
-  private final Replication replication;
   private final Timetable timetable;
-  private final Map<String, Job> jobs = new HashMap<>();
-  private final Map<StartedRun, Run> runs = new HashMap<>();
   private Optional<Group> held = Optional.empty();
 
   private record Gain(Leadership leadership, long nanos) {}
 
-  TimetableTrigger(
-      WorkHost host,
-      RunRegistry registry,
-      TaskLauncher launcher,
-      Outcomes outcomes,
-      LegacyMembers legacy) {
+  TimetableTrigger(WorkHost host, RunRegistry registry, TaskLauncher launcher, Outcomes outcomes) {
     this.host = host;
     this.registry = registry;
     this.launcher = launcher;
     this.outcomes = outcomes;
-    this.legacy = legacy;
-    int batchBytes =
-        RecordCodec.maxRecordsBytes(host.maxEnvelopeBodyBytes().orElse(Envelope.MAX_BODY_BYTES));
-    names = new JobNames(batchBytes);
-    store = new RecordStore(names::contains, batchBytes);
+    names = new JobNames(RecordKeeper.maxRecordsBytes(host));
     worker = new BatchWorker(host, "jobs", this::poll);
-    replication = new Replication(store, legacy::onLegacyLeader);
-    timetable = new Timetable(store, replication, legacy, new Runner());
-    exchange = new RecordExchange(host, worker, replication, () -> update(host.now()));
+    records = new RecordKeeper(host, worker, names::contains, this);
+    timetable = new Timetable(records.store, records.replication, openNames, new Runner());
   }
 
   // ---- for any thread
 
   Registration add(String name, Schedule schedule, ScheduledJob work) {
-    Now added = host.now();
-    names.add(name, schedule, added.wall());
     Job job = new Job(name, work);
-    inUse = true;
-    exchange.warnIfNoEnvelopes();
-    worker.submit(
-        () -> {
-          jobs.put(name, job);
-          timetable.add(name, schedule, added.nanos(), host.now());
-        });
+    JobState state = names.add(name, schedule, host.now(), job::tryStart);
+    records.onJobAdded();
+    worker.submit(() -> timetable.add(state, host.now()));
     // Read after the name was added. The executor writes it, and then reads the names.
     if (unheld.isPresent()) {
       host.execute(this::holdIfLeading);
@@ -117,14 +88,20 @@ final class TimetableTrigger implements RunRegistry.Holder {
    * Empty if a run under that name is under way, and it or this call belongs to a scheduled job.
    */
   Optional<NameUse> tryUse(String name, long term) {
-    if (!names.contains(name)) {
-      return openNames.tryShare(name)
-          ? Optional.of(() -> openNames.unshare(name))
-          : Optional.empty();
+    Optional<JobState> job = names.find(name);
+    if (job.isEmpty()) {
+      return openNames.tryShare(name) ? Optional.of(() -> unshare(name)) : Optional.empty();
     }
     Now now = host.now();
-    StartedRun run = new StartedRun(name, StartedRun.Cause.CALL, term, now.wall(), now);
+    StartedRun run = new StartedRun(job.get(), StartedRun.Cause.CALL, term, now.wall(), now);
     return openNames.tryAcquire(run) ? Optional.of(new RunByHand(run)) : Optional.empty();
+  }
+
+  private void unshare(String name) {
+    openNames.unshare(name);
+    if (names.contains(name)) {
+      worker.submit(() -> timetable.onNameFreed(name, host.now()));
+    }
   }
 
   private void onRunEnded(StartedRun run, Outcome outcome) {
@@ -133,14 +110,10 @@ final class TimetableTrigger implements RunRegistry.Holder {
     worker.submitWithin(
         slackNanos,
         () -> {
-          // The worker may be faster than the release below, and start the next run.
-          openNames.release(run);
-          runs.remove(run);
           outcomes.onRunEnded(run);
           timetable.onRunEnded(run, outcome, now);
         });
-    // After the event is queued, so that the timetable learns of this end before the next start.
-    openNames.release(run);
+    run.markEnded();
   }
 
   /** Why no scheduled job can start, for health; empty if they can. */
@@ -151,13 +124,13 @@ final class TimetableTrigger implements RunRegistry.Holder {
     return stalled
         ? Optional.of(
             "no tick starts, because too few voters confirm its record. "
-                + RecordExchange.CHECK_TRANSPORT)
+                + RecordKeeper.CHECK_TRANSPORT)
         : Optional.empty();
   }
 
   /** What scheduled jobs lose with this member's transport, for health; empty if nothing. */
   Optional<String> limitation() {
-    return isEmpty() ? Optional.empty() : exchange.limitation();
+    return isEmpty() ? Optional.empty() : records.limitation();
   }
 
   boolean isEmpty() {
@@ -165,24 +138,7 @@ final class TimetableTrigger implements RunRegistry.Holder {
   }
 
   List<JobStatus> list() {
-    return names.list(store, host.now().wall(), !legacy.wasPredecessor());
-  }
-
-  CompletableFuture<Envelope> answer(Envelope request) {
-    inUse = true;
-    return exchange.answer(request);
-  }
-
-  void onMembersChanged() {
-    if (inUse) {
-      worker.submit(() -> {});
-    }
-  }
-
-  void onPeerRestarted(String id) {
-    if (inUse) {
-      worker.submit(() -> replication.onPeerRestarted(id));
-    }
+    return names.list(records.store, host.now(), !records.legacy.wasPredecessor());
   }
 
   // ---- in the executor
@@ -227,24 +183,24 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
   // ---- on the worker
 
-  private Members update(Now now) {
-    Members members = host.members();
-    // After the members were read, so that the claims of a term are retracted before the next read.
+  @Override
+  public void beforeUpdate(Now now) {
     if (held.isPresent() && !held.get().isHeld()) {
       held = Optional.empty();
       timetable.stop(now);
     }
-    if (replication.update(members, now.nanos(), now.wall())) {
-      timetable.onRead();
-    }
-    return members;
+  }
+
+  @Override
+  public void onRead() {
+    timetable.onRead();
   }
 
   private void poll() {
     Now now = host.now();
-    Members members = update(now);
+    Members members = records.update(now);
     long waitNanos = timetable.poll(now);
-    waitNanos = Math.min(waitNanos, exchange.poll(members, now.nanos()));
+    waitNanos = Math.min(waitNanos, records.poll(members, now.nanos()));
     if (waitNanos != Long.MAX_VALUE) {
       worker.wakeAt(now.nanos() + Math.max(0, waitNanos));
     }
@@ -253,26 +209,8 @@ final class TimetableTrigger implements RunRegistry.Holder {
   private final class Runner implements Timetable.Runner {
 
     @Override
-    public boolean isNameInUse(String name) {
-      return openNames.isOpen(name);
-    }
-
-    @Override
-    public boolean tryStart(StartedRun run) {
-      worker.expectTask();
-      Job job = requireNonNull(jobs.get(run.name()));
-      boolean started = openNames.tryAcquire(run) && job.tryStart(held.orElseThrow(), run);
-      if (started) {
-        runs.put(run, job.latest().orElseThrow());
-      } else {
-        openNames.release(run);
-      }
-      return started;
-    }
-
-    @Override
     public void onStuck(StartedRun run, Duration taken) {
-      outcomes.onStuck(run, taken, requireNonNull(runs.get(run)).stack());
+      outcomes.onStuck(run, taken);
     }
 
     @Override
@@ -295,8 +233,8 @@ final class TimetableTrigger implements RunRegistry.Holder {
             Level.WARNING,
             host.leadership().term(),
             topic,
-            topic + ". " + RecordExchange.CHECK_TRANSPORT + ".",
-            exchange.lastFailure());
+            topic + ". " + RecordKeeper.CHECK_TRANSPORT + ".",
+            records.lastFailure());
       }
     }
 
@@ -318,10 +256,6 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
     private final String name;
     private final ScheduledJob work;
-    private volatile Optional<StartedRun> current = Optional.empty();
-
-    /** The outcome of {@link #current}, from its thread to {@link #onEnded}. */
-    private volatile Outcome outcome = Outcome.FAILED;
 
     Job(String name, ScheduledJob work) {
       super(launcher, Optional.of(name));
@@ -329,39 +263,46 @@ final class TimetableTrigger implements RunRegistry.Holder {
       this.work = work;
     }
 
-    boolean tryStart(Group group, StartedRun run) {
-      current = Optional.of(run);
-      outcome = Outcome.FAILED;
-      return launch(group);
-    }
-
-    @Override
-    void execute(Run run) throws Exception {
-      if (!run.isCutShort()) {
-        work.run(new JobRun(run, current.orElseThrow().scheduledTime()));
-      }
-    }
-
-    @Override
-    void onReturned(Run run, Optional<Throwable> thrown) {
-      outcome = outcomes.onJobEnded(run, Optional.of(name), thrown, true).outcome();
-    }
-
-    @Override
-    void onEnded(Run run) {
-      onRunEnded(current.orElseThrow(), outcome);
+    boolean tryStart(StartedRun run) {
+      worker.expectTask();
+      return launch(held.orElseThrow(), new RunByTimetable(run, work));
     }
 
     @Override
     void onCancelled() {
       outcomes.forgetJob(name);
       // Before the name is free, so that the worker removes this job before it adds another.
-      worker.submit(
-          () -> {
-            jobs.remove(name);
-            timetable.remove(name);
-          });
+      worker.submit(() -> timetable.remove(name));
       names.remove(name);
+    }
+  }
+
+  private final class RunByTimetable implements Registered.Body {
+    private final StartedRun started;
+    private final ScheduledJob work;
+    private volatile Outcome outcome = Outcome.FAILED;
+
+    RunByTimetable(StartedRun started, ScheduledJob work) {
+      this.started = started;
+      this.work = work;
+    }
+
+    @Override
+    public void execute(Run run) throws Exception {
+      started.attach(run::stack);
+      if (!run.isCutShort()) {
+        work.run(new JobRun(run, started.scheduledTime()));
+      }
+    }
+
+    @Override
+    public void onReturned(Run run, Optional<Throwable> thrown) {
+      outcome = outcomes.onJobEnded(run, Optional.of(started.name()), thrown, true).outcome();
+    }
+
+    @Override
+    public void onEnded(Run run) {
+      onRunEnded(started, outcome);
     }
   }
 
@@ -380,16 +321,14 @@ final class TimetableTrigger implements RunRegistry.Holder {
 
     @Override
     public void onRefused() {
-      openNames.release(started);
+      worker.submit(() -> timetable.onCallRefused(started, host.now()));
+      started.markEnded();
     }
 
     @Override
     public void onStarted(Run run) {
-      worker.submit(
-          () -> {
-            runs.put(started, run);
-            timetable.onCallStarted(started);
-          });
+      started.attach(run::stack);
+      worker.submit(() -> timetable.onCallStarted(started));
     }
 
     @Override

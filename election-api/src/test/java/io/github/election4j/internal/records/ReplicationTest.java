@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The replication of records")
 class ReplicationTest {
   private static final long SECOND = 1_000_000_000;
+  private static final ReadResult CERTAIN = new ReadResult.Certain();
+  private static final ReadResult IN_DOUBT = new ReadResult.InDoubt();
 
   private final Map<String, RecordStore> stores = new HashMap<>();
   private final Map<String, Replication> members = new HashMap<>();
@@ -41,7 +43,7 @@ class ReplicationTest {
 
   private void start(String id) {
     stores.put(id, new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES));
-    members.put(id, new Replication(stores.get(id), legacyTerm -> {}));
+    members.put(id, new Replication(stores.get(id), new LegacyMembers()));
     members.values().forEach(member -> member.onPeerRestarted(id));
   }
 
@@ -162,7 +164,7 @@ class ReplicationTest {
     settle();
     unreachable.add("a");
 
-    assertFalse(lead("c").isDoubtful());
+    assertEquals(CERTAIN, lead("c").result());
     assertTrue(stores.get("c").find("job").isPresent());
   }
 
@@ -173,7 +175,7 @@ class ReplicationTest {
     start("a");
     unreachable.add("b");
 
-    assertTrue(lead("c").isDoubtful());
+    assertEquals(IN_DOUBT, lead("c").result());
   }
 
   @Test
@@ -182,10 +184,10 @@ class ReplicationTest {
     lead("a").write(TestRecords.record("job"), true);
     settle();
     List.of("a", "c").forEach(this::start);
-    assertTrue(lead("b").isDoubtful());
+    assertEquals(IN_DOUBT, lead("b").result());
 
     List.of("a", "b", "c").forEach(this::start);
-    assertFalse(lead("b").isDoubtful());
+    assertEquals(CERTAIN, lead("b").result());
   }
 
   @Test
@@ -202,7 +204,7 @@ class ReplicationTest {
     poll().forEach(this::deliver);
     update("b");
 
-    assertTrue(members.get("b").writer().orElseThrow().isDoubtful());
+    assertEquals(IN_DOUBT, members.get("b").writer().orElseThrow().result());
   }
 
   @Test
@@ -220,7 +222,7 @@ class ReplicationTest {
     reads.forEach(this::deliver);
     update("b");
 
-    assertFalse(members.get("b").writer().orElseThrow().isDoubtful());
+    assertEquals(CERTAIN, members.get("b").writer().orElseThrow().result());
     assertTrue(stores.get("b").find("job").isPresent());
   }
 
@@ -237,7 +239,7 @@ class ReplicationTest {
     unreachable.add("a");
     configuration = TestRecords.voters(4, "b");
 
-    assertFalse(lead("b").isDoubtful());
+    assertEquals(CERTAIN, lead("b").result());
   }
 
   @Test

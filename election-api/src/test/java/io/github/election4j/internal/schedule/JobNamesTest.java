@@ -25,13 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("A new scheduled job")
 class JobNamesTest {
 
+  private static final Now START = new Now(0, Instant.EPOCH);
   private static final Schedule VALID = Schedule.every(Duration.ofSeconds(1));
 
   private final JobNames names = new JobNames(RecordCodec.MAX_RECORDS_BYTES);
 
   private String refusal(String name, Schedule schedule) {
     return assertThrows(
-            IllegalArgumentException.class, () -> names.add(name, schedule, Instant.EPOCH))
+            IllegalArgumentException.class, () -> names.add(name, schedule, START, run -> false))
         .getMessage();
   }
 
@@ -62,14 +63,14 @@ class JobNamesTest {
   @Test
   @DisplayName("is refused while another job has its name")
   void repeatedName() {
-    names.add("report", VALID, Instant.EPOCH);
+    names.add("report", VALID, START, run -> false);
     assertEquals(
         "job 'report' cannot be scheduled: another job has that name; give each job a name of its"
             + " own",
         refusal("report", VALID));
 
     names.remove("report");
-    names.add("report", VALID, Instant.EPOCH);
+    names.add("report", VALID, START, run -> false);
     assertFalse(names.isEmpty());
   }
 
@@ -85,7 +86,7 @@ class JobNamesTest {
   @DisplayName("is refused beyond the limit of jobs")
   void tooMany() {
     for (int job = 0; job < 10_000; job++) {
-      names.add("job-" + job, VALID, Instant.EPOCH);
+      names.add("job-" + job, VALID, START, run -> false);
     }
     assertTrue(refusal("more", VALID).contains("10000 jobs"));
   }
@@ -96,8 +97,8 @@ class JobNamesTest {
   void unrecorded() {
     JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES);
     RecordStore store = new RecordStore(own::contains, RecordCodec.MAX_RECORDS_BYTES);
-    own.add("job", Schedule.every(Duration.ofSeconds(10)), Instant.EPOCH);
-    Instant later = Instant.ofEpochSecond(25);
+    own.add("job", Schedule.every(Duration.ofSeconds(10)), START, run -> false);
+    Now later = new Now(25_000_000_000L, Instant.ofEpochSecond(25));
 
     assertEquals(
         Optional.of(Instant.ofEpochSecond(10)), own.list(store, later, true).getFirst().nextTick());

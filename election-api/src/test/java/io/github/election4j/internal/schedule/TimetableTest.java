@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
 import io.github.election4j.internal.records.JobRecord;
+import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordStore;
@@ -46,7 +47,7 @@ class TimetableTest {
   private record Run(String job, long started, long scheduled) {}
 
   private final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
-  private final Replication replication = new Replication(store, legacyTerm -> {});
+  private final Replication replication = new Replication(store, new LegacyMembers());
   private final Map<String, Long> durations = new HashMap<>();
   private final Map<StartedRun, Long> ends = new LinkedHashMap<>();
   private final List<Run> runs = new ArrayList<>();
@@ -61,27 +62,21 @@ class TimetableTest {
   private long released = -1;
 
   private Timetable newTimetable() {
-    return new Timetable(store, replication, new LegacyMembers(), new Runner());
+    return new Timetable(store, replication, new OpenNames(), new Runner());
+  }
+
+  private boolean tryStart(StartedRun run) {
+    assertTrue(ends.keySet().stream().noneMatch(other -> other.name().equals(run.name())));
+    runs.add(new Run(run.name(), time, run.scheduledTime().toEpochMilli()));
+    ends.put(run, time + durations.get(run.name()));
+    return true;
   }
 
   private final class Runner implements Timetable.Runner {
     @Override
-    public boolean tryStart(StartedRun run) {
-      assertTrue(ends.keySet().stream().noneMatch(other -> other.name().equals(run.name())));
-      runs.add(new Run(run.name(), time, run.scheduledTime().toEpochMilli()));
-      ends.put(run, time + durations.get(run.name()));
-      return true;
-    }
-
-    @Override
     public void release() {
       assertEquals(Map.of(), ends);
       released = time;
-    }
-
-    @Override
-    public boolean isNameInUse(String name) {
-      return false;
     }
 
     @Override
@@ -132,7 +127,7 @@ class TimetableTest {
 
   private void add(String job, Schedule schedule, long duration) {
     durations.put(job, duration);
-    timetable.add(job, schedule, nanos(time), now());
+    timetable.add(new JobState(job, schedule, nanos(time), this::tryStart), now());
     pollAt = time;
   }
 
@@ -520,7 +515,7 @@ class TimetableTest {
 
   private List<String> listedByMemberWithoutJobs() {
     return new JobNames(RecordCodec.MAX_RECORDS_BYTES)
-        .list(store, now().wall(), true).stream().map(JobStatus::name).toList();
+        .list(store, now(), true).stream().map(JobStatus::name).toList();
   }
 
   @Test

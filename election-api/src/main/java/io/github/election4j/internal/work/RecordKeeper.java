@@ -4,24 +4,28 @@
  */
 package io.github.election4j.internal.work;
 
+import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCall;
 import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordMessage;
+import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
+import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.wire.Envelope;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 
 /**
- * Carries the messages of a {@link Replication} between the worker and the host's transport. The
- * transport's threads only queue their work, because a lease depends on them.
+ * Keeps one member's records: it owns the store and the {@link Replication}, and carries their
+ * messages over the host's transport. The transport's threads only queue their work for the worker,
+ * because a lease depends on those threads.
  */
-final class RecordExchange {
+final class RecordKeeper {
 
   static final String CHECK_TRANSPORT =
       "Check that the transport and any proxy deliver envelopes, and that a transport with a size"
@@ -33,22 +37,66 @@ final class RecordExchange {
           + " atLeastOnceWithin. Let the transport, and any wrapper around it, implement"
           + " ByteTransport or EnvelopeTransport";
 
+  final LegacyMembers legacy = new LegacyMembers();
+  final RecordStore store;
+
+  /** Confined to the worker. */
+  final Replication replication;
+
   private final AtomicBoolean warned = new AtomicBoolean();
   private final WorkHost host;
   private final BatchWorker worker;
-  private final Replication replication;
+  private final Listener listener;
 
-  /** Updates the replication, and returns the members by which it was updated. */
-  private final Supplier<Members> update;
+  /** False until this member has a job or gets an envelope. The worker has no work until then. */
+  private volatile boolean inUse;
 
   private Optional<Throwable> lastFailure = Optional.empty();
 
-  RecordExchange(
-      WorkHost host, BatchWorker worker, Replication replication, Supplier<Members> update) {
+  /** Called on the worker. */
+  interface Listener {
+    /** Retracts the claims of a leadership that has ended, before another leader can read them. */
+    void beforeUpdate(Now now);
+
+    void onRead();
+  }
+
+  RecordKeeper(
+      WorkHost host, BatchWorker worker, Predicate<String> isScheduledHere, Listener listener) {
     this.host = host;
     this.worker = worker;
-    this.replication = replication;
-    this.update = update;
+    this.listener = listener;
+    store = new RecordStore(isScheduledHere, maxRecordsBytes(host));
+    replication = new Replication(store, legacy);
+  }
+
+  /** The most bytes of records that one envelope of the host's transport can carry. */
+  static int maxRecordsBytes(WorkHost host) {
+    return RecordCodec.maxRecordsBytes(host.maxEnvelopeBodyBytes().orElse(Envelope.MAX_BODY_BYTES));
+  }
+
+  /** For any thread. */
+  void onMembersChanged() {
+    if (inUse) {
+      worker.submit(() -> {});
+    }
+  }
+
+  /** For any thread. */
+  void onPeerRestarted(String id) {
+    if (inUse) {
+      worker.submit(() -> replication.onPeerRestarted(id));
+    }
+  }
+
+  /** Gives the replication the present members, and returns them. On the worker. */
+  Members update(Now now) {
+    Members members = host.members();
+    listener.beforeUpdate(now);
+    if (replication.update(members, now.nanos(), now.wall())) {
+      listener.onRead();
+    }
+    return members;
   }
 
   /** Present if this member's transport has no envelopes. For any thread. */
@@ -58,8 +106,9 @@ final class RecordExchange {
         : Optional.of("this member " + NO_ENVELOPES);
   }
 
-  /** Warns at most once. For any thread. */
-  void warnIfNoEnvelopes() {
+  /** Warns once if the transport has no envelopes. For any thread. */
+  void onJobAdded() {
+    inUse = true;
     if (limitation().isPresent() && !warned.getAndSet(true)) {
       String text = "This member " + NO_ENVELOPES + ".";
       host.log(WorkHost.Level.WARNING, host.members().term(), text, text, Optional.empty());
@@ -68,12 +117,13 @@ final class RecordExchange {
 
   /** Answers an envelope whose sender the host has verified. For any thread. */
   CompletableFuture<Envelope> answer(Envelope request) {
+    inUse = true;
     CompletableFuture<Envelope> reply = new CompletableFuture<>();
     worker.submit(
         () -> {
           try {
             RecordMessage message = RecordCodec.decode(request);
-            Members members = update.get();
+            Members members = update(host.now());
             if (!members.isGenuine(request.sender(), RecordCodec.identityIn(request))) {
               throw new IOException(
                   "the envelope lacks the identity of member " + request.sender());

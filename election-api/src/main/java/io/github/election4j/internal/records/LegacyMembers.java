@@ -2,26 +2,18 @@
  * Copyright 2026 The Election4j Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.github.election4j.internal.schedule;
+package io.github.election4j.internal.records;
 
-import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * The rules for a <em>legacy</em> member, which keeps no records because its release or its
- * transport has no envelopes (design, section 10 rule 8). Such a leader is taken to have run all
- * ticks up to its last sign of life. It takes the same of its own predecessor, so a hand-over to it
- * keeps away from ticks.
+ * Tracks the signs of life of a <em>legacy</em> leader, which keeps no records because its release
+ * or its transport has no envelopes (design, section 10 rule 8). Such a leader is assumed to have
+ * run all ticks up to its last sign of life.
  *
- * <p>The executor reports the signs of life, and the other methods run on the timetable's thread.
+ * <p>The executor reports the signs of life, and the other methods run on the worker of the jobs.
  */
 public final class LegacyMembers {
-
-  /** How far a hand-over keeps away from a tick, to cover a heartbeat interval and clock skew. */
-  static final long MARGIN_NANOS = Duration.ofMillis(200).toNanos();
-
-  /** Long enough to wait for a tick that is close, and for the margin after it. */
-  static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
   /** The sender of the latest heartbeat, until it is gone; or else empty. */
   private String connected = "";
@@ -77,20 +69,5 @@ public final class LegacyMembers {
   /** The time up to which a legacy leader is taken to have run all ticks. */
   OptionalLong ranUntilNanos() {
     return wasPredecessor() ? OptionalLong.of(heardNanos) : earlierNanos;
-  }
-
-  /** Positive while a tick is too close for a hand-over: the time after which to ask again. */
-  static long nanosUntilClear(Ticks ticks, Now now) {
-    long untilNext =
-        ticks.next().map(now::nanosUntil).filter(time -> time > 0).orElse(JobState.NEVER);
-    long sinceLast =
-        ticks
-            .last()
-            .map(tick -> -now.nanosUntil(tick))
-            .filter(time -> time >= 0)
-            .orElse(JobState.NEVER);
-    // With frequent ticks the margin shrinks, so that half of the time remains clear.
-    long margin = Math.min(MARGIN_NANOS, untilNext / 4 + sinceLast / 4);
-    return untilNext < margin ? untilNext : margin - sinceLast;
   }
 }

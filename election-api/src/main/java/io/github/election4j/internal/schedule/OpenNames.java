@@ -1,0 +1,76 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Knows the run that is under way under each name, and so keeps a job from overlapping itself. A
+ * run of a scheduled job <em>owns</em> the job's name, whereas calls with another name may share
+ * that name. For any thread.
+ *
+ * <p>A run that has ended owns its name until the timetable has learned of the end. Only a call can
+ * take the name earlier. So the timetable starts a run only after it has seen all earlier runs of
+ * that job.
+ */
+public final class OpenNames {
+
+  /** {@code calls} is 0 if there is an {@code owner}. */
+  private record Use(Optional<StartedRun> owner, int calls) {
+    static Use by(StartedRun run) {
+      return new Use(Optional.of(run), 0);
+    }
+
+    static Use shared(int calls) {
+      return new Use(Optional.empty(), calls);
+    }
+
+    boolean isOver() {
+      return owner.filter(StartedRun::hasEnded).isPresent();
+    }
+  }
+
+  private final ConcurrentMap<String, Use> uses = new ConcurrentHashMap<>();
+
+  boolean isOpen(String name) {
+    return uses.containsKey(name);
+  }
+
+  Optional<StartedRun> ownerOf(String name) {
+    return Optional.ofNullable(uses.get(name)).flatMap(Use::owner);
+  }
+
+  Stream<StartedRun> owners() {
+    return uses.values().stream().flatMap(use -> use.owner().stream());
+  }
+
+  public boolean tryAcquire(StartedRun run) {
+    boolean isCall = run.cause() == StartedRun.Cause.CALL;
+    return uses.merge(run.name(), Use.by(run), (use, own) -> isCall && use.isOver() ? own : use)
+        .equals(Use.by(run));
+  }
+
+  /** Has no effect if a call has taken the name meanwhile. */
+  void release(StartedRun run) {
+    uses.remove(run.name(), Use.by(run));
+  }
+
+  /** Fails while the run of a closed registration still has the name. */
+  public boolean tryShare(String name) {
+    BinaryOperator<Use> join =
+        (use, first) ->
+            use.owner().isPresent() && !use.isOver() ? use : Use.shared(use.calls() + 1);
+    return uses.merge(name, Use.shared(1), join).owner().isEmpty();
+  }
+
+  public void unshare(String name) {
+    uses.computeIfPresent(
+        name, (key, use) -> use.calls() == 1 ? null : Use.shared(use.calls() - 1));
+  }
+}
