@@ -6,6 +6,7 @@ package io.github.election4j;
 
 import static java.util.Objects.requireNonNull;
 
+import io.github.election4j.internal.records.JobRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -131,7 +132,7 @@ public final class Schedule {
   public static Schedule fixedDelay(Duration delay) {
     requireNonNull(delay, "delay");
     return new Schedule(
-        "with a delay of " + delay,
+        JobRecord.FIXED_DELAY + delay,
         after -> Optional.empty(),
         Optional.of(delay),
         Duration.ZERO,

@@ -28,6 +28,15 @@ public record JobRecord(
   public static final int MAX_NAME_LENGTH = 256;
   static final int MAX_SCHEDULE_LENGTH = 96;
 
+  /**
+   * The name of the one record that belongs to no job. It covers the time up to the latest doubt of
+   * a leader. The record {@linkplain #isClosed is closed}, so no release lists it as a job.
+   */
+  public static final String DOUBT = "\0doubt";
+
+  /** How {@code schedule} begins if the job has a fixed delay, in every release. */
+  public static final String FIXED_DELAY = "with a delay of ";
+
   /** The term of the leader that wrote a record, and the number of the write in its process. */
   public record Version(long term, long sequence) {
 
@@ -111,6 +120,10 @@ public record JobRecord(
     return plan.next.isEmpty()
         && running().isEmpty()
         && !lastOutcome.equals(Optional.of(Outcome.UNKNOWN));
+  }
+
+  public boolean hasFixedDelay() {
+    return schedule.startsWith(FIXED_DELAY);
   }
 
   @Override

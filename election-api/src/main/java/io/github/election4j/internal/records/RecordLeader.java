@@ -8,6 +8,7 @@ import io.github.election4j.internal.records.RecordMessage.Kind;
 import io.github.election4j.internal.records.RecordMessage.Memory;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationMember;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The records of one elected leader: it first reads those of the voters, and then sends its own to
- * all members (design, section 10 rules 2 to 4). At most one call to each peer is under way, so the
- * records that change meanwhile share the next message.
+ * The records of one elected leader: it first reads those of the other members, and then sends its
+ * own to all members (design, section 10 rules 2 to 4). At most one call to each peer is under way,
+ * so the records that change meanwhile share the next message.
  */
 public final class RecordLeader {
 
@@ -64,6 +65,7 @@ public final class RecordLeader {
 
   private final RecordStore store;
   private final LegacyMembers legacy;
+  private final boolean hasFollowed;
   private final String self;
   private final long term;
 
@@ -75,7 +77,10 @@ public final class RecordLeader {
   /** The voters must get the records up to this position without delay. */
   private long urgentPosition;
 
-  RecordLeader(RecordStore store, LegacyMembers legacy, String self, long term) {
+  /** {@code hasFollowed} says whether this process has followed an earlier leader. */
+  RecordLeader(
+      RecordStore store, LegacyMembers legacy, boolean hasFollowed, String self, long term) {
+    this.hasFollowed = hasFollowed;
     this.store = store;
     this.legacy = legacy;
     this.self = self;
@@ -90,20 +95,13 @@ public final class RecordLeader {
     return self;
   }
 
-  /** Takes the present configuration, and returns whether the read has ended now. */
-  boolean update(Configuration current, long nowNanos) {
-    boolean wasReading = isReading();
-    if (isReading() && !configuration.members().isEmpty()) {
-      tryEndRead();
-    }
+  void update(Configuration current, long nowNanos) {
+    tryEndRead();
     // A predecessor that leaves may be removed before its answer arrives, and it knows the most.
     if (!isReading() || !awaitsAnswer()) {
       setConfiguration(current, nowNanos);
     }
-    if (isReading()) {
-      tryEndRead();
-    }
-    return wasReading && !isReading();
+    tryEndRead();
   }
 
   private void setConfiguration(Configuration current, long nowNanos) {
@@ -146,24 +144,25 @@ public final class RecordLeader {
 
   // ---- reading
 
-  /** Ends the read if enough voters have answered. */
+  /**
+   * Ends the read as soon as it is certain, or else when every reachable member has answered. A
+   * member without a vote proves nothing, but may hold the only records that are left.
+   */
   private void tryEndRead() {
-    boolean selfRemembers = remembers(store.memory());
-    int remembering = voters(peer -> peer.answer.filter(this::remembers).isPresent());
+    if (!isReading() || configuration.members().isEmpty()) {
+      return;
+    }
     boolean certain =
-        isMajority(remembering, selfRemembers)
+        isMajority(
+                voters(peer -> peer.answer.filter(this::remembers).isPresent()),
+                remembers(store.memory()))
             || hasPreviousTerm(store.memory())
-            || voters(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent()) > 0;
-    int silent = voters(peer -> peer.answer.isEmpty() && !peer.isLegacy());
-    boolean heardAllReachable = isMajority(voters(peer -> true) - silent, true) && !awaitsAnswer();
-    if (certain || heardAllReachable) {
-      // The records may be out of date, or silent voters may have some that we lack. With neither,
-      // the cluster is new or has forgotten everything.
-      boolean mayLackStart = !store.isEmpty() || isMajority(remembering + silent, selfRemembers);
+            || anyPeer(peer -> peer.answer.filter(this::hasPreviousTerm).isPresent());
+    if (certain || (isMajority(voters(peer -> !peer.isUnread()), true) && !awaitsAnswer())) {
+      // A predecessor that has been removed is a member that has not answered, too.
+      boolean isNewCluster = store.isEmpty() && !anyPeer(Peer::isUnread) && !hasFollowed;
       OptionalLong assumedNanos = legacy.ranUntilNanos();
-      if (!certain && mayLackStart && !hasLegacyVoter() && !legacy.wasPredecessor()) {
-        result = new ReadResult.InDoubt();
-      } else {
+      if (certain || isNewCluster || hasLegacyVoter() || legacy.wasPredecessor()) {
         result =
             assumedNanos.isPresent()
                 ? new ReadResult.AssumedUntil(assumedNanos.getAsLong())
@@ -175,7 +174,11 @@ public final class RecordLeader {
   }
 
   private boolean awaitsAnswer() {
-    return voters(peer -> peer.answer.isEmpty() && peer.mayAnswer()) > 0;
+    return anyPeer(peer -> peer.isUnread() && !peer.isFailing());
+  }
+
+  private boolean anyPeer(Predicate<Peer> condition) {
+    return peers.values().stream().anyMatch(condition);
   }
 
   /**
@@ -202,9 +205,14 @@ public final class RecordLeader {
     return result;
   }
 
-  /** The records now cover all ticks in doubt, so a later leader can rely on them. */
-  public void onDoubtRecorded() {
+  /**
+   * If this leader is in doubt, records that any tick up to {@code gained} may have started. Later
+   * leaders rely on this leader's records, so they must inherit the doubt, even about jobs that
+   * this leader lacks. Must precede all other writes.
+   */
+  public void recordDoubt(Instant gained) {
     if (phase == Phase.IN_DOUBT) {
+      write(JobRecord.of(JobRecord.DOUBT, "", gained, Optional.empty()), true);
       phase = Phase.COMPLETE;
       announce();
     }
@@ -337,6 +345,10 @@ public final class RecordLeader {
       return state == PeerState.LEGACY;
     }
 
+    boolean isUnread() {
+      return answer.isEmpty() && !isLegacy();
+    }
+
     boolean isFailing() {
       return state == PeerState.FAILING;
     }
@@ -347,8 +359,7 @@ public final class RecordLeader {
     }
 
     long nanosUntilCall(long nowNanos) {
-      boolean wanted =
-          isReading() ? member.voter() && answer.isEmpty() : needsCall || held < store.position();
+      boolean wanted = isReading() ? isUnread() : needsCall || held < store.position();
       if (inFlight || isLegacy() || !wanted) {
         return Long.MAX_VALUE;
       }

@@ -36,7 +36,7 @@ public final class RecordStore {
 
   private record Entry(JobRecord record, long position) {}
 
-  private final Predicate<String> isScheduledHere;
+  private final Predicate<String> isKept;
   private final int maxBatchBytes;
   private final Map<String, Entry> byName = new ConcurrentHashMap<>();
   private final NavigableMap<Long, JobRecord> byPosition = new TreeMap<>();
@@ -49,7 +49,7 @@ public final class RecordStore {
    * maxBatchBytes} limits the records in one message.
    */
   public RecordStore(Predicate<String> isScheduledHere, int maxBatchBytes) {
-    this.isScheduledHere = isScheduledHere;
+    isKept = isScheduledHere.or(JobRecord.DOUBT::equals);
     this.maxBatchBytes = maxBatchBytes;
   }
 
@@ -100,7 +100,7 @@ public final class RecordStore {
       if (bytes > MAX_BYTES) {
         // More than necessary, so that the next records do not each cause a pass.
         Predicate<JobRecord> evictable =
-            old -> bytes > MAX_BYTES / 10 * 9 && !isScheduledHere.test(old.name());
+            old -> bytes > MAX_BYTES / 10 * 9 && !isKept.test(old.name());
         // Closed jobs go first, because the loss of another record can repeat a tick.
         removeIf(evictable.and(JobRecord::isClosed));
         removeIf(evictable);
@@ -122,7 +122,7 @@ public final class RecordStore {
 
   private boolean isExpired(JobRecord record, Instant now) {
     Instant due = record.plan().next().orElse(record.plan().covered());
-    return now.minus(RETENTION).isAfter(due) && !isScheduledHere.test(record.name());
+    return now.minus(RETENTION).isAfter(due) && !isKept.test(record.name());
   }
 
   /** Tests the records from the one that has changed least recently. */

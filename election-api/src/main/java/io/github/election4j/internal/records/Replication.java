@@ -26,13 +26,20 @@ public final class Replication {
   private final LegacyMembers legacy;
   private Optional<RecordLeader> leader = Optional.empty();
   private boolean wanted;
+  private boolean hasFollowed;
 
-  /** The term that {@link #held} and {@link #probe} belong to. */
+  /** This member's identity in its latest configuration, or 0. */
+  private long identity;
+
+  private boolean hasLeader;
+
+  /** The term that {@link #held}, {@link #isCaughtUp} and {@link #probe} belong to. */
   private long term;
 
   /** The position in the leader's store up to which this follower has all records. */
   private long held;
 
+  private boolean isCaughtUp;
   private Probe probe = new Probe(0);
   private long sweptNanos;
 
@@ -50,7 +57,7 @@ public final class Replication {
     leader.ifPresent(own -> own.onRestarted(id));
   }
 
-  /** Present while this member is the elected leader, and has read the records of the voters. */
+  /** Present while this member is the elected leader, and its read has ended. */
   public Optional<RecordLeader> writer() {
     return leader.filter(own -> !own.isReading());
   }
@@ -60,25 +67,39 @@ public final class Replication {
     return leader.map(RecordLeader::progress).orElse(OptionalLong.empty());
   }
 
-  /** Takes the present state of the cluster. Returns whether a read has ended now. */
-  public boolean update(Members members, long nowNanos, Instant wall) {
+  /** Whether this member follows a leader that has sent it all records. */
+  public boolean isCaughtUp() {
+    return hasLeader && isCaughtUp;
+  }
+
+  /** Takes the present state of the cluster. */
+  public void update(Members members, long nowNanos, Instant wall) {
+    // Safety: a replica enters another cluster with another identity. The versions of two clusters'
+    // configurations say nothing about a common voter.
+    if (identity != 0 && identity != members.identityOf(members.self())) {
+      store.setMemory(Memory.NONE);
+    }
+    identity = members.identityOf(members.self());
+    hasLeader = members.leader().isPresent();
     if (members.term() != term) {
       term = members.term();
       held = 0;
+      isCaughtUp = false;
       probe = new Probe(term);
       leader = Optional.empty();
       sweptNanos = nowNanos - SWEEP_NANOS;
     }
-    if (members.leader().isPresent() && nowNanos - sweptNanos >= SWEEP_NANOS) {
+    if (hasLeader && nowNanos - sweptNanos >= SWEEP_NANOS) {
       store.removeOutdated(term, wall);
       sweptNanos = nowNanos;
     }
     if (!members.isLedBy(members.self())) {
+      hasFollowed |= hasLeader;
       leader = Optional.empty();
     } else if (leader.isEmpty() && (wanted || !store.isEmpty())) {
-      leader = Optional.of(new RecordLeader(store, legacy, members.self(), term));
+      leader = Optional.of(new RecordLeader(store, legacy, hasFollowed, members.self(), term));
     }
-    return leader.isPresent() && leader.get().update(members.configuration(), nowNanos);
+    leader.ifPresent(own -> own.update(members.configuration(), nowNanos));
   }
 
   /**
@@ -114,6 +135,7 @@ public final class Replication {
       held = Math.max(held, request.through());
       long version = request.memory().configuration();
       if (version > 0) {
+        isCaughtUp = true;
         store.setMemory(
             new Memory(
                 version, Math.max(store.memory().completeTerm(), request.memory().completeTerm())));

@@ -19,18 +19,26 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
   public enum Kind {
     /** A run of an earlier leader was interrupted, or has no recorded end. */
     UNFINISHED,
-    /** A leader in doubt skips the ticks up to the beginning of its leadership. */
+    /** The ticks up to a doubt are skipped, because they may have started. */
     SKIPPED_IN_DOUBT,
-    /** A leader in doubt runs a tick that may have run, because of {@code atLeastOnceWithin}. */
+    /** A tick from before a doubt runs, because of {@code atLeastOnceWithin}. */
     RUN_IN_DOUBT,
     GIVEN_UP,
     WRONG_CLOCK,
     LEFT_TO_LEGACY_MEMBER,
+    /** A follower has a job that is overdue, because the leader lacks it. */
+    UNKNOWN_TO_LEADER,
+    /** The leader's schedule differs from the recorded schedule, and makes a past tick due. */
+    DUE_BY_OTHER_SCHEDULE,
+    OTHER_SCHEDULE,
+    /** A tick has passed under a leader that lacks the job. */
+    LAPSED,
     REPEATED,
     RUN_WITHOUT_RECORD;
 
+    /** The warnings are declared first. */
     public boolean isWarning() {
-      return this != REPEATED && this != RUN_WITHOUT_RECORD;
+      return compareTo(OTHER_SCHEDULE) < 0;
     }
 
     /** Whether a run has not finished, or may not have. */

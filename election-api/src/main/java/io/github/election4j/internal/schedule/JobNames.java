@@ -35,7 +35,9 @@ public final class JobNames {
   /** Checks a new job, and reserves its name. Calls the function of its schedule. */
   public JobState add(String name, Schedule schedule, Now added, Predicate<StartedRun> starter) {
     Instant now = added.wall();
-    if (name.isBlank() || name.length() > JobRecord.MAX_NAME_LENGTH) {
+    if (name.isBlank()
+        || name.equals(JobRecord.DOUBT)
+        || name.length() > JobRecord.MAX_NAME_LENGTH) {
       String start = name.substring(0, Math.min(name.length(), JobRecord.MAX_NAME_LENGTH));
       throw refusal(start, "expected a name of 1 to 256 characters that is not blank");
     }
@@ -97,32 +99,23 @@ public final class JobNames {
 
   /**
    * Implements {@code Election.jobs}: the jobs of this member, and those of others on record. A job
-   * that the leader lacks gets no record, and so becomes overdue.
+   * that the leader lacks keeps this member's next tick, and so becomes overdue.
    */
   public List<JobStatus> list(RecordStore store, Now now, boolean leaderKeepsRecords) {
     Map<String, JobStatus> jobs = new TreeMap<>();
     store
         .all(now.wall())
-        .filter(record -> contains(record.name()) || !record.isClosed())
+        .filter(record -> !record.isClosed())
         .forEach(record -> jobs.put(record.name(), record));
-    names.forEach(
-        (name, job) ->
-            jobs.computeIfAbsent(
-                name,
-                absent ->
-                    unrecorded(
-                        name, job.schedule, leaderKeepsRecords ? job.added(now) : now.wall())));
-    return List.copyOf(jobs.values());
-  }
-
-  private static JobStatus unrecorded(String name, Schedule schedule, Instant since) {
-    Optional<Instant> next;
-    try {
-      next = schedule.next(since);
-    } catch (RuntimeException reportedByTheLeader) {
-      next = Optional.empty();
+    for (JobState job : names.values()) {
+      Instant since = leaderKeepsRecords ? job.added(now) : now.wall();
+      Optional<JobRecord> known = store.find(job.name);
+      JobRecord record =
+          known.orElseGet(() -> JobRecord.of(job.name, job.description, since, Optional.empty()));
+      Optional<Instant> next = job.unplannedTick(known, since).or(record::nextTick);
+      jobs.put(job.name, record.with(record.plan().covering(record.plan().covered(), next)));
     }
-    return JobRecord.of(name, schedule.toString(), since, next);
+    return List.copyOf(jobs.values());
   }
 
   public int size() {

@@ -31,6 +31,9 @@ public final class JobState {
   /** Returns false if the run cannot start. Otherwise {@link Timetable#onRunEnded} must follow. */
   final Predicate<StartedRun> starter;
 
+  /** Whether a tick waits for a call to end. Further calls are refused, or they would starve it. */
+  volatile boolean isTickWaiting;
+
   private final long addedNanos;
 
   /** For a fixed delay: when the latest run ended. Empty until a run of this leadership has. */
@@ -141,6 +144,18 @@ public final class JobState {
     }
     long delayNanos = schedule.delay().orElseThrow().toNanos();
     return Math.max(untilNanos, delayNanos - (now.nanos() - endedNanos.getAsLong()));
+  }
+
+  /** The tick after {@code since} that this member would run, if no leader has planned one. */
+  Optional<Instant> unplannedTick(Optional<JobRecord> record, Instant since) {
+    try {
+      return record.flatMap(JobRecord::nextTick).isPresent()
+          ? Optional.empty()
+          : schedule.next(
+              record.map(known -> known.plan().covered()).filter(since::isBefore).orElse(since));
+    } catch (RuntimeException | Error reportedByTheLeader) {
+      return Optional.empty();
+    }
   }
 
   Optional<Instant> overdueTick(Now now) {

@@ -38,10 +38,6 @@ public final class OpenNames {
 
   private final ConcurrentMap<String, Use> uses = new ConcurrentHashMap<>();
 
-  boolean isOpen(String name) {
-    return uses.containsKey(name);
-  }
-
   Optional<StartedRun> ownerOf(String name) {
     return Optional.ofNullable(uses.get(name)).flatMap(Use::owner);
   }
@@ -52,8 +48,9 @@ public final class OpenNames {
 
   public boolean tryAcquire(StartedRun run) {
     boolean isCall = run.cause() == StartedRun.Cause.CALL;
-    return uses.merge(run.name(), Use.by(run), (use, own) -> isCall && use.isOver() ? own : use)
-        .equals(Use.by(run));
+    return !(isCall && run.job.isTickWaiting)
+        && uses.merge(run.name(), Use.by(run), (use, own) -> isCall && use.isOver() ? own : use)
+            .equals(Use.by(run));
   }
 
   /** Has no effect if a call has taken the name meanwhile. */

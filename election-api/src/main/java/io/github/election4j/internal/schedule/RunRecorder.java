@@ -37,6 +37,9 @@ final class RunRecorder {
 
   private long deferredTerm;
 
+  /** The latest term of {@link #onRead}. An earlier write would hide an unfinished run. */
+  private long readTerm = -1;
+
   RunRecorder(RecordStore store, Replication replication, RunLog log) {
     this.store = store;
     this.replication = replication;
@@ -44,11 +47,12 @@ final class RunRecorder {
   }
 
   private Optional<RecordLeader> leaderOf(long term) {
-    return replication.writer().filter(leader -> leader.term() == term);
+    return replication.writer().filter(leader -> leader.term() == term && readTerm == term);
   }
 
   /** {@code runningHere} finds the run of a job that is under way in this process. */
   void onRead(RecordLeader leader, Function<String, Optional<StartedRun>> runningHere) {
+    readTerm = leader.term();
     for (JobRecord record : store.inOrder()) {
       // A leader that has reported a run has also rewritten its record, with a later term.
       Optional<Start> unreported =
@@ -96,9 +100,8 @@ final class RunRecorder {
         true);
   }
 
-  Claim claim(RecordLeader leader, JobState job, Ticks.Due due, Now now) {
-    StartedRun run = new StartedRun(job, Cause.TICK, leader.term(), due.tick(), now);
-    JobRecord before = recordOf(job, now);
+  Claim claim(RecordLeader leader, StartedRun run, Ticks.Due due) {
+    JobRecord before = recordOf(run.job, run.started());
     Optional<Instant> tick = Optional.of(due.tick());
     int crashes = before.plan().open().equals(tick) ? before.plan().crashes() : 0;
     JobRecord claimed =

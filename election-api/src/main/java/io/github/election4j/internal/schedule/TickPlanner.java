@@ -12,9 +12,7 @@ import io.github.election4j.internal.records.RecordLeader;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.schedule.JobEvent.Kind;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Decides from a job's record at which tick a leader continues, and records that plan (design,
@@ -28,13 +26,11 @@ final class TickPlanner {
   private final RecordStore store;
   private final RecordLeader leader;
   private final RunLog log;
-  private final long gainedNanos;
 
-  TickPlanner(RecordStore store, RecordLeader leader, RunLog log, long gainedNanos) {
+  TickPlanner(RecordStore store, RecordLeader leader, RunLog log) {
     this.store = store;
     this.leader = leader;
     this.log = log;
-    this.gainedNanos = gainedNanos;
   }
 
   /** {@code mayRepeat} is false while a run of the job continues here, because it may yet end. */
@@ -46,18 +42,18 @@ final class TickPlanner {
     }
     JobRecord record =
         known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
-    Instant gained = now.wallAt(gainedNanos);
-    Optional<Instant> doubted =
-        leader.result() instanceof ReadResult.InDoubt
-            ? job.schedule.next(covered).filter(tick -> !tick.isAfter(gained))
-            : Optional.empty();
+    Instant until = doubtedUntil(now);
+    Optional<Instant> doubted = job.schedule.next(covered).filter(tick -> !tick.isAfter(until));
     if (doubted.isPresent()) {
-      warnOfDoubt(
+      boolean skips = job.schedule.repeatWindow().isEmpty();
+      report(
+          skips ? Kind.SKIPPED_IN_DOUBT : Kind.RUN_IN_DOUBT,
           job.name,
-          job.schedule.repeatWindow().isEmpty() ? Kind.SKIPPED_IN_DOUBT : Kind.RUN_IN_DOUBT,
-          doubted.get());
+          doubted.get(),
+          "%s from %s until %s. Too few of the reachable voters remember whether an earlier leader has started them."
+              .formatted(skips ? "skips its ticks" : "may repeat a tick", doubted.get(), until));
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
-      covered = later(covered, unlessRepeatable(job, gained, now));
+      covered = later(covered, unlessRepeatable(job, until, now));
     }
     if (known.isEmpty() && job.schedule.next(covered).filter(job.added(now)::isAfter).isPresent()) {
       report(
@@ -68,40 +64,59 @@ final class TickPlanner {
     }
     job.ticks.planAfter(covered, now);
     Plan plan = record.plan().covering(covered, job.schedule.next(covered));
+    if (record.nextTick().isPresent() && !hasSameSchedule(job, record.plan())) {
+      reportOtherSchedule(job, record, plan, now);
+    }
     record = record.with(job.description, mayRepeat ? repeatIfDue(job, plan, now) : plan);
     if (!known.equals(Optional.of(record))) {
       leader.write(record, true);
     }
   }
 
-  /**
-   * Must follow the plans of this member's jobs. A later leader trusts the records of this one, so
-   * the doubt about the jobs that this member lacks must be recorded too.
-   */
-  void recordDoubt(Predicate<String> isScheduledHere, Now now) {
-    Instant gained = now.wallAt(gainedNanos);
-    for (JobRecord record :
-        leader.result() instanceof ReadResult.InDoubt ? store.inOrder() : List.<JobRecord>of()) {
-      Optional<Instant> missed = record.nextTick().filter(tick -> !tick.isAfter(gained));
-      if (missed.isPresent() && !isScheduledHere.test(record.name())) {
-        warnOfDoubt(record.name(), Kind.SKIPPED_IN_DOUBT, missed.get());
-        Plan plan = record.plan().covering(gained, Optional.empty());
-        leader.write(record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty()).with(plan), true);
-      }
-    }
-    leader.onDoubtRecorded();
+  /** Ignores a doubt from a clock that was far ahead, which would skip ticks at each failover. */
+  private Instant doubtedUntil(Now now) {
+    return store
+        .find(JobRecord.DOUBT)
+        .map(doubt -> doubt.plan().covered())
+        .filter(until -> until.isBefore(now.wall().plus(Ticks.MAX_SLEW)))
+        .map(until -> until.isAfter(now.wall()) ? now.wall() : until)
+        .orElse(Instant.MIN);
   }
 
-  private void warnOfDoubt(String name, Kind kind, Instant first) {
+  private static boolean hasSameSchedule(JobState job, Plan recorded) {
+    return job.schedule.next(recorded.covered()).equals(recorded.next());
+  }
+
+  private void reportOtherSchedule(JobState job, JobRecord recorded, Plan plan, Now now) {
+    boolean isDue = plan.next().filter(tick -> !tick.isAfter(now.wall())).isPresent();
     report(
-        kind,
-        name,
-        first,
-        (kind == Kind.SKIPPED_IN_DOUBT ? "skips its ticks" : "may repeat a tick")
-            + " from "
-            + first
-            + " until now. Too few of the reachable voters remember whether an earlier leader has"
-            + " started them.");
+        isDue ? Kind.DUE_BY_OTHER_SCHEDULE : Kind.OTHER_SCHEDULE,
+        job.name,
+        plan.covered(),
+        "has a different schedule on this leader. The next tick was %s (%s), and is now %s (%s).%s"
+            .formatted(
+                recorded.nextTick().orElseThrow(),
+                recorded.schedule(),
+                plan.next().map(Instant::toString).orElse("none"),
+                job.description,
+                isDue
+                    ? " That tick has passed, so the job runs now. Check that all members have the"
+                        + " same schedule and time zone."
+                    : ""));
+  }
+
+  /**
+   * The next tick of a job has come, and this leader lacks the job. Without a next tick the job
+   * counts as new, so the tick can run only on a member that had the job at that time.
+   */
+  void lapse(JobRecord record, Instant tick) {
+    report(
+        Kind.LAPSED,
+        record.name(),
+        tick,
+        "does not run at " + tick + ", because this leader does not have the job.");
+    leader.write(
+        record.with(record.plan().covering(record.plan().covered(), Optional.empty())), true);
   }
 
   private Instant coveredByRecord(JobState job, Optional<JobRecord> known, Now now) {
@@ -121,11 +136,11 @@ final class TickPlanner {
               + " Check the clocks of the members.");
       return now.wall();
     }
-    boolean isSameSchedule = job.schedule.next(plan.covered()).equals(plan.next());
-    // After its registration was closed, a job has no next tick, and counts as new.
+
+    // A job that was closed or has lapsed has no next tick, and counts as new.
     Instant deployed =
         plan.next().isEmpty() ? unlessRepeatable(job, job.added(now), now) : job.added(now);
-    return isSameSchedule ? plan.covered() : later(plan.covered(), deployed);
+    return hasSameSchedule(job, plan) ? plan.covered() : later(plan.covered(), deployed);
   }
 
   /** A clock that was a year ahead must not stop the job for a year. Skipping one tick is fine. */

@@ -7,7 +7,7 @@ package io.github.election4j.internal.schedule;
 import static java.util.Objects.requireNonNull;
 
 import io.github.election4j.JobStatus.Outcome;
-import io.github.election4j.internal.records.ReadResult;
+import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.RecordLeader;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
@@ -51,6 +51,9 @@ public final class Timetable {
 
   private static final long START_RETRY_NANOS = Duration.ofMillis(10).toNanos();
 
+  /** How long a new leader waits for its application to register a job that is due. */
+  private static final long REGISTRATION_NANOS = Duration.ofSeconds(5).toNanos();
+
   /** No run counts as stuck before it has taken this time. */
   public static final long MIN_STUCK_NANOS = Duration.ofSeconds(20).toNanos();
 
@@ -69,6 +72,7 @@ public final class Timetable {
   private final OpenNames openNames;
   private final Runner runner;
   private final RunRecorder recorder;
+  private final UnplannedJobs unplanned;
   private final Map<String, JobState> jobs = new LinkedHashMap<>();
 
   private Optional<Tenure> tenure = Optional.empty();
@@ -79,6 +83,7 @@ public final class Timetable {
     this.openNames = openNames;
     this.runner = runner;
     recorder = new RunRecorder(store, replication, runner);
+    unplanned = new UnplannedJobs(store, runner);
   }
 
   /**
@@ -118,24 +123,13 @@ public final class Timetable {
     openNames.owners().filter(run -> run.term() == term).forEach(begun::track);
   }
 
-  /** Must follow when {@link Replication#update} says that a read has ended. */
-  public void onRead() {
-    RecordLeader leader = replication.writer().orElseThrow();
-    // Safety: a doubtful leader may hold an old record. Rewriting it would replace the newer record
-    // on all members, so that must wait for planAfterRead, which adds the doubt in the same step.
-    if (!(leader.result() instanceof ReadResult.InDoubt)) {
-      reportUnfinishedRuns(leader);
-    }
-  }
-
-  private void reportUnfinishedRuns(RecordLeader leader) {
-    recorder.onRead(leader, openNames::ownerOf);
-  }
-
   /** Begins a hand-over, which interrupts the remaining runs at {@code interruptNanos}. */
   public void beginHandOver(long nowNanos, long interruptNanos) {
     tenure.ifPresent(
-        own -> own.handOver = Optional.of(new HandOverStarts(own.runs, nowNanos, interruptNanos)));
+        own -> {
+          own.handOver = Optional.of(new HandOverStarts(own.runs, nowNanos, interruptNanos));
+          own.lacking.pauseTicksUntil(nowNanos);
+        });
   }
 
   /** The hand-over now waits for nothing but the scheduled runs of this leadership. */
@@ -152,10 +146,8 @@ public final class Timetable {
   /** The application has started a run itself. {@link #onRunEnded} must follow. */
   public void onCallStarted(StartedRun run) {
 
-    Optional<JobState> job = Optional.ofNullable(jobs.get(run.name()));
-    tenure.ifPresent(own -> job.ifPresent(own::withdraw));
     tenure.filter(own -> own.term == run.term()).ifPresent(own -> own.track(run));
-    job.ifPresent(state -> recorder.onStarted(state, run));
+    Optional.ofNullable(jobs.get(run.name())).ifPresent(job -> recorder.onStarted(job, run));
   }
 
   public void onRunEnded(StartedRun run, Outcome outcome, Now now) {
@@ -176,15 +168,18 @@ public final class Timetable {
     onNameFreed(run.name(), now);
   }
 
-  /** A call that the timetable does not know has given up a name. */
+  /** A call that was no run of a job has given up its name, for which a tick may have waited. */
   public void onNameFreed(String name, Now now) {
     Optional.ofNullable(jobs.get(name))
-        .ifPresent(job -> tenure.ifPresent(own -> own.enqueue(job, now)));
+        .ifPresent(job -> tenure.ifPresent(own -> own.plan(job, now)));
   }
 
   /** Starts what is due, and returns the time after which to poll again at the latest. */
   public long poll(Now now) {
-    return tenure.map(own -> own.poll(now)).orElse(JobState.NEVER);
+    if (tenure.isPresent()) {
+      return tenure.get().poll(now);
+    }
+    return replication.isCaughtUp() ? unplanned.poll(jobs.values(), now) : JobState.NEVER;
   }
 
   /** The state that lasts for one active leadership and its hand-over. */
@@ -202,6 +197,9 @@ public final class Timetable {
 
     /** Those of {@link #runs} that are not stuck, by the time at which they may be. */
     private final DueQueue<StartedRun> watched = new DueQueue<>();
+
+    /** The names of the jobs on record that this leader lacked, by their next ticks. */
+    private final DueQueue<String> lacking = new DueQueue<>();
 
     /** Empty until the records are read. */
     private Optional<TickPlanner> planner = Optional.empty();
@@ -221,6 +219,7 @@ public final class Timetable {
       this.term = term;
       this.gainedNanos = gainedNanos;
       latestWall = now.wall();
+      lacking.pauseTicksUntil(gainedNanos + REGISTRATION_NANOS);
     }
 
     long poll(Now now) {
@@ -234,7 +233,8 @@ public final class Timetable {
       hasLegacyVoter = leader.map(RecordLeader::hasLegacyVoter).orElse(hasLegacyVoter);
       int claimed = claims.size();
       for (JobState job : queue.takeDue(now)) {
-        callSchedule(job, now, () -> onDue(job, leader, now));
+        callSchedule(
+            job, now, () -> job.isTickWaiting = !tryBegin(job, leader, now) && job.hasTicks());
       }
       if (claims.size() > claimed) {
         queue.pauseTicksUntil(now.nanos() + batchNanos(jobs.size()));
@@ -246,6 +246,7 @@ public final class Timetable {
         Map.Entry<JobState, Claim> first = claims.pollFirstEntry();
         startClaimed(first.getKey(), first.getValue(), now);
       }
+      lacking.takeDue(now).forEach(this::lapseIfLacking);
       watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
       updateStall(replication.progress(), now);
       long waitNanos = MAX_WAIT_NANOS;
@@ -256,7 +257,17 @@ public final class Timetable {
           waitNanos = releaseIfComplete(handOver.get(), leader.get(), now);
         }
       }
-      return Math.min(waitNanos, queue.nanosUntilFirst(now));
+      return Math.min(
+          waitNanos, Math.min(queue.nanosUntilFirst(now), lacking.nanosUntilFirst(now)));
+    }
+
+    private void lapseIfLacking(String name) {
+      store
+          .find(name)
+          .filter(record -> !jobs.containsKey(name) && replication.writer().isPresent())
+          .ifPresent(
+              record ->
+                  record.nextTick().ifPresent(tick -> planner.orElseThrow().lapse(record, tick)));
     }
 
     private void updateStall(OptionalLong latest, Now now) {
@@ -272,13 +283,12 @@ public final class Timetable {
     }
 
     private void planAfterRead(RecordLeader leader, Now now) {
-      if (leader.result() instanceof ReadResult.InDoubt) {
-        reportUnfinishedRuns(leader);
-      }
-      planner = Optional.of(new TickPlanner(store, leader, runner, gainedNanos));
+      leader.recordDoubt(now.wallAt(gainedNanos));
+      recorder.onRead(leader, openNames::ownerOf);
+      planner = Optional.of(new TickPlanner(store, leader, runner));
       for (JobState job : jobs.values()) {
         plan(job, now);
-        if (job.nanosUntilReady(now) <= 0 && !openNames.isOpen(job.name)) {
+        if (job.nanosUntilReady(now) <= 0 && openNames.ownerOf(job.name).isEmpty()) {
           // A tick that has come during the read is this leader's own, and replaces no missed one.
           callSchedule(
               job,
@@ -288,7 +298,11 @@ public final class Timetable {
                       Collections.max(List.of(now.wallAt(gainedNanos), job.added(now)))));
         }
       }
-      planner.get().recordDoubt(jobs::containsKey, now);
+      for (JobRecord record : store.inOrder()) {
+        if (!jobs.containsKey(record.name()) && !record.hasFixedDelay()) {
+          record.nextTick().ifPresent(tick -> lacking.addAt(record.name(), tick));
+        }
+      }
     }
 
     void plan(JobState job, Now now) {
@@ -300,7 +314,7 @@ public final class Timetable {
             job,
             now,
             () -> {
-              planner.get().plan(job, !openNames.isOpen(job.name), now);
+              planner.get().plan(job, openNames.ownerOf(job.name).isEmpty(), now);
               if (job.onPlanned()) {
                 runner.onScheduleRecovered(job.name);
               }
@@ -309,9 +323,9 @@ public final class Timetable {
       }
     }
 
-    /** Files a job under the time at which it is due. A job never overlaps itself. */
+    /** Files a job under the time at which it is due. A tick can come during a call. */
     private void enqueue(JobState job, Now now) {
-      if (openNames.isOpen(job.name) || claims.containsKey(job)) {
+      if (openNames.ownerOf(job.name).filter(run -> run.cause() != Cause.CALL).isPresent()) {
         return;
       }
       long untilNanos = job.nanosUntilReady(now);
@@ -325,35 +339,43 @@ public final class Timetable {
     /** Takes a job out of the queue, and retracts its claim. */
     void withdraw(JobState job) {
       queue.remove(job);
-      Optional.ofNullable(claims.remove(job)).ifPresent(recorder::retract);
+      job.isTickWaiting = false;
+      Optional.ofNullable(claims.remove(job)).ifPresent(this::retract);
     }
 
-    private void onDue(JobState job, Optional<RecordLeader> leader, Now now) {
+    private void retract(Claim claim) {
+      recorder.retract(claim);
+      openNames.release(claim.run());
+    }
+
+    /**
+     * Claims the tick of a job that is due, starts its run, or queues the job again. Returns false
+     * if a call has the job's name. The end of that call then queues the job.
+     */
+    private boolean tryBegin(JobState job, Optional<RecordLeader> leader, Now now) {
+      long untilNanos = nanosUntilAllowed(job, now);
       if (job.needsPlan()) {
         plan(job, now);
-        return;
-      }
-      if (job.hasTicks() && (planner.isEmpty() || job.overdueTick(now).isEmpty())) {
+      } else if (job.hasTicks() && (leader.isEmpty() || job.overdueTick(now).isEmpty())) {
         // Only the initial delay has ended.
-        enqueue(job, now);
-        return;
-      }
-      if (openNames.isOpen(job.name)) {
-        // The end of that run queues the job again.
-        return;
-      }
-      long untilNanos = nanosUntilAllowed(job, now);
-      if (untilNanos > 0) {
+        leader.ifPresent(own -> enqueue(job, now));
+      } else if (untilNanos > 0) {
         retryAfter(job, untilNanos, now);
-      } else if (job.hasTicks()) {
-        leader.ifPresent(
-            own -> claims.put(job, recorder.claim(own, job, job.ticks.latestDue(now.wall()), now)));
       } else {
-        StartedRun run = new StartedRun(job, Cause.DELAY, term, now.wall(), now);
-        if (tryStart(job, run, now)) {
+        Optional<Ticks.Due> due =
+            job.hasTicks() ? Optional.of(job.ticks.latestDue(now.wall())) : Optional.empty();
+        Cause cause = job.hasTicks() ? Cause.TICK : Cause.DELAY;
+        StartedRun run =
+            new StartedRun(job, cause, term, due.map(Ticks.Due::tick).orElse(now.wall()), now);
+        if (!openNames.tryAcquire(run)) {
+          return false;
+        } else if (due.isPresent()) {
+          claims.put(job, recorder.claim(leader.orElseThrow(), run, due.get()));
+        } else if (tryStart(run, now)) {
           recorder.onStarted(job, run);
         }
       }
+      return true;
     }
 
     private long nanosUntilAllowed(JobState job, Now now) {
@@ -372,21 +394,21 @@ public final class Timetable {
       // A hand-over may have begun since the claim. A legacy successor would not run the tick.
       long untilNanos = hasLegacyVoter ? 0 : nanosUntilAllowed(job, now);
       claim.run().delayUntil(now.nanos());
-      if (untilNanos <= 0 && tryStart(job, claim.run(), now)) {
+      if (untilNanos <= 0 && tryStart(claim.run(), now)) {
         job.ticks.onStarted(claim.due(), now);
       } else {
-        recorder.retract(claim);
+        retract(claim);
         retryAfter(job, untilNanos > 0 ? untilNanos : JobState.NEVER, now);
       }
     }
 
-    private boolean tryStart(JobState job, StartedRun run, Now now) {
-      boolean started = openNames.tryAcquire(run) && job.starter.test(run);
+    private boolean tryStart(StartedRun run, Now now) {
+      boolean started = run.job.starter.test(run);
       if (started) {
         track(run);
       } else {
         openNames.release(run);
-        retryAfter(job, START_RETRY_NANOS, now);
+        retryAfter(run.job, START_RETRY_NANOS, now);
       }
       return started;
     }
@@ -462,7 +484,7 @@ public final class Timetable {
 
     void end(Now now) {
       updateStall(OptionalLong.empty(), now);
-      List.copyOf(claims.keySet()).forEach(this::withdraw);
+      jobs.values().forEach(this::withdraw);
 
       if (handOver.isPresent() && hasLegacyVoter) {
         for (JobState job : jobs.values()) {
@@ -487,6 +509,7 @@ public final class Timetable {
       try {
         call.run();
       } catch (Throwable failure) {
+        job.isTickWaiting = false;
         Duration delay = job.onScheduleFailed();
         queue.addAt(job, now.nanos() + delay.toNanos());
         runner.onScheduleFailed(job.name, failure, delay);

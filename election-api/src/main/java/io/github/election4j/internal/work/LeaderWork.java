@@ -100,7 +100,7 @@ public final class LeaderWork {
   /** The member's counters together with those of its tasks. */
   public NamedCounters addTo(ElectionCounters counters) {
     return NamedCounters.of(counters, status(), runsCutShort())
-        .with("task-working", isWorking() ? 1 : 0)
+        .with("task-working", isWorking() && (hasScheduledJobs() || isAnyRunning()) ? 1 : 0)
         .with("jobs-stuck", outcomes.stuckRuns() + (jobs.obstacle().isPresent() ? 1 : 0))
         .with("job-runs-unfinished", outcomes.runsUnfinished());
   }

@@ -7,6 +7,7 @@ package io.github.election4j.internal.work;
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.JobStatus.Outcome;
 import io.github.election4j.TaskStatus;
+import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.StartedRun;
 import io.github.election4j.internal.work.WorkHost.Level;
 import java.time.Duration;
@@ -25,6 +26,9 @@ final class Outcomes {
   private static final int MAX_FAILED_JOBS = 1_024;
 
   private static final int MAX_NAMED_JOBS = 3;
+
+  /** The log queues 1,024 lines, and a new leader can find 10,000 unfinished runs at once. */
+  private static final int MAX_LOGGED_RUNS = 500;
 
   /** {@code cutShort} is the exception for the caller of a job that was interrupted. */
   record Result(Outcome outcome, Optional<JobCutShortException> cutShort) {}
@@ -57,6 +61,9 @@ final class Outcomes {
   private final Map<String, Failure> failedSchedules = new ConcurrentHashMap<>();
 
   private final Set<StartedRun> stuck = ConcurrentHashMap.newKeySet();
+
+  /** Confined to the worker of the jobs. */
+  private int unfinishedInBatch;
 
   Outcomes(WorkHost host) {
     this.host = host;
@@ -169,8 +176,27 @@ final class Outcomes {
     return host.holdsLease(failure.term());
   }
 
-  void onUnfinished() {
-    unfinished.incrementAndGet();
+  /** On the worker of the jobs. */
+  void onEvent(JobEvent event) {
+    if (event.kind().isUnfinished()) {
+      unfinished.incrementAndGet();
+      if (++unfinishedInBatch > MAX_LOGGED_RUNS) {
+        return;
+      }
+    }
+    host.log(event);
+  }
+
+  /** On the worker of the jobs. */
+  void onBatchEnded() {
+    if (unfinishedInBatch > MAX_LOGGED_RUNS) {
+      String text =
+          (unfinishedInBatch - MAX_LOGGED_RUNS)
+              + " more unfinished or skipped runs are not logged. Election.jobs() lists their jobs"
+              + " with the last outcome UNKNOWN or INTERRUPTED.";
+      host.log(Level.WARNING, host.leadership().term(), text, text, Optional.empty());
+    }
+    unfinishedInBatch = 0;
   }
 
   long runsUnfinished() {

@@ -53,12 +53,12 @@ final class RecordKeeper {
 
   private Optional<Throwable> lastFailure = Optional.empty();
 
-  /** Called on the worker. */
   interface Listener {
-    /** Retracts the claims of a leadership that has ended, before another leader can read them. */
-    void beforeUpdate(Now now);
+    /** The member has a job, or has learned of one. On any thread. */
+    void onFirstUse();
 
-    void onRead();
+    /** Retracts the claims of an ended leadership before another leader reads. On the worker. */
+    void beforeUpdate(Now now);
   }
 
   RecordKeeper(
@@ -73,6 +73,17 @@ final class RecordKeeper {
   /** The most bytes of records that one envelope of the host's transport can carry. */
   static int maxRecordsBytes(WorkHost host) {
     return RecordCodec.maxRecordsBytes(host.maxEnvelopeBodyBytes().orElse(Envelope.MAX_BODY_BYTES));
+  }
+
+  boolean isInUse() {
+    return inUse;
+  }
+
+  private void markInUse() {
+    if (!inUse) {
+      inUse = true;
+      listener.onFirstUse();
+    }
   }
 
   /** For any thread. */
@@ -93,9 +104,7 @@ final class RecordKeeper {
   Members update(Now now) {
     Members members = host.members();
     listener.beforeUpdate(now);
-    if (replication.update(members, now.nanos(), now.wall())) {
-      listener.onRead();
-    }
+    replication.update(members, now.nanos(), now.wall());
     return members;
   }
 
@@ -108,7 +117,7 @@ final class RecordKeeper {
 
   /** Warns once if the transport has no envelopes. For any thread. */
   void onJobAdded() {
-    inUse = true;
+    markInUse();
     if (limitation().isPresent() && !warned.getAndSet(true)) {
       String text = "This member " + NO_ENVELOPES + ".";
       host.log(WorkHost.Level.WARNING, host.members().term(), text, text, Optional.empty());
@@ -117,7 +126,7 @@ final class RecordKeeper {
 
   /** Answers an envelope whose sender the host has verified. For any thread. */
   CompletableFuture<Envelope> answer(Envelope request) {
-    inUse = true;
+    markInUse();
     CompletableFuture<Envelope> reply = new CompletableFuture<>();
     worker.submit(
         () -> {

@@ -77,15 +77,20 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     JobState state = names.add(name, schedule, host.now(), job::tryStart);
     records.onJobAdded();
     worker.submit(() -> timetable.add(state, host.now()));
-    // Read after the name was added. The executor writes it, and then reads the names.
-    if (unheld.isPresent()) {
-      host.execute(this::holdIfLeading);
-    }
     return job;
   }
 
+  @Override
+  public void onFirstUse() {
+    // Read after isInUse() has become true. The executor writes unheld, and then reads isInUse().
+    if (unheld.isPresent()) {
+      host.execute(this::holdIfLeading);
+    }
+  }
+
   /**
-   * Empty if a run under that name is under way, and it or this call belongs to a scheduled job.
+   * Empty if a run under that name is under way, and it or this call belongs to a scheduled job. A
+   * tick that is due counts as such a run.
    */
   Optional<NameUse> tryUse(String name, long term) {
     Optional<JobState> job = names.find(name);
@@ -148,12 +153,15 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     holdIfLeading();
   }
 
-  /** An election without scheduled jobs takes no hold, so its hand-over waits for no worker. */
+  /**
+   * If no member has a scheduled job, the leader takes no hold, so its hand-over waits for no
+   * worker. Otherwise even a leader without jobs must keep the records up to date.
+   */
   private void holdIfLeading() {
     Optional<Gain> gain = unheld.filter(latest -> host.holdsLease(latest.leadership().term()));
     if (gain.isEmpty()) {
       unheld = Optional.empty();
-    } else if (!isEmpty()) {
+    } else if (records.isInUse()) {
       unheld = Optional.empty();
       Group group = registry.groupOf(gain.get().leadership(), true);
       group.hold(this);
@@ -191,15 +199,11 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     }
   }
 
-  @Override
-  public void onRead() {
-    timetable.onRead();
-  }
-
   private void poll() {
     Now now = host.now();
     Members members = records.update(now);
     long waitNanos = timetable.poll(now);
+    outcomes.onBatchEnded();
     waitNanos = Math.min(waitNanos, records.poll(members, now.nanos()));
     if (waitNanos != Long.MAX_VALUE) {
       worker.wakeAt(now.nanos() + Math.max(0, waitNanos));
@@ -245,10 +249,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
     @Override
     public void report(JobEvent event) {
-      if (event.kind().isUnfinished()) {
-        outcomes.onUnfinished();
-      }
-      host.log(event);
+      outcomes.onEvent(event);
     }
   }
 

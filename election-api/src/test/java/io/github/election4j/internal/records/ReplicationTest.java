@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.wire.Configuration;
+import io.github.election4j.wire.ConfigurationId;
+import io.github.election4j.wire.ConfigurationMember;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -188,6 +190,73 @@ class ReplicationTest {
 
     List.of("a", "b", "c").forEach(this::start);
     assertEquals(CERTAIN, lead("b").result());
+  }
+
+  @Test
+  @DisplayName("reads a member without a vote, which does not make the leader certain")
+  void readsObserver() {
+    configuration = withObserver(0);
+    lead("a").write(TestRecords.record("job"), true);
+    nanos += SECOND;
+    settle();
+    start("a");
+
+    assertEquals(IN_DOUBT, lead("a").result());
+    assertTrue(stores.get("a").find("job").isPresent());
+  }
+
+  private static Configuration withObserver(long identity) {
+    return new Configuration(
+        new ConfigurationId(0, 1),
+        List.of(
+            new ConfigurationMember("a", "a:7400", 0, true, 0),
+            new ConfigurationMember("b", "b:7400", 0, false, identity)));
+  }
+
+  @Test
+  @DisplayName("does not rely on what a member remembers from another cluster")
+  void otherCluster() {
+    configuration = withObserver(7);
+    lead("a");
+    configuration =
+        new Configuration(
+            new ConfigurationId(0, 1), List.of(new ConfigurationMember("b", "b:7400", 0, true, 8)));
+
+    assertEquals(IN_DOUBT, lead("b").result());
+  }
+
+  @Test
+  @DisplayName("is in doubt without any record, if a member has not answered")
+  void silentMember() {
+    unreachable.add("c");
+
+    assertEquals(IN_DOUBT, lead("a").result());
+  }
+
+  @Test
+  @DisplayName("is in doubt without any record, if its predecessor was removed before it answered")
+  void removedSilentPredecessor() {
+    configuration = TestRecords.voters(1, "a", "b");
+    elect("a");
+    update("b");
+    configuration = TestRecords.voters(2, "b");
+
+    assertEquals(IN_DOUBT, lead("b").result());
+  }
+
+  @Test
+  @DisplayName("ignores records that arrive after its read has ended")
+  void lateAnswer() {
+    lead("a");
+    stores.get("c").write(TestRecords.record("job"), term);
+    elect("b");
+    List<RecordCall> reads = poll();
+    deliver(reads.getFirst());
+    update("b");
+    deliver(reads.getLast());
+
+    assertEquals(CERTAIN, members.get("b").writer().orElseThrow().result());
+    assertEquals(Optional.empty(), stores.get("b").find("job"));
   }
 
   @Test

@@ -13,11 +13,13 @@ import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.LegacyMembers;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.records.RecordCodec;
+import io.github.election4j.internal.records.RecordMessage;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
 import io.github.election4j.internal.records.TestRecords;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -142,12 +144,10 @@ class TimetableTest {
   }
 
   private void read() {
-    assertTrue(
-        replication.update(
-            new Members("a", term, Optional.of("a"), TestRecords.voters(version, "a")),
-            nanos(time),
-            now().wall()));
-    timetable.onRead();
+    replication.update(
+        new Members("a", term, Optional.of("a"), TestRecords.voters(version, "a")),
+        nanos(time),
+        now().wall());
     pollAt = time;
   }
 
@@ -382,6 +382,8 @@ class TimetableTest {
     passTo(4_500);
 
     assertEquals(List.of(4_000L), ticks("job"));
+    assertEquals(List.of(), warnings);
+    assertTrue(notices.getFirst().startsWith("job has a different schedule"), notices::toString);
   }
 
   @Test
@@ -454,7 +456,7 @@ class TimetableTest {
   }
 
   @Test
-  @DisplayName("covers the missed ticks of a job that it lacks, if its records may be out of date")
+  @DisplayName("passes its doubt on to a later leader, even about a job that it lacks")
   void doubtAboutOtherJob() {
     add("other", every(1_000), 5);
     lead();
@@ -470,10 +472,111 @@ class TimetableTest {
     add("other", every(1_000), 5);
     lead();
     passTo(2_500);
-
     assertEquals(List.of(2_000L), ticks("other"));
     assertEquals(1, warnings.size());
     assertTrue(warnings.getFirst().startsWith("other skips its ticks from 1970-01-01T00:00:01Z"));
+  }
+
+  @Test
+  @DisplayName("runs a tick in doubt for atLeastOnceWithin, even if the job is registered late")
+  void doubtAboutLateJob() {
+    Schedule schedule = every(10_000).atLeastOnceWithin(Duration.ofSeconds(9));
+    time = 9_500;
+    add("report", schedule, 5);
+    lead();
+    passTo(9_600);
+    crash();
+    time = 11_000;
+    term++;
+    version += 2;
+    lead();
+    passTo(12_000);
+    add("report", schedule, 5);
+    passTo(13_000);
+
+    assertEquals(List.of(new Run("report", 12_000, 10_000)), runs);
+  }
+
+  @Test
+  @DisplayName("runs no tick from a time at which the job was switched off")
+  void switchedOff() {
+    Schedule repeated = every(10_000).atLeastOnceWithin(Duration.ofSeconds(5));
+    time = 6_000;
+    add("plain", every(10_000), 5);
+    add("repeated", repeated, 5);
+    lead();
+    passTo(6_100);
+    crash();
+    lead();
+    passTo(12_000);
+    crash();
+    add("plain", every(10_000), 5);
+    add("repeated", repeated, 5);
+    lead();
+    passTo(13_000);
+
+    assertEquals(List.of(new Run("repeated", 12_000, 10_000)), runs);
+    assertEquals(
+        "plain does not run at 1970-01-01T00:00:10Z, because this leader does not have the job.",
+        notices.getFirst());
+  }
+
+  @Test
+  @DisplayName("runs a missed tick of a job that is registered within five seconds of the gain")
+  void registeredSoonAfterGain() {
+    add("job", every(10_000), 5);
+    lead();
+    passTo(100);
+    crash();
+    time = 11_000;
+    lead();
+    passTo(15_900);
+    add("job", every(10_000), 5);
+    passTo(16_000);
+
+    assertEquals(List.of(10_000L), ticks("job"));
+  }
+
+  @Test
+  @DisplayName("warns once, as a follower, of a job that is overdue because the leader lacks it")
+  void leaderLacksJob() {
+    add("job", every(3_000), 5);
+    Members led = new Members("a", 1, Optional.of("b"), TestRecords.voters(1, "a", "b"));
+    replication.update(led, nanos(time), now().wall());
+    RecordMessage.Memory complete = new RecordMessage.Memory(1, 0);
+    replication.answer(
+        "b", new RecordMessage(RecordMessage.Kind.APPEND, 1, 0, 0, complete, List.of()), led);
+    passTo(3_000);
+    assertEquals(List.of(), warnings);
+    passTo(60_000);
+
+    assertEquals(
+        List.of(
+            "job is overdue since 1970-01-01T00:00:03Z, because the leader does not have the job."
+                + " Schedule it on every member that can lead."),
+        warnings);
+  }
+
+  @Test
+  @DisplayName("warns with both next ticks if its schedule makes a past tick due")
+  void otherZone() {
+    LocalTime daily = LocalTime.of(0, 0, 1);
+    add("job", Schedule.daily(daily, ZoneOffset.UTC), 5);
+    lead();
+    passTo(1_500);
+    crash();
+    add("job", Schedule.daily(daily, ZoneOffset.ofTotalSeconds(-3)), 5);
+    time = 5_000;
+    lead();
+    passTo(5_100);
+
+    assertEquals(1, warnings.size());
+    assertTrue(
+        warnings
+            .getFirst()
+            .contains(
+                "was 1970-01-02T00:00:01Z (daily at 00:00:01 Z), and is now 1970-01-01T00:00:04Z"),
+        warnings::toString);
   }
 
   @Test
@@ -549,8 +652,8 @@ class TimetableTest {
     timetable.stop(now());
     JobRecord.Start other = new JobRecord.Start(now().wall(), now().wall(), "b", ++term, false);
     replication.writeLate(store.find("job").orElseThrow().started(other), term);
-
     lead();
+    passTo(1_501);
 
     assertEquals(
         Optional.of(JobStatus.Outcome.UNKNOWN), store.find("job").orElseThrow().lastOutcome());

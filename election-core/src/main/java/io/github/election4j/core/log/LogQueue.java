@@ -224,7 +224,7 @@ final class LogQueue {
       // Not %d, which needs the JDK's locale classes: a full heap may have left them unusable.
       logger.log(
           Level.WARNING,
-          "group=- member=- term=- %s log lines were dropped, because the log output was too slow or blocked."
+          "group=- member=- term=- %s log lines were dropped, because the log output was too slow or blocked. Election.jobs() lists any unfinished runs of scheduled jobs."
               .formatted(lost));
     } catch (Throwable notWritten) {
       dropped.addAndGet(lost);

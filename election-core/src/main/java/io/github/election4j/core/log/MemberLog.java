@@ -183,6 +183,11 @@ public final class MemberLog {
     addOrCount(topic, lineOf(Level.WARNING, () -> line, Optional.empty()));
   }
 
+  /** Logs a warning that must be named for each group, so it is never counted as a repetition. */
+  public void unfoldedWarning(String line) {
+    add(lineOf(Level.WARNING, () -> line, Optional.empty()));
+  }
+
   public void warning(String line, Throwable cause) {
     warning(line, line, cause);
   }

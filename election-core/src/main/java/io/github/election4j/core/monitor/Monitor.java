@@ -292,8 +292,11 @@ public final class Monitor implements GroupListener {
 
   @Override
   public void onJobEvent(JobEvent event) {
-    WorkHost.Level level = event.kind().isWarning() ? WorkHost.Level.WARNING : WorkHost.Level.INFO;
-    log.log(level, "job " + event.job(), event.text(), Optional.empty());
+    if (event.kind().isWarning()) {
+      log.unfoldedWarning(event.text());
+    } else {
+      log.info("job " + event.job(), event.text());
+    }
   }
 
   @Override

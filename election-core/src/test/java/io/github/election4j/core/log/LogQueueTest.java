@@ -126,7 +126,7 @@ class LogQueueTest {
     int kept = LogQueue.MAX_LINES;
     assertEquals("INFO first", pipe.lines.get(0));
     assertEquals(
-        "WARNING group=- member=- term=- %d log lines were dropped, because the log output was too slow or blocked."
+        "WARNING group=- member=- term=- %d log lines were dropped, because the log output was too slow or blocked. Election.jobs() lists any unfinished runs of scheduled jobs."
             .formatted(3 * LogQueue.MAX_LINES - kept),
         pipe.lines.get(1));
     assertEquals(kept + 2, pipe.lines.size());

@@ -184,13 +184,13 @@ final class Excuses {
         || apply(Excuse.LEADER_LACKS_JOB, run.job, run.scheduledNanos, hadOtherSchedule(run.job));
   }
 
-  /** Whether a leader may be in doubt: a fault has come since a leader last had time to write. */
+  /** Whether a leader may be in doubt: a fault has come since a leader last planned the job. */
   boolean allowDoubt(Job job, long tick) {
     long writtenAt =
         history
             .tenures()
             .filter(tenure -> tenure.hasEnded() && hadTimeToWrite(tenure, tenure.gainedAt))
-            .filter(tenure -> history.possessions().anyMatch(each -> each.spans(tenure)))
+            .filter(tenure -> history.possessionsOf(job).anyMatch(each -> each.spans(tenure)))
             .mapToLong(tenure -> tenure.gainedAt)
             .max()
             .orElse(0);

@@ -248,6 +248,10 @@ public final class JobHistory {
     return !disturbances.isEmpty();
   }
 
+  boolean hadClockSetting() {
+    return offsets.size() > 1;
+  }
+
   long calmAt() {
     return calmAt;
   }
@@ -270,14 +274,15 @@ public final class JobHistory {
                     && JobPlan.nanosOf(event.tick()) == tick);
   }
 
-  /** Whether a leader has warned of its doubt about a period that contains this tick. */
-  boolean wasDoubted(Job job, long tick) {
+  /** Whether a leader has warned of a period that contains this tick. */
+  boolean wasWarnedOf(Job job, long tick) {
     return logged.stream()
         .filter(each -> each.event.job().equals(job.name()))
         .filter(
             each ->
                 each.event.kind() == JobEvent.Kind.SKIPPED_IN_DOUBT
-                    || each.event.kind() == JobEvent.Kind.RUN_IN_DOUBT)
+                    || each.event.kind() == JobEvent.Kind.RUN_IN_DOUBT
+                    || each.event.kind() == JobEvent.Kind.LEFT_TO_LEGACY_MEMBER)
         .anyMatch(each -> JobPlan.nanosOf(each.event.tick()) <= tick && tick <= each.wallNanos);
   }
 

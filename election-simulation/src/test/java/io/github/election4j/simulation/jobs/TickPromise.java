@@ -128,7 +128,7 @@ final class TickPromise {
     boolean isWarned =
         isWithinWindow(job, tick)
             ? history.wasReported(job, tick, Kind.GIVEN_UP) || wasRunByHandSince(job, tick)
-            : history.wasReported(job, tick, Kind.UNFINISHED) || history.wasDoubted(job, tick);
+            : history.wasReported(job, tick, Kind.UNFINISHED) || history.wasWarnedOf(job, tick);
     require(
         isWarned || excuses.allowSilentLoss(job, tick),
         history.describe(job, tick),
@@ -148,7 +148,7 @@ final class TickPromise {
                     && run.hasFinished()
                     && run.process().latestWallOf(run.startedAt) + history.plan.skewNanos() >= tick
                     && (history.wasReported(job, tick, Kind.UNFINISHED)
-                        || history.wasDoubted(job, tick)
+                        || history.wasWarnedOf(job, tick)
                         || !startsOf(job, tick).isEmpty()));
   }
 
@@ -179,7 +179,7 @@ final class TickPromise {
         if (!run.tenure.equals(tenure) && !run.hasFinished() && !run.wasCancelled) {
           require(
               history.wasReported(job, run.scheduledNanos, Kind.UNFINISHED)
-                  || history.wasDoubted(job, run.scheduledNanos)
+                  || history.wasWarnedOf(job, run.scheduledNanos)
                   || excuses.allowUnreported(run),
               run,
               "has not finished, and no warning says so");
@@ -201,6 +201,16 @@ final class TickPromise {
                       .anyMatch(run -> run.scheduledNanos == tick && !run.hasFinished());
           case WRONG_CLOCK -> history.hadFault();
           case LEFT_TO_LEGACY_MEMBER -> history.plan.hasLegacyMembers();
+          case OTHER_SCHEDULE, DUE_BY_OTHER_SCHEDULE ->
+              job.isChanged() || history.hadClockSetting();
+          case LAPSED -> process.jobs().stream().noneMatch(own -> own.name().equals(job.name()));
+          case UNKNOWN_TO_LEADER ->
+              history.hadFault()
+                  || history
+                      .tenures()
+                      .anyMatch(
+                          tenure ->
+                              history.possessionsOf(job).noneMatch(each -> each.spans(tenure)));
           case REPEATED, RUN_WITHOUT_RECORD -> job.windowNanos() > 0;
         };
     require(hasCause, kind + " of " + history.describe(job, tick), "has no cause");

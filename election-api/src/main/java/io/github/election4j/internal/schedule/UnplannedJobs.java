@@ -1,0 +1,59 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.internal.schedule;
+
+import io.github.election4j.internal.records.RecordStore;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Warns once, on a follower, of each job that is overdue because the leader lacks that job. */
+final class UnplannedJobs {
+
+  /** A job must be overdue in two scans, so that a new leader has this time to plan it. */
+  private static final long SCAN_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final RecordStore store;
+  private final RunLog log;
+
+  /** The jobs without a plan, and in how many scans in a row each has been overdue. */
+  private Map<JobState, Integer> overdue = Map.of();
+
+  private OptionalLong scannedNanos = OptionalLong.empty();
+
+  UnplannedJobs(RecordStore store, RunLog log) {
+    this.store = store;
+    this.log = log;
+  }
+
+  /** Returns the time until the next scan. If the leader has all jobs, no scan is needed. */
+  long poll(Collection<JobState> jobs, Now now) {
+    if (scannedNanos.isPresent() && now.nanos() - scannedNanos.getAsLong() < SCAN_NANOS) {
+      return SCAN_NANOS - (now.nanos() - scannedNanos.getAsLong());
+    }
+    scannedNanos = OptionalLong.of(now.nanos());
+    Map<JobState, Integer> before = overdue;
+    overdue = new HashMap<>();
+    for (JobState job : jobs) {
+      job.unplannedTick(store.find(job.name), job.added(now))
+          .ifPresent(
+              tick -> {
+                int scans = tick.isAfter(now.wall()) ? 0 : before.getOrDefault(job, 0) + 1;
+                overdue.put(job, scans);
+                if (scans == 2) {
+                  String detail =
+                      "is overdue since "
+                          + tick
+                          + ", because the leader does not have the job. Schedule it on every"
+                          + " member that can lead.";
+                  log.report(new JobEvent(JobEvent.Kind.UNKNOWN_TO_LEADER, job.name, tick, detail));
+                }
+              });
+    }
+    return overdue.isEmpty() ? JobState.NEVER : SCAN_NANOS;
+  }
+}
