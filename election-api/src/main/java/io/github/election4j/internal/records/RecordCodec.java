@@ -128,7 +128,8 @@ public final class RecordCodec {
     return new Envelope(sender, KINDS.indexOf(message.kind()) + 1, bytes.toByteArray());
   }
 
-  private static void write(DataOutputStream out, JobRecord record) throws IOException {
+  /** Writes one record, for an envelope or a file. */
+  public static void write(DataOutputStream out, JobRecord record) throws IOException {
     Writer<Instant> time =
         instant -> {
           out.writeLong(Math.clamp(instant.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS));
@@ -196,7 +197,8 @@ public final class RecordCodec {
     return new RecordMessage(KINDS.get(envelope.kind() - 1), term, after, through, memory, records);
   }
 
-  private static JobRecord readRecord(DataInputStream in, long maxTerm) throws IOException {
+  /** Reads and checks one record, none of whose terms may exceed {@code maxTerm}. */
+  public static JobRecord readRecord(DataInputStream in, long maxTerm) throws IOException {
     Reader<Instant> time = () -> readInstant(in);
     String name = in.readUTF();
     String schedule = in.readUTF();

@@ -17,6 +17,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,12 +35,18 @@ public final class RecordStore {
   /** A rollback within this time still finds the record of a job that a deployment has removed. */
   private static final Duration RETENTION = Duration.ofDays(1);
 
+  private static final Duration SAVE_INTERVAL = Duration.ofSeconds(1);
+
+  /** Pollers change their records all the time, and a later run replaces a lost run anyway. */
+  private static final Duration POLLER_INTERVAL = Duration.ofMinutes(1);
+
   private record Entry(JobRecord record, long position) {}
 
   private final Predicate<String> isKept;
   private final int maxBatchBytes;
   private final Map<String, Entry> byName = new ConcurrentHashMap<>();
   private final NavigableMap<Long, JobRecord> byPosition = new TreeMap<>();
+  private Consumer<JobRecord> onChanged = record -> {};
   private long position;
   private long bytes;
   private Memory memory = Memory.NONE;
@@ -51,6 +58,37 @@ public final class RecordStore {
   public RecordStore(Predicate<String> isScheduledHere, int maxBatchBytes) {
     isKept = isScheduledHere.or(JobRecord.DOUBT::equals);
     this.maxBatchBytes = maxBatchBytes;
+  }
+
+  /**
+   * Takes the records from a file, and keeps that file up to date. Safety: the file may lack the
+   * latest claims, so the store's {@link Memory} stays empty.
+   *
+   * @param mayRepeat whether the job of that name has {@code atLeastOnceWithin}
+   */
+  public void restore(RecordFile file, Predicate<String> mayRepeat) {
+    // A restarted member gets the doubt from its leader, or is in doubt itself.
+    Predicate<JobRecord> isSaved = record -> !record.name().equals(JobRecord.DOUBT);
+    file.open(() -> byName.values().stream().map(Entry::record).filter(isSaved))
+        .forEach(this::merge);
+    onChanged =
+        record -> {
+          if (isSaved.test(record)) {
+            file.onChanged(
+                isPoller(record) && !mayRepeat.test(record.name())
+                    ? POLLER_INTERVAL
+                    : SAVE_INTERVAL);
+          }
+        };
+  }
+
+  /**
+   * Whether the job has a fixed delay, or ticks that are at most {@link #POLLER_INTERVAL} apart.
+   */
+  private static boolean isPoller(JobRecord record) {
+    Optional<Instant> limit = record.start().map(run -> run.scheduledTime().plus(POLLER_INTERVAL));
+    return record.hasFixedDelay()
+        || record.nextTick().flatMap(tick -> limit.filter(time -> !tick.isAfter(time))).isPresent();
   }
 
   public Optional<JobRecord> find(String name) {
@@ -67,7 +105,7 @@ public final class RecordStore {
     return List.copyOf(byPosition.values());
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return byPosition.isEmpty();
   }
 
@@ -97,6 +135,7 @@ public final class RecordStore {
       }
       byPosition.put(position, record);
       bytes += heapBytes(record);
+      onChanged.accept(record);
       if (bytes > MAX_BYTES) {
         // More than necessary, so that the next records do not each cause a pass.
         Predicate<JobRecord> evictable =

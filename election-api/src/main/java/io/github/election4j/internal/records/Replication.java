@@ -22,6 +22,9 @@ public final class Replication {
   private static final long PROBE_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long SWEEP_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  /** No record expires so soon after the start, because its job may not be registered yet. */
+  private static final long STARTUP_NANOS = TimeUnit.MINUTES.toNanos(10);
+
   private final RecordStore store;
   private final LegacyMembers legacy;
   private Optional<RecordLeader> leader = Optional.empty();
@@ -42,6 +45,7 @@ public final class Replication {
   private boolean isCaughtUp;
   private Probe probe = new Probe(0);
   private long sweptNanos;
+  private OptionalLong startNanos = OptionalLong.empty();
 
   public Replication(RecordStore store, LegacyMembers legacy) {
     this.store = store;
@@ -90,7 +94,9 @@ public final class Replication {
       sweptNanos = nowNanos - SWEEP_NANOS;
     }
     if (hasLeader && nowNanos - sweptNanos >= SWEEP_NANOS) {
-      store.removeOutdated(term, wall);
+      startNanos = OptionalLong.of(startNanos.orElse(nowNanos));
+      store.removeOutdated(
+          term, nowNanos - startNanos.getAsLong() < STARTUP_NANOS ? Instant.EPOCH : wall);
       sweptNanos = nowNanos;
     }
     if (!members.isLedBy(members.self())) {

@@ -9,6 +9,7 @@ import io.github.election4j.Leadership;
 import io.github.election4j.OnFailure;
 import io.github.election4j.Registration;
 import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.wire.Envelope;
@@ -72,6 +73,10 @@ public interface WorkHost {
   /** The size of the largest body of an envelope; empty if the transport has no envelopes. */
   default OptionalInt maxEnvelopeBodyBytes() {
     return OptionalInt.of(Envelope.MAX_BODY_BYTES);
+  }
+
+  default RecordFile recordFile() {
+    return RecordFile.NONE;
   }
 
   /** As {@code EnvelopeTransport.exchange}, with a timeout that the host chooses. */

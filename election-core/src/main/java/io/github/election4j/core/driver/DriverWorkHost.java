@@ -16,6 +16,7 @@ import io.github.election4j.core.driver.context.PublishedView;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.internal.records.Members;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.internal.work.WorkHost;
@@ -48,12 +49,14 @@ final class DriverWorkHost implements WorkHost {
   private final Consumer<ElectionEvent> events;
   private final Runnable onRunsEnded;
   private final Transport transport;
+  private final RecordFile recordFile;
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   DriverWorkHost(
       DriverContext context,
       PublishedView view,
       Transport transport,
+      RecordFile recordFile,
       TaskEligibility eligibility,
       Consumer<ElectionEvent> events,
       Runnable onRunsEnded) {
@@ -63,6 +66,7 @@ final class DriverWorkHost implements WorkHost {
     this.events = events;
     this.onRunsEnded = onRunsEnded;
     this.transport = transport;
+    this.recordFile = recordFile;
   }
 
   @Override
@@ -145,6 +149,11 @@ final class DriverWorkHost implements WorkHost {
         current.term(),
         current.leader().map(Leader::id),
         current.cluster().configuration());
+  }
+
+  @Override
+  public RecordFile recordFile() {
+    return recordFile;
   }
 
   /** Allows for the longest id as the sender, because the id of a replica can change. */

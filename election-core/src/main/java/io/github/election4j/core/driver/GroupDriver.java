@@ -207,7 +207,13 @@ public final class GroupDriver {
     TaskEligibility tasks =
         new TaskEligibility(context, eligibility, view::current, () -> times().timing());
     return new DriverWorkHost(
-        context, view, outputs.transport(), tasks, this::announce, this::checkInactive);
+        context,
+        view,
+        outputs.transport(),
+        outputs.records(),
+        tasks,
+        this::announce,
+        this::checkInactive);
   }
 
   /**

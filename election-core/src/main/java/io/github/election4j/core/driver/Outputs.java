@@ -5,6 +5,7 @@
 package io.github.election4j.core.driver;
 
 import io.github.election4j.core.driver.context.GroupListener;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.wire.VoteRecord;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 public record Outputs(
     NonBlockingTransport transport,
     Function<VoteRecord, CompletableFuture<Long>> store,
+    RecordFile records,
     TaskLauncher launcher,
     EventSink events,
     GroupListener listener,

@@ -78,6 +78,7 @@ record Components(
         new Outputs(
             transport,
             store::saveLater,
+            store.recordFile(identity, scheduler),
             new ThreadTaskLauncher(threads),
             events,
             monitor,

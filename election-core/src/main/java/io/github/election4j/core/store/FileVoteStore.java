@@ -6,6 +6,8 @@ package io.github.election4j.core.store;
 
 import static java.util.Objects.requireNonNull;
 
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,6 +127,11 @@ public final class FileVoteStore implements NonBlockingVoteStore {
     } catch (IOException refused) {
       return CompletableFuture.failedFuture(refused);
     }
+  }
+
+  @Override
+  public RecordFile recordFile(long identity, Scheduler scheduler) {
+    return shared.records.of(group, identity, scheduler);
   }
 
   /** Idempotent. A failure to close loses nothing, because completed saves are already durable. */

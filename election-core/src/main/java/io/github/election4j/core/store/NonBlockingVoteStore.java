@@ -6,6 +6,8 @@ package io.github.election4j.core.store;
 
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Platform;
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.spi.VoteStore;
 import io.github.election4j.wire.VoteRecord;
 import java.io.IOException;
@@ -21,6 +23,11 @@ public interface NonBlockingVoteStore extends VoteStore {
    * time spent queued.
    */
   CompletableFuture<Long> saveLater(VoteRecord record);
+
+  /** Where the member with this identity saves the records of its jobs. */
+  default RecordFile recordFile(long identity, Scheduler scheduler) {
+    return RecordFile.NONE;
+  }
 
   /** Starts to close the store. The result completes when its resources are released. */
   CompletableFuture<Void> closeLater();

@@ -42,6 +42,12 @@ final class SharedDirectory {
   private final GroupCommit commit;
   private final Consumer<SharedDirectory> onClosed;
 
+  /** Starts with the first record of a job, so that no vote waits for {@link #records}. */
+  private final StoreThread recordsThread;
+
+  final SavedRecords records;
+  private boolean hasLoadedRecords;
+
   /** The groups whose elections run. */
   private final Set<String> groups = new HashSet<>();
 
@@ -66,6 +72,8 @@ final class SharedDirectory {
     // Use the library's loader: the first election's application may stop before the others do.
     thread = new StoreThread(platform, SharedDirectory.class.getClassLoader());
     commit = new GroupCommit(file, thread, platform);
+    recordsThread = new StoreThread(platform, SharedDirectory.class.getClassLoader());
+    records = new SavedRecords(new SavedRecordsDisk(directory), recordsThread, platform);
   }
 
   /**
@@ -97,12 +105,16 @@ final class SharedDirectory {
 
   /** Deregisters an election. When the result completes, its group can be registered again. */
   CompletableFuture<Void> deregister(String group) {
-    return thread.submit(
-        () -> {
-          groups.remove(group);
-          closeIfUnused();
-          return null;
-        });
+    return records
+        .close(group)
+        .thenCompose(
+            saved ->
+                thread.submit(
+                    () -> {
+                      groups.remove(group);
+                      closeIfUnused();
+                      return null;
+                    }));
   }
 
   /** Registers an election, and creates the vote file if there is none. */
@@ -126,7 +138,23 @@ final class SharedDirectory {
                   directory, open.memberId(), open.groups().iterator().next(), memberId, group));
     }
     requireUnregistered(group);
+    loadRecords(open);
     groups.add(group);
+  }
+
+  private void loadRecords(VoteSlots votes) {
+    if (!hasLoadedRecords) {
+      hasLoadedRecords = true;
+      records.load((group, identity) -> hasIdentity(votes, group, identity));
+    }
+  }
+
+  private static boolean hasIdentity(VoteSlots votes, String group, long identity) {
+    try {
+      return votes.record(group).filter(own -> own.identity() == identity).isPresent();
+    } catch (IOException reportedByThatGroup) {
+      return false;
+    }
   }
 
   private void requireUnregistered(String group) throws IOException {
@@ -166,7 +194,8 @@ final class SharedDirectory {
                 .formatted(group, directory));
       }
     }
-    open();
+    loadRecords(open());
+    records.retire(retired).join();
     return commit.retire(retired);
   }
 
@@ -176,6 +205,7 @@ final class SharedDirectory {
       commit.detach().ifPresent(this::close);
       locked.ifPresent(this::close);
       onClosed.accept(this);
+      recordsThread.close();
       thread.close();
     }
   }

@@ -64,6 +64,13 @@ final class StateDirectory implements Closeable {
   private static final String PROBE = "owner";
 
   /**
+   * The file of {@link SavedRecords}. Its name begins with {@link #PROBE}, so that preview 7 counts
+   * it as one of its own files. That release would otherwise refuse a directory that a Kubernetes
+   * volume has made writable by the group, instead of tightening the permissions.
+   */
+  static final String JOBS = PROBE + "-jobs";
+
+  /**
    * The lock file's text is padded to this size, so that one write replaces it without truncation.
    */
   private static final int TEXT_SIZE = 64;

@@ -19,6 +19,7 @@ import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.Lease;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.platform.Clock;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.internal.work.WorkHost;
@@ -79,7 +80,8 @@ final class TestWork {
             view::current,
             ElectionSettings.DEFAULTS::timing);
     DriverWorkHost host =
-        new DriverWorkHost(context, view, unusedTransport(), eligibility, events, () -> {});
+        new DriverWorkHost(
+            context, view, unusedTransport(), RecordFile.NONE, eligibility, events, () -> {});
     WorkHost counting =
         (WorkHost)
             Proxy.newProxyInstance(

@@ -18,6 +18,7 @@ import io.github.election4j.core.machine.NodeIdentity;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.monitor.Monitor;
 import io.github.election4j.core.testkit.SimulatedPlatform;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.spi.Evidence;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.VoteRecord;
@@ -106,6 +107,7 @@ public final class VirtualMember {
     return new Outputs(
         cluster.newTransport(this),
         this::write,
+        RecordFile.NONE,
         tasks.launcher(),
         (at, event, before) ->
             leaderships += event instanceof ElectionEvent.LeadershipGained ? 1 : 0,

@@ -17,6 +17,7 @@ import io.github.election4j.core.platform.Deadline;
 import io.github.election4j.core.replicas.ReplicaPolicy;
 import io.github.election4j.core.replicas.facts.Listing;
 import io.github.election4j.core.runtime.ReplicaDriver;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.spi.NonBlockingTransport;
 import io.github.election4j.spi.TransportContext;
 import io.github.election4j.wire.RequestHeader;
@@ -76,6 +77,7 @@ public final class SimulatedMember {
                         machine.isReplica()
                             ? CompletableFuture.completedFuture(0L)
                             : parts.storage().save(group.name(), record),
+                    RecordFile.NONE,
                     checker.tasks(),
                     (at, event, beforeListener) -> {
                       run.trace().add(name, summaryOf(event));

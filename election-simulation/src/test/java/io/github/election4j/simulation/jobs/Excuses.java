@@ -51,6 +51,9 @@ final class Excuses {
   /** After this time, a hand-over to a legacy member no longer avoids ticks. */
   private static final long PAUSE_NANOS = 500 * MILLISECOND;
 
+  /** A record reaches the members, and is then saved within a second. */
+  private static final long SAVE_NANOS = 2 * SECOND;
+
   private static final long MINUTE = 60 * SECOND;
 
   private record Interval(long from, long until) {
@@ -167,7 +170,20 @@ final class Excuses {
   boolean allowRepetitionOf(JobThread finished, JobThread run) {
     return apply(
             Excuse.END_NOT_REPORTED, run.job, run.scheduledNanos, !finished.isKnownToHaveEnded())
-        || allowUnreported(finished);
+        || (!isSaved(finished) && allowUnreported(finished))
+        || allowAnything(run.job, run.scheduledNanos);
+  }
+
+  /** Whether every member has had the time to save the end of a run. */
+  private boolean isSaved(JobThread run) {
+    long savedAt = run.endedAt + SAVE_NANOS;
+    return history.diskOf(run.process().id).isPresent()
+        && !history.plan.hasLegacyMembers()
+        && savedAt < run.tenure.endedAt
+        && history.wasCalmBetween(run.startedAt, savedAt)
+        && history.processes().stream()
+            .filter(process -> process.startedAt <= savedAt && process.endedAt >= run.startedAt)
+            .allMatch(process -> process.hasHad(run.job, run.startedAt, savedAt));
   }
 
   /** Whether the next leaders may not know how a run has ended. */

@@ -59,6 +59,10 @@ final class JobCluster extends Cluster {
     this.history = history;
     this.random = random;
     checker = new InvariantChecker(world().roster(), plan().cluster());
+    // The other clusters have a custom vote store, which saves no records.
+    if (seed % 4 == 1) {
+      nodes().forEach(node -> history.addDisk(node.id()));
+    }
   }
 
   private static SimulationPlan plan(int size, long seed) {

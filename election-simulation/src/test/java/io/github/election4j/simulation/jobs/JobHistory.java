@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -69,6 +70,9 @@ public final class JobHistory {
   /** From the beginning of each fault to the end of the recovery. */
   private final List<long[]> disturbances = new ArrayList<>();
 
+  /** By the ids of the members. Empty unless they have state directories. */
+  private final Map<String, SimulatedRecordsDisk> disks = new HashMap<>();
+
   private long faultBeganWall;
   private long digest;
 
@@ -105,6 +109,14 @@ public final class JobHistory {
           processes.forEach(process -> process.scheduleIfDeployed(job));
           timeline.after(random.nextLong(20 * SECOND), this::closeRegistrations);
         });
+  }
+
+  void addDisk(String id) {
+    disks.put(id, new SimulatedRecordsDisk());
+  }
+
+  Optional<SimulatedRecordsDisk> diskOf(String id) {
+    return Optional.ofNullable(disks.get(id));
   }
 
   boolean isSwitchedOff(Job job) {

@@ -17,9 +17,12 @@ import io.github.election4j.core.driver.PeerHandler;
 import io.github.election4j.core.driver.WiredDriver;
 import io.github.election4j.core.driver.context.GroupListener;
 import io.github.election4j.core.machine.NodeView;
+import io.github.election4j.core.platform.Scheduler;
+import io.github.election4j.core.store.SavedRecords;
 import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.work.CallTrigger;
 import io.github.election4j.internal.work.TaskLauncher;
@@ -52,12 +55,16 @@ public final class JobProcess implements TaskLauncher {
   /** Two reports of a second each reach every member. */
   private static final long VIEW_LAG_NANOS = 2_500 * MILLISECOND;
 
+  private static final String GROUP = "jobs";
+
   final JobHistory history;
   final SimulatedPlatform platform;
   final long startedAt;
   final String id;
   final List<JobTenure> tenures = new ArrayList<>();
   final List<Possession> possessions = new ArrayList<>();
+
+  long endedAt = NEVER;
 
   /** This process certainly has the records as they were at this time. */
   long hasRecordsOfAt;
@@ -72,6 +79,7 @@ public final class JobProcess implements TaskLauncher {
   private final JobTimes times;
   private final Map<Job, List<JobThread>> runs = new LinkedHashMap<>();
   private WiredDriver wired;
+  private Optional<SavedRecords> saved = Optional.empty();
   private Optional<Job> registering = Optional.empty();
 
   /** What the application's code does when the driver calls it. */
@@ -82,7 +90,6 @@ public final class JobProcess implements TaskLauncher {
   private long viewCheckedAt;
   private boolean wasPaused;
   private boolean closing;
-  private boolean ended;
 
   private record Body(Consumer<ScheduledRun> onCall, boolean throwing) {}
 
@@ -101,6 +108,13 @@ public final class JobProcess implements TaskLauncher {
 
   public SimulatedEnvelopes envelopes() {
     return envelopes;
+  }
+
+  /** Reads what earlier processes of this member have saved. */
+  public RecordFile openRecords(Scheduler scheduler) {
+    saved = history.diskOf(id).map(disk -> new SavedRecords(disk, Runnable::run, platform));
+    saved.ifPresent(file -> file.load((group, identity) -> true));
+    return saved.map(file -> file.of(GROUP, 0, scheduler)).orElse(RecordFile.NONE);
   }
 
   PeerHandler handler() {
@@ -167,6 +181,11 @@ public final class JobProcess implements TaskLauncher {
         .filter(each -> each.job.equals(job))
         .findFirst()
         .orElseThrow();
+  }
+
+  boolean hasHad(Job job, long fromAt, long untilAt) {
+    return possessions.stream()
+        .anyMatch(each -> each.job.equals(job) && each.fromAt <= fromAt && each.untilAt >= untilAt);
   }
 
   private void schedule(Job job) {
@@ -310,7 +329,7 @@ public final class JobProcess implements TaskLauncher {
 
   /** Unlike {@link #isAlive}, false as soon as {@link #onEnded} has begun. */
   boolean isRunning() {
-    return isAlive() && !ended;
+    return isAlive() && endedAt == NEVER;
   }
 
   boolean isAlive() {
@@ -407,7 +426,8 @@ public final class JobProcess implements TaskLauncher {
   public void onEnded() {
     tenure().ifPresent(tenure -> endTenure(tenure, "crashes"));
     possessions.forEach(each -> each.untilAt = Math.min(each.untilAt, now()));
-    ended = true;
+    endedAt = now();
+    saved.filter(file -> closing).ifPresent(file -> file.close(GROUP).join());
     if (!closing && !members.members().isEmpty()) {
       history.onCrash(members);
     }

@@ -15,6 +15,7 @@ import io.github.election4j.core.machine.ElectionMachine;
 import io.github.election4j.core.machine.Input;
 import io.github.election4j.core.machine.NodeView;
 import io.github.election4j.core.testkit.SimulatedPlatform;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.work.CallTrigger;
 import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.simulation.jobs.JobProcess;
@@ -67,8 +68,13 @@ public final class NodeProcess {
     graceNanos = settings.handOver().taskGrace().toNanos();
     Runnable onEnd = () -> output(() -> node.processStopped(view().role()));
     GroupListener listener = jobs.map(scheduled -> scheduled.listen(observer)).orElse(observer);
-    Outputs outputs = new Outputs(transport, writes::save, launcher, observer, listener, onEnd);
     Environment environment = Environment.start(platform, node.cluster().delayPeriod());
+    RecordFile records =
+        jobs.map(scheduled -> scheduled.openRecords(environment.scheduler()))
+            .orElse(RecordFile.NONE);
+    Outputs outputs =
+        new Outputs(transport, writes::save, records, launcher, observer, listener, onEnd);
+
     wired = WiredDriver.wire(environment, machine, settings, observer, (view, monitor) -> outputs);
   }
 

@@ -23,6 +23,7 @@ import io.github.election4j.core.testkit.Invariant;
 import io.github.election4j.core.testkit.Nanos;
 import io.github.election4j.core.testkit.SimulatedPlatform;
 import io.github.election4j.core.testkit.Violation;
+import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.work.TaskLauncher;
 import io.github.election4j.simulation.checks.Exclusivity;
 import io.github.election4j.simulation.jobs.JobProcess;
@@ -93,6 +94,7 @@ final class SimulatedReplica implements ReplicaHosts.Replica {
                 new Outputs(
                     new Wire(),
                     record -> CompletableFuture.completedFuture(0L),
+                    RecordFile.NONE,
                     launcher,
                     (at, event, beforeListener) -> onEvent(event, launch.events()),
                     jobs.map(scheduled -> scheduled.listen(monitor)).orElse(monitor),
