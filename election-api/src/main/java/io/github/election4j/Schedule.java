@@ -6,7 +6,6 @@ package io.github.election4j;
 
 import static java.util.Objects.requireNonNull;
 
-import io.github.election4j.internal.records.JobRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -132,7 +131,7 @@ public final class Schedule {
   public static Schedule fixedDelay(Duration delay) {
     requireNonNull(delay, "delay");
     return new Schedule(
-        JobRecord.FIXED_DELAY + delay,
+        "with a delay of " + delay,
         after -> Optional.empty(),
         Optional.of(delay),
         Duration.ZERO,

@@ -35,7 +35,7 @@ public record JobRecord(
   public static final String DOUBT = "\0doubt";
 
   /** How {@code schedule} begins if the job has a fixed delay, in every release. */
-  public static final String FIXED_DELAY = "with a delay of ";
+  private static final String FIXED_DELAY = "with a delay of ";
 
   /** The term of the leader that wrote a record, and the number of the write in its process. */
   public record Version(long term, long sequence) {

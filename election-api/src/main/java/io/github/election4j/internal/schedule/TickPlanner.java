@@ -134,7 +134,7 @@ final class TickPlanner {
               + plan.covered()
               + ", which is in the future. It continues from now, and may lose or repeat a tick."
               + " Check the clocks of the members.");
-      return now.wall();
+      return unlessRepeatable(job, now.wall(), now);
     }
 
     // A job that was closed or has lapsed has no next tick, and counts as new.
@@ -174,6 +174,8 @@ final class TickPlanner {
               + " crashes its process.";
     } else if (!tick.isAfter(now.wall().minus(job.schedule.repeatWindow().get()))) {
       refusal = "the tick is older than the time of atLeastOnceWithin.";
+    } else if (tick.isAfter(plan.covered())) {
+      refusal = "the tick is in the future. Check the clocks of the members.";
     } else if (!job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
       refusal = "the schedule no longer has that tick.";
     } else {

@@ -7,6 +7,7 @@ package io.github.election4j.internal.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.github.election4j.Schedule;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,37 @@ class RecordStoreTest {
 
       assertEquals(Set.copyOf(first.inOrder()), Set.copyOf(second.inOrder()));
     }
+  }
+
+  @Test
+  @DisplayName("asks for a write within a minute for a poller, and within a second for other jobs")
+  void saves() {
+    List<Duration> intervals = new ArrayList<>();
+    store.restore(
+        new RecordFile() {
+          @Override
+          public List<JobRecord> open(Supplier<Stream<JobRecord>> current) {
+            return List.of(TestRecords.record("saved"));
+          }
+
+          @Override
+          public void onChanged(Duration interval) {
+            intervals.add(interval);
+          }
+        },
+        "repeated"::equals);
+    String delayed = Schedule.fixedDelay(Duration.ofHours(1)).toString();
+    JobRecord nightly = TestRecords.full("nightly", 1, 1);
+    store.merge(JobRecord.of("poller", delayed, Instant.EPOCH, Optional.empty()));
+    store.merge(TestRecords.full("every second", 1, 1));
+    store.merge(TestRecords.full("repeated", 1, 1));
+    store.merge(
+        nightly.with(
+            nightly.plan().covering(Instant.EPOCH, Optional.of(Instant.ofEpochSecond(86_400)))));
+
+    assertEquals(List.of(60L, 60L, 1L, 1L), intervals.stream().map(Duration::toSeconds).toList());
+    assertEquals("saved", names().getFirst());
+    assertEquals(RecordMessage.Memory.NONE, store.memory());
   }
 
   @Test

@@ -715,6 +715,24 @@ class TimetableTest {
   }
 
   @Test
+  @DisplayName("does not wait for an unfinished tick of a leader whose clock was a year ahead")
+  void openTickFromWrongClock() {
+    Schedule schedule = every(1_000).atLeastOnceWithin(Duration.ofMillis(100));
+    wallOffset = YEAR;
+    time = 500;
+    add("job", schedule, 800);
+    lead();
+    passTo(1_500);
+    crash();
+    wallOffset = 0;
+    add("job", schedule, 800);
+    lead();
+    passTo(2_500);
+
+    assertEquals(List.of(YEAR + 1_000, 2_000L), ticks("job"));
+  }
+
+  @Test
   @DisplayName("starts only jobs that are known to be short while a hand-over waits for a run")
   void continuesInAHandOver() {
     add("report", every(20_000), 9_000);

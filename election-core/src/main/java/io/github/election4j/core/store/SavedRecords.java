@@ -4,7 +4,6 @@
  */
 package io.github.election4j.core.store;
 
-import io.github.election4j.core.log.MemberLog;
 import io.github.election4j.core.platform.Clock;
 import io.github.election4j.core.platform.Scheduler;
 import io.github.election4j.internal.records.JobRecord;
@@ -35,6 +34,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -81,6 +81,7 @@ public final class SavedRecords {
   private final Disk disk;
   private final Executor thread;
   private final Clock clock;
+  private final Consumer<String> warnings;
   private final Map<String, Section> sections = new ConcurrentSkipListMap<>();
 
   /** The shortest interval that a change since the latest write has asked for. */
@@ -95,7 +96,8 @@ public final class SavedRecords {
   private boolean isFailing;
 
   /** {@code thread} runs one task at a time. It must save no votes, which would wait for it. */
-  public SavedRecords(Disk disk, Executor thread, Clock clock) {
+  public SavedRecords(Disk disk, Executor thread, Clock clock, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.disk = disk;
     this.thread = thread;
     this.clock = clock;
@@ -125,10 +127,9 @@ public final class SavedRecords {
   }
 
   private void warnOfIgnored(String reason) {
-    MemberLog.withoutMember()
-        .warning(
-            "The records of jobs in '%s' are ignored, because %s. The member gets its records from the other members, and then replaces the file."
-                .formatted(disk, reason));
+    warnings.accept(
+        "The records of jobs in '%s' are ignored, because %s. The member gets its records from the other members, and then replaces the file."
+            .formatted(disk, reason));
   }
 
   private static Map<String, Section> decode(InputStream file) throws IOException {
@@ -240,10 +241,9 @@ public final class SavedRecords {
       isFailing = false;
     } catch (IOException | RuntimeException | OutOfMemoryError failure) {
       if (!isFailing) {
-        MemberLog.withoutMember()
-            .warning(
-                "The records of jobs cannot be saved in '%s' (%s). Jobs continue, but a restart of all members can lose or repeat a tick. Check the disk."
-                    .formatted(disk, failure));
+        warnings.accept(
+            "The records of jobs cannot be saved in '%s' (%s). Jobs continue, but a restart of all members can lose or repeat a tick. Check the disk."
+                .formatted(disk, failure));
       }
       isFailing = true;
     }

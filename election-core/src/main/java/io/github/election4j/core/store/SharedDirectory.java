@@ -73,7 +73,12 @@ final class SharedDirectory {
     thread = new StoreThread(platform, SharedDirectory.class.getClassLoader());
     commit = new GroupCommit(file, thread, platform);
     recordsThread = new StoreThread(platform, SharedDirectory.class.getClassLoader());
-    records = new SavedRecords(new SavedRecordsDisk(directory), recordsThread, platform);
+    records =
+        new SavedRecords(
+            new SavedRecordsDisk(directory),
+            recordsThread,
+            platform,
+            MemberLog.withoutMember()::warning);
   }
 
   /**

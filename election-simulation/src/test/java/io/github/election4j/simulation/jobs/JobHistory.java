@@ -290,12 +290,15 @@ public final class JobHistory {
   boolean wasWarnedOf(Job job, long tick) {
     return logged.stream()
         .filter(each -> each.event.job().equals(job.name()))
-        .filter(
+        .filter(each -> tick <= each.wallNanos)
+        .anyMatch(
             each ->
-                each.event.kind() == JobEvent.Kind.SKIPPED_IN_DOUBT
-                    || each.event.kind() == JobEvent.Kind.RUN_IN_DOUBT
-                    || each.event.kind() == JobEvent.Kind.LEFT_TO_LEGACY_MEMBER)
-        .anyMatch(each -> JobPlan.nanosOf(each.event.tick()) <= tick && tick <= each.wallNanos);
+                switch (each.event.kind()) {
+                  case SKIPPED_IN_DOUBT, RUN_IN_DOUBT, LEFT_TO_LEGACY_MEMBER ->
+                      JobPlan.nanosOf(each.event.tick()) <= tick;
+                  case WRONG_CLOCK -> tick > each.wallNanos - job.ticks().periodNanos();
+                  default -> false;
+                });
   }
 
   // ---- the report

@@ -112,7 +112,16 @@ public final class JobProcess implements TaskLauncher {
 
   /** Reads what earlier processes of this member have saved. */
   public RecordFile openRecords(Scheduler scheduler) {
-    saved = history.diskOf(id).map(disk -> new SavedRecords(disk, Runnable::run, platform));
+    saved =
+        history
+            .diskOf(id)
+            .map(
+                disk ->
+                    new SavedRecords(
+                        disk,
+                        Runnable::run,
+                        platform,
+                        warning -> require(false, Invariant.JOB_IS_ON_RECORD, "the log", warning)));
     saved.ifPresent(file -> file.load((group, identity) -> true));
     return saved.map(file -> file.of(GROUP, 0, scheduler)).orElse(RecordFile.NONE);
   }

@@ -24,9 +24,11 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -63,6 +65,12 @@ public final class SimulatedEnvelopes implements Router.Receiver {
   private final Map<String, Long> reportedAt = new HashMap<>();
   private final Map<String, List<JobRecord>> backlogs = new HashMap<>();
 
+  /** The records of earlier leaders that this process has sent. */
+  private final Set<JobRecord> inherited = new HashSet<>();
+
+  /** The latest term in which this process has sent all its records to a peer. */
+  private long completeTerm;
+
   /** Whether its release or its transport has no envelopes. */
   final boolean isLegacy;
 
@@ -82,7 +90,9 @@ public final class SimulatedEnvelopes implements Router.Receiver {
       reply.completeExceptionally(new UnsupportedOperationException("a legacy member"));
       return reply;
     }
-    checkIsNeeded(peer, request);
+    RecordMessage message = decode(request);
+    checkIsNeeded(peer, message);
+    checkReadIsFinal(message);
     Calls.Call<Envelope> call;
     try {
       call = calls.newCall(peer, request);
@@ -141,13 +151,32 @@ public final class SimulatedEnvelopes implements Router.Receiver {
     throw new IllegalStateException("requests take the simulated transport");
   }
 
-  private void checkIsNeeded(String peer, Envelope request) {
-    RecordMessage message;
+  private static RecordMessage decode(Envelope request) {
     try {
-      message = RecordCodec.decode(request);
+      return RecordCodec.decode(request);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /** Once a leader has sent all its records, no further run of an earlier leader may appear. */
+  private void checkReadIsFinal(RecordMessage message) {
+    if (message.kind() == Kind.APPEND) {
+      for (JobRecord record : message.records()) {
+        boolean isInherited =
+            record.version().term() < message.term()
+                && record.start().filter(run -> !run.memberId().equals(process.id)).isPresent();
+        process.require(
+            !isInherited || !inherited.add(record) || message.term() != completeTerm,
+            Invariant.JOB_IS_ON_RECORD,
+            record,
+            "was merged after the read");
+      }
+      completeTerm = message.memory().configuration() > 0 ? message.term() : completeTerm;
+    }
+  }
+
+  private void checkIsNeeded(String peer, RecordMessage message) {
     // A call by hand and the close of a registration are reported at once, even for a fixed delay.
     JobPlan plan = process.history.plan;
     if (message.kind() == Kind.APPEND && !plan.runsByHand() && !plan.closesRegistrations()) {
