@@ -437,7 +437,8 @@ public interface Election extends AutoCloseable {
    * majority holds the record of a tick before its run starts. So while a majority of the voters
    * keeps its memory, a tick starts at most once, and no tick is lost without a warning. Use {@link
    * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
-   * a restart of all members.
+   * a restart of all members. Members with a state directory also save their records, so that a
+   * finished run is remembered after such a restart.
    *
    * @param name identifies the job in the log and in {@link #health()}; 1 to 256 characters, and
    *     unique among the scheduled jobs of this election. An election can have up to 10,000
@@ -496,8 +497,8 @@ public interface Election extends AutoCloseable {
    * registration.
    *
    * <p><b>With the name of a {@linkplain #schedule scheduled job},</b> the call is a run of that
-   * job by hand. It returns false if that job is running. Otherwise it has that job's grace period,
-   * delays its next run, and appears in {@link #jobs()}.
+   * job by hand. It returns false if that job is running, or if its tick is due and about to start.
+   * Otherwise it has that job's grace period, delays its next run, and appears in {@link #jobs()}.
    *
    * <p>Calls with other names may be concurrent. A nested call is part of the enclosing job, so it
    * runs even during a hand-over. The library never interrupts the thread on behalf of this job

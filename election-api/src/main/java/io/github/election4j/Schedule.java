@@ -156,11 +156,11 @@ public final class Schedule {
    * ended. A run that throws has ended, but an interrupted run has not. The repeated run has the
    * same {@link ScheduledRun#scheduledTime()}.
    *
-   * <p>The job must tolerate a second run of a tick. The members remember nothing after a restart
-   * of all, so the leader then repeats even a tick that has finished. For the same reason, the
-   * first deployment of the job runs its latest tick, if that is young enough. After three starts
-   * that ended in a crash of their leader, the tick is given up with a warning, because the job may
-   * be the cause.
+   * <p>The job must tolerate a second run of a tick. Members without a state directory remember
+   * nothing after a restart of all, so the leader then repeats even a tick that has finished. For
+   * the same reason, the first deployment of the job runs its latest tick, if that is young enough.
+   * After three starts that ended in a crash of their leader, the tick is given up with a warning,
+   * because the job may be the cause.
    *
    * <p>A schedule with a fixed delay cannot have this option. It begins each leadership with a run.
    *

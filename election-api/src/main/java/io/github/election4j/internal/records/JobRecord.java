@@ -34,8 +34,10 @@ public record JobRecord(
    */
   public static final String DOUBT = "\0doubt";
 
-  /** How {@code schedule} begins if the job has a fixed delay, in every release. */
+  /** Parts of {@code schedule} in every release, for the members that lack the job. */
   private static final String FIXED_DELAY = "with a delay of ";
+
+  private static final String AT_LEAST_ONCE = ", at least once within ";
 
   /** The term of the leader that wrote a record, and the number of the write in its process. */
   public record Version(long term, long sequence) {
@@ -120,6 +122,11 @@ public record JobRecord(
     return plan.next.isEmpty()
         && running().isEmpty()
         && !lastOutcome.equals(Optional.of(Outcome.UNKNOWN));
+  }
+
+  /** Whether the job has {@code atLeastOnceWithin}, or its description is too long to tell. */
+  public boolean mayRepeat() {
+    return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;
   }
 
   public boolean hasFixedDelay() {

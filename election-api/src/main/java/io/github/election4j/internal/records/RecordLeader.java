@@ -162,7 +162,13 @@ public final class RecordLeader {
       // A predecessor that has been removed is a member that has not answered, too.
       boolean isNewCluster = store.isEmpty() && !anyPeer(Peer::isUnread) && !hasFollowed;
       OptionalLong assumedNanos = legacy.ranUntilNanos();
-      if (certain || isNewCluster || hasLegacyVoter() || legacy.wasPredecessor()) {
+      // A legacy voter cannot be read, so the leader relies on what this process has witnessed. A
+      // process that has just started has witnessed nothing, and its saved records may be old.
+      boolean hasWitnessed = hasFollowed || store.memory().configuration() > 0;
+      if (certain
+          || isNewCluster
+          || (hasLegacyVoter() && hasWitnessed)
+          || legacy.wasPredecessor()) {
         result =
             assumedNanos.isPresent()
                 ? new ReadResult.AssumedUntil(assumedNanos.getAsLong())

@@ -63,10 +63,8 @@ public final class RecordStore {
   /**
    * Takes the records from a file, and keeps that file up to date. Safety: the file may lack the
    * latest claims, so the store's {@link Memory} stays empty.
-   *
-   * @param mayRepeat whether the job of that name has {@code atLeastOnceWithin}
    */
-  public void restore(RecordFile file, Predicate<String> mayRepeat) {
+  public void restore(RecordFile file) {
     // A restarted member gets the doubt from its leader, or is in doubt itself.
     Predicate<JobRecord> isSaved = record -> !record.name().equals(JobRecord.DOUBT);
     file.open(() -> byName.values().stream().map(Entry::record).filter(isSaved))
@@ -75,9 +73,7 @@ public final class RecordStore {
         record -> {
           if (isSaved.test(record)) {
             file.onChanged(
-                isPoller(record) && !mayRepeat.test(record.name())
-                    ? POLLER_INTERVAL
-                    : SAVE_INTERVAL);
+                isPoller(record) && !record.mayRepeat() ? POLLER_INTERVAL : SAVE_INTERVAL);
           }
         };
   }

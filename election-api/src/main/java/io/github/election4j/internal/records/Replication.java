@@ -52,8 +52,8 @@ public final class Replication {
     this.legacy = legacy;
   }
 
-  /** This member has a job, so the cluster needs records. */
-  public void onJobAdded() {
+  /** This member has a job or leads a timetable, so the cluster needs records. */
+  public void onNeeded() {
     wanted = true;
   }
 

@@ -93,10 +93,6 @@ public final class JobNames {
     return Optional.ofNullable(names.get(name));
   }
 
-  public boolean mayRepeat(String name) {
-    return find(name).flatMap(job -> job.schedule.repeatWindow()).isPresent();
-  }
-
   public boolean contains(String name) {
     return names.containsKey(name);
   }

@@ -44,14 +44,9 @@ final class TickPlanner {
         known.orElse(JobRecord.of(job.name, job.description, covered, Optional.empty()));
     Instant until = doubtedUntil(now);
     Optional<Instant> doubted = job.schedule.next(covered).filter(tick -> !tick.isAfter(until));
-    if (doubted.isPresent()) {
-      boolean skips = job.schedule.repeatWindow().isEmpty();
-      report(
-          skips ? Kind.SKIPPED_IN_DOUBT : Kind.RUN_IN_DOUBT,
-          job.name,
-          doubted.get(),
-          "%s from %s until %s. Too few of the reachable voters remember whether an earlier leader has started them."
-              .formatted(skips ? "skips its ticks" : "may repeat a tick", doubted.get(), until));
+    // A job that was registered after the doubt, and has no record, is simply new.
+    if (doubted.isPresent() && (known.isPresent() || !job.added(now).isAfter(until))) {
+      warnOfDoubt(job.name, job.schedule.repeatWindow().isPresent(), doubted.get(), until);
       record = record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty());
       covered = later(covered, unlessRepeatable(job, until, now));
     }
@@ -71,6 +66,15 @@ final class TickPlanner {
     if (!known.equals(Optional.of(record))) {
       leader.write(record, true);
     }
+  }
+
+  private void warnOfDoubt(String name, boolean mayRepeat, Instant first, Instant until) {
+    report(
+        mayRepeat ? Kind.RUN_IN_DOUBT : Kind.SKIPPED_IN_DOUBT,
+        name,
+        first,
+        "%s from %s until %s. Too few of the reachable voters remember whether an earlier leader has started them."
+            .formatted(mayRepeat ? "may repeat a tick" : "skips its ticks", first, until));
   }
 
   /** Ignores a doubt from a clock that was far ahead, which would skip ticks at each failover. */
@@ -109,14 +113,32 @@ final class TickPlanner {
    * The next tick of a job has come, and this leader lacks the job. Without a next tick the job
    * counts as new, so the tick can run only on a member that had the job at that time.
    */
-  void lapse(JobRecord record, Instant tick) {
-    report(
-        Kind.LAPSED,
-        record.name(),
-        tick,
-        "does not run at " + tick + ", because this leader does not have the job.");
-    leader.write(
-        record.with(record.plan().covering(record.plan().covered(), Optional.empty())), true);
+  void lapse(JobRecord record, Instant tick, Now now) {
+    Instant until = doubtedUntil(now);
+    Plan plan =
+        record
+            .plan()
+            .covering(
+                isSkipped(record, tick, now) ? until : record.plan().covered(), Optional.empty());
+    if (tick.isAfter(until)) {
+      report(
+          Kind.LAPSED,
+          record.name(),
+          tick,
+          "does not run at " + tick + ", because this leader does not have the job.");
+      leader.write(record.with(plan), true);
+    } else {
+      warnOfDoubt(record.name(), record.mayRepeat(), tick, until);
+      leader.write(record.ended(JobStatus.Outcome.UNKNOWN, Optional.empty()).with(plan), true);
+    }
+  }
+
+  /**
+   * Whether no leader may run this tick, because of a doubt. Such a tick must lapse at once,
+   * because a leader of preview 7 does not know the record of the doubt.
+   */
+  boolean isSkipped(JobRecord record, Instant tick, Now now) {
+    return !tick.isAfter(doubtedUntil(now)) && !record.mayRepeat();
   }
 
   private Instant coveredByRecord(JobState job, Optional<JobRecord> known, Now now) {

@@ -96,7 +96,7 @@ public final class Timetable {
 
   public void add(JobState job, Now now) {
     jobs.put(job.name, job);
-    replication.onJobAdded();
+    replication.onNeeded();
     tenure.ifPresent(own -> own.plan(job, now));
   }
 
@@ -113,6 +113,7 @@ public final class Timetable {
   /** Begins an active leadership. */
   public void lead(long term, long gainedNanos, Now now) {
     stop(now);
+    replication.onNeeded();
     Tenure begun = new Tenure(term, gainedNanos, now);
     tenure = Optional.of(begun);
     for (JobState job : jobs.values()) {
@@ -246,7 +247,7 @@ public final class Timetable {
         Map.Entry<JobState, Claim> first = claims.pollFirstEntry();
         startClaimed(first.getKey(), first.getValue(), now);
       }
-      lacking.takeDue(now).forEach(this::lapseIfLacking);
+      lacking.takeDue(now).forEach(name -> lapseIfLacking(name, now));
       watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
       updateStall(replication.progress(), now);
       long waitNanos = MAX_WAIT_NANOS;
@@ -261,13 +262,15 @@ public final class Timetable {
           waitNanos, Math.min(queue.nanosUntilFirst(now), lacking.nanosUntilFirst(now)));
     }
 
-    private void lapseIfLacking(String name) {
+    private void lapseIfLacking(String name, Now now) {
       store
           .find(name)
           .filter(record -> !jobs.containsKey(name) && replication.writer().isPresent())
           .ifPresent(
               record ->
-                  record.nextTick().ifPresent(tick -> planner.orElseThrow().lapse(record, tick)));
+                  record
+                      .nextTick()
+                      .ifPresent(tick -> planner.orElseThrow().lapse(record, tick, now)));
     }
 
     private void updateStall(OptionalLong latest, Now now) {
@@ -299,8 +302,14 @@ public final class Timetable {
         }
       }
       for (JobRecord record : store.inOrder()) {
-        if (!jobs.containsKey(record.name()) && !record.hasFixedDelay()) {
-          record.nextTick().ifPresent(tick -> lacking.addAt(record.name(), tick));
+        Optional<Instant> tick = record.nextTick();
+        if (tick.isEmpty() || jobs.containsKey(record.name()) || record.hasFixedDelay()) {
+          continue;
+        }
+        if (planner.get().isSkipped(record, tick.get(), now)) {
+          planner.get().lapse(record, tick.get(), now);
+        } else {
+          lacking.addAt(record.name(), tick.get());
         }
       }
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs tasks that may block in their order, and {@code afterBatch} when none is left. It borrows a
- * thread of the host while it has work, and holds no thread otherwise.
+ * Runs tasks that may block in their order, and {@code afterBatch} after each batch of them. It
+ * borrows a thread of the host while it has work, and holds no thread otherwise.
  *
  * <p>If more work is about to come, the thread waits for it. That saves the wake-ups of the timer
  * and of the pool, which are half of the CPU time of a short run.
@@ -26,6 +26,9 @@ final class BatchWorker {
 
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long MAX_PARK_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** Tasks that come without a pause must not keep {@code afterBatch} from running. */
+  private static final int MAX_BATCH_TASKS = 4_096;
 
   private final WorkHost host;
   private final String name;
@@ -104,8 +107,8 @@ final class BatchWorker {
       do {
         nextBatchNanos = OptionalLong.empty();
         batchNanos = OptionalLong.of(host.nanoTime());
-        for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-          task.run();
+        for (int count = 0; count < MAX_BATCH_TASKS && !tasks.isEmpty(); count++) {
+          tasks.remove().run();
         }
         wantedNanos = OptionalLong.empty();
         expectsTask = false;

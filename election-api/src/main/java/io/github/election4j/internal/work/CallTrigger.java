@@ -91,7 +91,7 @@ public final class CallTrigger {
     }
     List<Run> enclosing =
         registry.currentRuns().filter(run -> run.term() == current.term()).toList();
-    if (job.isPresent() && refusesJob(enclosing)) {
+    if (job.isPresent() && refusesJob(current, enclosing)) {
       return Optional.empty();
     }
     // A job may guard itself with its own name, and is then the same run.
@@ -130,9 +130,10 @@ public final class CallTrigger {
     return starts ? call : Optional.empty();
   }
 
-  private boolean refusesJob(List<Run> enclosing) {
+  /** Refuses early, because a call that has taken a name makes work for the timetable. */
+  private boolean refusesJob(Leadership current, List<Run> enclosing) {
     return enclosing.stream().anyMatch(Run::isInterrupted)
-        || (closing && enclosing.stream().noneMatch(Run::isInJob));
+        || ((closing || !current.isValid()) && enclosing.stream().noneMatch(Run::isInJob));
   }
 
   /**

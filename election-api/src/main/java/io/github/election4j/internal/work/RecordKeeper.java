@@ -11,7 +11,6 @@ import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordMessage;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.records.Replication;
-import io.github.election4j.internal.schedule.JobNames;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.wire.Envelope;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Keeps one member's records: it owns the store and the {@link Replication}, and carries their
@@ -64,12 +64,13 @@ final class RecordKeeper {
     void beforeUpdate(Now now);
   }
 
-  RecordKeeper(WorkHost host, BatchWorker worker, JobNames names, Listener listener) {
+  RecordKeeper(
+      WorkHost host, BatchWorker worker, Predicate<String> isScheduledHere, Listener listener) {
     this.host = host;
     this.worker = worker;
     this.listener = listener;
-    store = new RecordStore(names::contains, maxRecordsBytes(host));
-    store.restore(host.recordFile(), names::mayRepeat);
+    store = new RecordStore(isScheduledHere, maxRecordsBytes(host));
+    store.restore(host.recordFile());
     inUse = !store.isEmpty();
     replication = new Replication(store, legacy);
   }

@@ -66,7 +66,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     this.outcomes = outcomes;
     names = new JobNames(RecordKeeper.maxRecordsBytes(host));
     worker = new BatchWorker(host, "jobs", this::poll);
-    records = new RecordKeeper(host, worker, names, this);
+    records = new RecordKeeper(host, worker, names::contains, this);
     timetable = new Timetable(records.store, records.replication, openNames, new Runner());
   }
 

@@ -18,7 +18,7 @@
  *
  * <p>A further trigger would be a class beside these three, which {@code LeaderWork} constructs. To
  * give its runs their own threads, it would extend {@code Registered}. Unless it takes a hold to
- * start runs during a hand-over, it would need no code for * hand-overs, interrupts or grace
- * periods, and would report its results to {@code Outcomes}.
+ * start runs during a hand-over, it would need no code for hand-overs, interrupts or grace periods,
+ * and would report its results to {@code Outcomes}.
  */
 package io.github.election4j.internal.work;

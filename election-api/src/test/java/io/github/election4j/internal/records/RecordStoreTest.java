@@ -68,13 +68,14 @@ class RecordStoreTest {
           public void onChanged(Duration interval) {
             intervals.add(interval);
           }
-        },
-        "repeated"::equals);
+        });
     String delayed = Schedule.fixedDelay(Duration.ofHours(1)).toString();
     JobRecord nightly = TestRecords.full("nightly", 1, 1);
     store.merge(JobRecord.of("poller", delayed, Instant.EPOCH, Optional.empty()));
     store.merge(TestRecords.full("every second", 1, 1));
-    store.merge(TestRecords.full("repeated", 1, 1));
+    Schedule repeated =
+        Schedule.every(Duration.ofSeconds(1)).atLeastOnceWithin(Duration.ofHours(1));
+    store.merge(TestRecords.full("repeated", 1, 1).with(repeated.toString(), nightly.plan()));
     store.merge(
         nightly.with(
             nightly.plan().covering(Instant.EPOCH, Optional.of(Instant.ofEpochSecond(86_400)))));

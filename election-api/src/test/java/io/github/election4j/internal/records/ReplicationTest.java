@@ -80,7 +80,7 @@ class ReplicationTest {
   private void elect(String id) {
     term++;
     leader = id;
-    members.get(id).onJobAdded();
+    members.get(id).onNeeded();
   }
 
   private RecordLeader lead(String id) {
@@ -242,6 +242,17 @@ class ReplicationTest {
     configuration = TestRecords.voters(2, "b");
 
     assertEquals(IN_DOUBT, lead("b").result());
+  }
+
+  @Test
+  @DisplayName("is in doubt about the records that it had at its start, if the voters keep none")
+  void savedRecordsBesideLegacyVoters() {
+    stores.get("a").write(TestRecords.record("job"), term);
+    elect("a");
+    poll().forEach(call -> call.receiver().onUnsupported());
+    update("a");
+
+    assertEquals(IN_DOUBT, members.get("a").writer().orElseThrow().result());
   }
 
   @Test

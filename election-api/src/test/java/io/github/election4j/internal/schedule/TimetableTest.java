@@ -280,6 +280,16 @@ class TimetableTest {
   }
 
   @Test
+  @DisplayName("hands over at once without any job or record")
+  void handsOverWithoutJobs() {
+    lead();
+    handOver();
+    passTo(100);
+
+    assertEquals(0, released);
+  }
+
+  @Test
   @DisplayName("calls a function that fails again after a doubling delay, and continues other jobs")
   void brokenFunction() {
     add(
@@ -468,6 +478,8 @@ class TimetableTest {
     lead();
     passTo(1_600);
     assertEquals(List.of("other"), listedByMemberWithoutJobs());
+    // A leader of preview 7 reads only the job's own record.
+    assertEquals(Instant.ofEpochMilli(1_500), store.find("other").orElseThrow().plan().covered());
 
     add("other", every(1_000), 5);
     lead();

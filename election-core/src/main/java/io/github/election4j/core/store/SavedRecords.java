@@ -59,6 +59,9 @@ public final class SavedRecords {
   private static final int VERSION = 1;
   private static final long NO_CHANGE = Long.MAX_VALUE;
 
+  /** The file is out of date, and is written at the next change or at the next close. */
+  private static final long OUTDATED = NO_CHANGE - 1;
+
   /** A write waits at least this long, so that it includes the other changes of the same moment. */
   private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -92,7 +95,7 @@ public final class SavedRecords {
 
   private volatile boolean hasFile;
 
-  /** Confined to {@link #thread}. */
+  /** Whether a warning was given since the last successful write. Confined to {@link #thread}. */
   private boolean isFailing;
 
   /** {@code thread} runs one task at a time. It must save no votes, which would wait for it. */
@@ -126,7 +129,13 @@ public final class SavedRecords {
     }
   }
 
+  private void markFailing() {
+    isFailing = true;
+    intervalNanos.accumulateAndGet(OUTDATED, Math::min);
+  }
+
   private void warnOfIgnored(String reason) {
+    markFailing();
     warnings.accept(
         "The records of jobs in '%s' are ignored, because %s. The member gets its records from the other members, and then replaces the file."
             .formatted(disk, reason));
@@ -245,7 +254,7 @@ public final class SavedRecords {
             "The records of jobs cannot be saved in '%s' (%s). Jobs continue, but a restart of all members can lose or repeat a tick. Check the disk."
                 .formatted(disk, failure));
       }
-      isFailing = true;
+      markFailing();
     }
   }
 }

@@ -160,13 +160,14 @@ class SavedRecordsTest {
   }
 
   @Test
-  @DisplayName("causes one warning while it cannot be written, and is written again afterwards")
+  @DisplayName("causes one warning while it cannot be written, and is written again at close")
   void unwritable() {
     List<RecordFile> files = List.of(open("b", IDENTITY));
     isFull = true;
     changeOften(files, SECOND, 5);
+    timeline.runUntil(timeline.now() + 2 * Nanos.SECOND);
     isFull = false;
-    changeOften(files, SECOND, 1);
+    saved.close("b").join();
 
     assertEquals(1, warnings.size());
     assertEquals(List.of(REPORT), recordsOf("b"));
