@@ -5,6 +5,7 @@
 package io.github.election4j.internal.schedule;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.github.election4j.JobStatus;
@@ -50,6 +51,8 @@ class TimetableTest {
 
   private final RecordStore store = new RecordStore(name -> true, RecordCodec.MAX_RECORDS_BYTES);
   private final Replication replication = new Replication(store, new LegacyMembers());
+  private final Map<String, JobState> states = new HashMap<>();
+  private OpenNames names = new OpenNames();
   private final Map<String, Long> durations = new HashMap<>();
   private final Map<StartedRun, Long> ends = new LinkedHashMap<>();
   private final List<Run> runs = new ArrayList<>();
@@ -64,7 +67,8 @@ class TimetableTest {
   private long released = -1;
 
   private Timetable newTimetable() {
-    return new Timetable(store, replication, new OpenNames(), new Runner());
+    names = new OpenNames();
+    return new Timetable(store, replication, names, new Runner());
   }
 
   private boolean tryStart(StartedRun run) {
@@ -129,7 +133,8 @@ class TimetableTest {
 
   private void add(String job, Schedule schedule, long duration) {
     durations.put(job, duration);
-    timetable.add(new JobState(job, schedule, nanos(time), this::tryStart), now());
+    states.put(job, new JobState(job, schedule, nanos(time), this::tryStart));
+    timetable.add(states.get(job), now());
     pollAt = time;
   }
 
@@ -237,6 +242,30 @@ class TimetableTest {
 
     assertEquals(List.of(0L, 1_100L, 1_500L), starts("poller"));
     assertEquals(List.of(700L, 1_500L), starts("later"));
+  }
+
+  private StartedRun call(String job) {
+    return new StartedRun(states.get(job), StartedRun.Cause.CALL, term, now().wall(), now());
+  }
+
+  @Test
+  @DisplayName("lets a tick that is due wait for the call under way, and refuses further calls")
+  void tickWinsAgainstCalls() {
+    add("job", every(1_000), 5);
+    lead();
+    passTo(900);
+    StartedRun first = call("job");
+    assertTrue(names.tryAcquire(first));
+    timetable.onCallStarted(first);
+    passTo(1_100);
+    first.markEnded();
+    assertFalse(names.tryAcquire(call("job")));
+    timetable.onRunEnded(first, JobStatus.Outcome.SUCCEEDED, now());
+    pollAt = time;
+    passTo(1_200);
+
+    assertEquals(List.of(new Run("job", 1_100, 1_000)), runs);
+    assertTrue(names.tryAcquire(call("job")));
   }
 
   @Test

@@ -86,7 +86,7 @@ final class TickPromise {
   private boolean followsOtherSchedule(Job job) {
     return history.tenuresFromLatest().stream()
         .filter(JobTenure::hasEnded)
-        .flatMap(tenure -> history.possessions().filter(each -> each.spans(tenure)))
+        .flatMap(tenure -> history.possessions().filter(each -> each.overlaps(tenure)))
         .filter(each -> each.job.name().equals(job.name()))
         .findFirst()
         .filter(previous -> !previous.job.equals(job))
@@ -104,7 +104,9 @@ final class TickPromise {
         run,
         "is repeated after its end");
     long plannedWall =
-        Math.max(run.tenure.gainedWallNanos, process.wallNanos() - JobPlan.LONGEST_WAIT_NANOS);
+        Math.max(
+            process.earliestWallOf(run.tenure.gainedAt),
+            process.wallNanos() - JobPlan.LONGEST_WAIT_NANOS);
     require(
         plannedWall - run.scheduledNanos < run.job.windowNanos()
             || excuses.allowStartAfter(earlier.getFirst(), run),
