@@ -150,6 +150,24 @@ final class JobCluster extends Cluster {
               this::setClocks)
           .forEach(fault -> steps.add(leader -> suffer(fault, leader)));
     }
+    playSteps(steps);
+  }
+
+  void playCrashes() {
+    playSteps(
+        Stream.<Consumer<SimulatedNode>>of(
+                this::crash, this::crashRepeatedly, this::crashAll, this::freeze)
+            .<Consumer<SimulatedNode>>map(fault -> leader -> suffer(fault, leaderAfterPause()))
+            .toList());
+  }
+
+  /** Moves a fault from the tick into the run, or behind the run. */
+  private SimulatedNode leaderAfterPause() {
+    pass(random.nextLong(8 * SECOND));
+    return leader();
+  }
+
+  private void playSteps(List<Consumer<SimulatedNode>> steps) {
     startAll();
     for (int step = 0; step < STEPS; step++) {
       pass(random.nextLong(6 * SECOND));

@@ -191,6 +191,26 @@ record JobPlan(
         List.copyOf(jobs));
   }
 
+  /** Jobs whose runs are repeated or given up after most crashes, and a poller that starts late. */
+  static JobPlan ofRepetitions(RandomGenerator random) {
+    Shape slow = every(20 * SECOND, 12 * SECOND);
+    Shape quick = every(20 * SECOND, 10 * MILLISECOND);
+    Shape poller = delayed(100 * MILLISECOND, MILLISECOND);
+    Duration longTime = Duration.ofMinutes(10);
+    List<Job> jobs =
+        List.of(
+            plain("slow", slow, slow.schedule().atLeastOnceWithin(longTime)),
+            plain("urgent", slow, slow.schedule().atLeastOnceWithin(Duration.ofSeconds(5))),
+            plain("quick", quick, quick.schedule().atLeastOnceWithin(longTime)),
+            plain("poller", poller, poller.schedule().withInitialDelay(Duration.ofSeconds(15))));
+    Day day = Day.values()[random.nextInt(Day.values().length)];
+    return new JobPlan(day, 0, 5 * MILLISECOND, 0, Long.MAX_VALUE, false, false, jobs);
+  }
+
+  private static Job plain(String name, Shape shape, Schedule schedule) {
+    return new Job(name, schedule, shape.ticks(), shape.runNanos(), Habit.PLAIN, Versions.BOTH);
+  }
+
   private static Job drawJob(RandomGenerator random, String name, Shape shape, Versions versions) {
     Schedule schedule = shape.schedule();
     if (random.nextInt(6) == 0) {

@@ -40,7 +40,14 @@ public final class JobStory implements Run {
     this.seed = seed;
     random = new SplittableRandom(seed);
     crashes = random.nextBoolean();
-    history = new JobHistory(JobPlan.draw(random, seed % 2 != 0), new Timeline(), random.split());
+    JobPlan plan =
+        aimsAtRepetitions() ? JobPlan.ofRepetitions(random) : JobPlan.draw(random, seed % 2 != 0);
+    history = new JobHistory(plan, new Timeline(), random.split());
+  }
+
+  /** Random plans rarely crash one run three times, or all members just after a run. */
+  private boolean aimsAtRepetitions() {
+    return seed % 16 == 13;
   }
 
   @Override
@@ -53,7 +60,8 @@ public final class JobStory implements Run {
     if (seed % 2 == 0) {
       new ReplicaRun(replicaPlan(), seed, timeline(), Optional.of(history)).play(this::roll);
     } else {
-      ReplicaRun.runSilently(new JobCluster(history, seed, random)::play);
+      JobCluster cluster = new JobCluster(history, seed, random);
+      ReplicaRun.runSilently(aimsAtRepetitions() ? cluster::playCrashes : cluster::play);
     }
   }
 
