@@ -5,6 +5,7 @@
 package io.github.election4j.examples;
 
 import io.github.election4j.Election;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -97,8 +98,11 @@ class ReportService {
   }
 
   @PostMapping("/slow")
-  void slow() throws IOException {
+  void slow(HttpServletResponse response) throws IOException {
     call(Backend.Kind.REQUEST, 0);
+    // Tomcat's graceful shutdown waits for this method, but not for a response that is sent later.
+    response.setContentLength(0);
+    response.flushBuffer();
   }
 
   @PostMapping("/resign")
