@@ -186,6 +186,7 @@ public final class SavedRecords {
   }
 
   /** The part of the file that belongs to one election. {@link #close} must follow. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A write reports its own failure.
   public RecordFile of(String group, long identity, Scheduler scheduler) {
     return new RecordFile() {
       @Override
