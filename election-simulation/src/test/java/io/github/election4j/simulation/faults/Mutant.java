@@ -34,6 +34,7 @@ public record Mutant(Ground ground, String fault, List<Edit> edits) {
     MOVING_REPLICAS,
     POD_REPLICAS,
     JOBS,
+    RECORDS,
     ATTACK,
     SCENARIO,
     THREADS,

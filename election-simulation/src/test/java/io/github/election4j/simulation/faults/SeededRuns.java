@@ -14,6 +14,7 @@ import io.github.election4j.simulation.bytes.SeedOutcome;
 import io.github.election4j.simulation.checks.Run;
 import io.github.election4j.simulation.hostile.Attack;
 import io.github.election4j.simulation.jobs.JobStory;
+import io.github.election4j.simulation.jobs.RecordsRun;
 import io.github.election4j.simulation.messages.RunId;
 import io.github.election4j.simulation.messages.SimulatedRun;
 import io.github.election4j.simulation.replicas.ReplicaPlan;
@@ -39,6 +40,7 @@ public final class SeededRuns implements MutantSearch {
           case POD_REPLICAS -> ReplicaRun.ofPods(seed);
           case MOVING_REPLICAS -> new ReplicaRun(ReplicaPlan.moving(), seed);
           case JOBS -> new JobStory(seed);
+          case RECORDS -> new RecordsRun(seed);
           case ATTACK -> Attack.of(seed);
           case CLUSTER -> new SimulatedRun(RunId.of(seed));
           case BYTES, SCENARIO, THREADS, EXPLORATION ->

@@ -81,4 +81,17 @@ class JobSimulationTest {
       assertTrue(rows.stream().anyMatch(row -> row.startsWith("| " + excuse.row)), excuse.row);
     }
   }
+
+  @Test
+  @LongSearch
+  @DisplayName("A leader that is certain has all committed records, however fast the voters change")
+  void recordsSurviveChangesOfVoters() {
+    int certainReads = 0;
+    for (long seed = 1; seed <= 10 * RUNS; seed++) {
+      RecordsRun run = new RecordsRun(seed);
+      assertEquals(Optional.empty(), run.violation().map(Violation::getMessage), "seed " + seed);
+      certainReads += run.certainReads();
+    }
+    assertTrue(certainReads > 0, "no leader was certain");
+  }
 }
