@@ -85,6 +85,7 @@ module io.github.election4j {
       io.github.election4j.transport.inmemory;
   exports io.github.election4j.internal.work to
       io.github.election4j.core,
+      io.github.election4j.spring,
       io.github.election4j.transport.inmemory;
   exports io.github.election4j.internal.settings to
       io.github.election4j.cli,

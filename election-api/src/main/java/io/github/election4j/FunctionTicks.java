@@ -31,6 +31,12 @@ final class FunctionTicks {
   /** No period that a schedule may count in instants divides this offset. */
   private static final ZoneOffset ODD_OFFSET = ZoneOffset.ofTotalSeconds(433);
 
+  /**
+   * A tick further ahead is returned without visiting each change of the offset before it. A
+   * function may return {@code LocalDateTime.MAX} for "never", which is two billion changes ahead.
+   */
+  private static final Duration HORIZON = Duration.ofDays(36_525);
+
   private final UnaryOperator<ZonedDateTime> function;
   private final ZoneId zone;
 
@@ -97,7 +103,10 @@ final class FunctionTicks {
     for (ZoneOffsetTransition change = first; ; ) {
       Optional<Instant> tick = nextAround(change, from);
       ZoneOffsetTransition following = zone.getRules().nextTransition(change.getInstant());
-      if (tick.isEmpty() || following == null || tick.get().isBefore(following.getInstant())) {
+      if (tick.isEmpty()
+          || following == null
+          || tick.get().isBefore(following.getInstant())
+          || tick.get().minus(HORIZON).isAfter(after)) {
         return tick;
       }
       change = following;

@@ -33,7 +33,8 @@ public interface JobStatus {
 
   /**
    * Returns when the job is due next. The time lies in the past if the job is overdue, for example
-   * while there is no leader or while the previous run continues.
+   * while there is no leader or while the previous run continues. During this member's {@linkplain
+   * Schedule#withInitialDelay initial delay}, the time is no earlier than the end of that delay.
    *
    * @return the time; empty if there is no further tick, or if a fixed delay has not begun
    */
@@ -121,7 +122,10 @@ public interface JobStatus {
     SUCCEEDED,
     /** The job has thrown an exception. */
     FAILED,
-    /** The job was interrupted, or its lease ended before it returned. */
+    /**
+     * The job was interrupted, or its lease ended before it returned. With {@link
+     * Schedule#atLeastOnceWithin}, a run that has stopped for a hand-over has this outcome too.
+     */
     INTERRUPTED,
     /** The leader has not reported the end, usually because it crashed or was cut off. */
     UNKNOWN

@@ -108,7 +108,13 @@ public final class Schedule {
    * <p>When daylight saving time changes, a tick at a time of day runs once, as with {@link
    * #daily}. A schedule with a tick in every hour of that day continues through both occurrences of
    * a repeated hour. To find these ticks, the function is also called with fixed offsets instead of
-   * the zone.
+   * the zone. <b>The function must therefore compute in the zone of its argument.</b> A parser that
+   * keeps its own time zone can lose the tick in the hour that daylight saving time skips; with
+   * Quartz, call {@code setTimeZone} with the argument's zone in each call.
+   *
+   * <p>The function may add to its argument, as {@code after.plusDays(3)} does. The ticks are then
+   * counted from the job's first registration. A schedule whose last tick has passed is accepted
+   * with a line in the log, but a schedule that has had no tick since 1970 is refused.
    *
    * @param next returns the first tick after its argument, or null if there is none. It must return
    *     quickly, and give the same result for the same argument on all members
@@ -119,6 +125,20 @@ public final class Schedule {
     requireNonNull(next, "next");
     requireNonNull(zone, "zone");
     return ofTicks("by a function in " + zone, new FunctionTicks(next, zone)::next);
+  }
+
+  /**
+   * Returns a schedule as {@link #of(UnaryOperator, ZoneId)} does, whose description in {@link
+   * JobStatus#schedule()} and in the log contains an expression.
+   *
+   * @param next returns the first tick after its argument, or null if there is none
+   * @param zone the time zone of the function's argument
+   * @param expression the text from which the function was parsed, such as a cron expression
+   * @return the schedule
+   */
+  public static Schedule of(UnaryOperator<ZonedDateTime> next, ZoneId zone, String expression) {
+    requireNonNull(expression, "expression");
+    return ofTicks("by '" + expression + "' in " + zone, of(next, zone).ticks);
   }
 
   /**
@@ -153,8 +173,11 @@ public final class Schedule {
   /**
    * Returns a copy of this schedule whose unfinished runs are repeated. A leader runs the latest
    * tick again if that tick is younger than the given time, and no member knows that its run has
-   * ended. A run that throws has ended, but an interrupted run has not. The repeated run has the
-   * same {@link ScheduledRun#scheduledTime()}.
+   * finished. The repeated run has the same {@link ScheduledRun#scheduledTime()}.
+   *
+   * <p>A run that returns or throws has finished, so <b>an exception causes no retry.</b> A run has
+   * not finished if it was killed or interrupted, if {@link ScheduledRun#isHandingOver()} has
+   * returned true to it, if it has thrown during a hand-over, or if it got no thread.
    *
    * <p>The job must tolerate a second run of a tick. Members without a state directory remember
    * nothing after a restart of all, so the leader then repeats even a tick that has finished. For

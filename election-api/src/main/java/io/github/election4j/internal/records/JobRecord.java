@@ -129,6 +129,11 @@ public record JobRecord(
     return schedule.contains(AT_LEAST_ONCE) || schedule.length() == MAX_SCHEDULE_LENGTH;
   }
 
+  /** Whether the last run that has ended was interrupted, and may have to be repeated. */
+  public boolean isLeftOpen() {
+    return mayRepeat() && lastOutcome.equals(Optional.of(Outcome.INTERRUPTED));
+  }
+
   public boolean hasFixedDelay() {
     return schedule.startsWith(FIXED_DELAY);
   }

@@ -128,11 +128,17 @@ public final class RecordCodec {
     return new Envelope(sender, KINDS.indexOf(message.kind()) + 1, bytes.toByteArray());
   }
 
+  /** A time as other members receive it, which differs only near the limits of {@link Instant}. */
+  public static Instant clamp(Instant time) {
+    return Instant.ofEpochSecond(
+        Math.clamp(time.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS), time.getNano());
+  }
+
   /** Writes one record, for an envelope or a file. */
   public static void write(DataOutputStream out, JobRecord record) throws IOException {
     Writer<Instant> time =
         instant -> {
-          out.writeLong(Math.clamp(instant.getEpochSecond(), -MAX_SECONDS, MAX_SECONDS));
+          out.writeLong(clamp(instant).getEpochSecond());
           out.writeInt(instant.getNano());
         };
     out.writeUTF(record.name());
@@ -217,7 +223,7 @@ public final class RecordCodec {
                     time.read(),
                     readMember(in),
                     readCount(in, "term", maxTerm),
-                    in.readBoolean())),
+                    readFlag(in))),
         read(in, () -> readOutcome(in)),
         read(
             in,
@@ -227,7 +233,13 @@ public final class RecordCodec {
   }
 
   private static <T> Optional<T> read(DataInputStream in, Reader<T> reader) throws IOException {
-    return in.readBoolean() ? Optional.of(reader.read()) : Optional.empty();
+    return readFlag(in) ? Optional.of(reader.read()) : Optional.empty();
+  }
+
+  private static boolean readFlag(DataInputStream in) throws IOException {
+    int flag = in.readUnsignedByte();
+    require(flag <= 1, "an invalid flag");
+    return flag == 1;
   }
 
   private static Instant readInstant(DataInputStream in) throws IOException {

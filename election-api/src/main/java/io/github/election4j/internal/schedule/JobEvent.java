@@ -15,7 +15,7 @@ import java.time.Instant;
  */
 public record JobEvent(Kind kind, String job, Instant tick, String detail) {
 
-  /** What has happened. */
+  /** The type of an event, which also determines its log level. */
   public enum Kind {
     /** A run of an earlier leader was interrupted, or has no recorded end. */
     UNFINISHED,
@@ -34,7 +34,12 @@ public record JobEvent(Kind kind, String job, Instant tick, String detail) {
     /** A tick has passed under a leader that lacks the job. */
     LAPSED,
     REPEATED,
-    RUN_WITHOUT_RECORD;
+    RUN_WITHOUT_RECORD,
+    /** A job was registered after the last tick of its schedule. */
+    SCHEDULE_ENDED,
+    /** A run of an infrequent job has started. */
+    STARTED,
+    ENDED;
 
     /** The warnings are declared first. */
     public boolean isWarning() {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The names of the scheduled jobs of one election, and the checks of a new job. Thread-safe. */
@@ -26,9 +27,13 @@ public final class JobNames {
   private final Map<String, JobState> names = new ConcurrentHashMap<>();
 
   private final int maxRecordBytes;
+  private final Instant earliestTick;
+  private final Consumer<JobEvent> log;
 
   /** {@code maxRecordBytes} is the size of the largest record that the transport can carry. */
-  public JobNames(int maxRecordBytes) {
+  public JobNames(int maxRecordBytes, Instant earliestTick, Consumer<JobEvent> log) {
+    this.earliestTick = earliestTick;
+    this.log = log;
     this.maxRecordBytes = maxRecordBytes;
   }
 
@@ -49,26 +54,33 @@ public final class JobNames {
               .formatted(recordBytes, maxRecordBytes));
     }
     boolean runs;
+    boolean hasEnded;
     try {
       // The last tick of a job may still have to be repeated.
       runs =
           schedule.next(now).isPresent()
               || schedule.delay().isPresent()
               || schedule.repeatWindow().map(now::minus).flatMap(schedule::next).isPresent();
+      hasEnded = !runs && schedule.next(Instant.EPOCH).isPresent();
     } catch (RuntimeException invalid) {
       String cause = invalid instanceof IllegalArgumentException ? invalid.getMessage() : null;
       throw new IllegalArgumentException(
           message(name, cause != null ? cause : "its function threw " + invalid), invalid);
     }
-    if (!runs) {
-      throw refusal(name, "its schedule has no tick after " + now + "; expected at least one");
+    if (!runs && !hasEnded) {
+      throw refusal(
+          name, "its schedule has no tick in the past or the future; expected at least one");
     }
     if (names.size() >= MAX_JOBS) {
       throw refusal(name, "the election already has " + MAX_JOBS + " jobs, which is the limit");
     }
-    JobState job = new JobState(name, schedule, added.nanos(), starter);
+    JobState job = new JobState(name, schedule, added.nanos(), earliestTick, starter);
     if (names.putIfAbsent(name, job) != null) {
       throw refusal(name, "another job has that name; give each job a name of its own");
+    }
+    if (hasEnded) {
+      String detail = "will not run, because its schedule has no tick after " + now + ".";
+      log.accept(new JobEvent(JobEvent.Kind.SCHEDULE_ENDED, name, now, detail));
     }
     return job;
   }
@@ -112,7 +124,8 @@ public final class JobNames {
       Optional<JobRecord> known = store.find(job.name);
       JobRecord record =
           known.orElseGet(() -> JobRecord.of(job.name, job.description, since, Optional.empty()));
-      Optional<Instant> next = job.unplannedTick(known, since).or(record::nextTick);
+      Optional<Instant> next =
+          job.afterInitialDelay(job.unplannedTick(known, since).or(record::nextTick), now);
       jobs.put(job.name, record.with(record.plan().covering(record.plan().covered(), next)));
     }
     return List.copyOf(jobs.values());

@@ -28,6 +28,9 @@ public final class JobState {
   final String description;
   final Ticks ticks;
 
+  /** {@code atLeastOnceWithin} runs no tick from before this time. */
+  final Instant earliestTick;
+
   /** Returns false if the run cannot start. Otherwise {@link Timetable#onRunEnded} must follow. */
   final Predicate<StartedRun> starter;
 
@@ -49,7 +52,13 @@ public final class JobState {
 
   private boolean scheduleFailed;
 
-  JobState(String name, Schedule schedule, long addedNanos, Predicate<StartedRun> starter) {
+  JobState(
+      String name,
+      Schedule schedule,
+      long addedNanos,
+      Instant earliestTick,
+      Predicate<StartedRun> starter) {
+    this.earliestTick = earliestTick;
     this.starter = starter;
     this.name = name;
     this.schedule = schedule;
@@ -87,23 +96,21 @@ public final class JobState {
     return one.compareTo(other) > 0 ? one : other;
   }
 
+  /** The fixed delay, or the time from a tick to the next tick. Empty after the last tick. */
+  Optional<Duration> periodAfter(Instant tick) {
+    try {
+      return schedule
+          .delay()
+          .or(() -> schedule.next(tick).map(next -> Duration.between(tick, next)));
+    } catch (RuntimeException | Error reportedByThePlanner) {
+      return Optional.of(Duration.ZERO);
+    }
+  }
+
   /** How long a run may take: its period, and far longer than the job's earlier runs. */
   long stuckAfterNanos(StartedRun run, Optional<JobRecord> record) {
     Duration earlier = longer(longestDuration, knownDuration(record).orElse(Duration.ZERO));
-    Optional<Duration> period;
-    try {
-      period =
-          schedule
-              .delay()
-              .or(
-                  () ->
-                      schedule
-                          .next(run.scheduledTime())
-                          .map(next -> Duration.between(run.scheduledTime(), next)));
-    } catch (RuntimeException | Error reportedByThePlanner) {
-      period = Optional.of(Duration.ZERO);
-    }
-    return period
+    return periodAfter(run.scheduledTime())
         .map(time -> longer(time, earlier.multipliedBy(STUCK_FACTOR)))
         .filter(limit -> limit.toDays() < 36_500)
         .map(Duration::toNanos)
@@ -156,6 +163,17 @@ public final class JobState {
     } catch (RuntimeException | Error reportedByTheLeader) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Postpones a job's next run to the end of this member's initial delay, while that delay lasts.
+   */
+  Optional<Instant> afterInitialDelay(Optional<Instant> next, Now now) {
+    Instant end = added(now).plus(schedule.initialDelay());
+    if (!end.isAfter(now.wall()) || (next.isEmpty() && hasTicks())) {
+      return next;
+    }
+    return Optional.of(next.filter(end::isBefore).orElse(end));
   }
 
   Optional<Instant> overdueTick(Now now) {

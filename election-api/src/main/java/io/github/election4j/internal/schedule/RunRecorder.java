@@ -32,6 +32,9 @@ final class RunRecorder {
   private final Replication replication;
   private final RunLog log;
 
+  /** Finds the job that this process has registered under a name. */
+  private final Function<String, Optional<JobState>> jobs;
+
   /** The writes for runs that have not waited for the read of {@link #deferredTerm}. */
   private final Map<String, List<Runnable>> deferred = new LinkedHashMap<>();
 
@@ -40,7 +43,12 @@ final class RunRecorder {
   /** The latest term of {@link #onRead}. An earlier write would hide an unfinished run. */
   private long readTerm = -1;
 
-  RunRecorder(RecordStore store, Replication replication, RunLog log) {
+  RunRecorder(
+      RecordStore store,
+      Replication replication,
+      RunLog log,
+      Function<String, Optional<JobState>> jobs) {
+    this.jobs = jobs;
     this.store = store;
     this.replication = replication;
     this.log = log;
@@ -50,8 +58,11 @@ final class RunRecorder {
     return replication.writer().filter(leader -> leader.term() == term && readTerm == term);
   }
 
-  /** {@code runningHere} finds the run of a job that is under way in this process. */
-  void onRead(RecordLeader leader, Function<String, Optional<StartedRun>> runningHere) {
+  /**
+   * Reports the runs that earlier leaders have not finished. {@code runningHere} finds the run of a
+   * job that is under way in this process.
+   */
+  void onRead(RecordLeader leader, Function<String, Optional<StartedRun>> runningHere, Now now) {
     readTerm = leader.term();
     for (JobRecord record : store.inOrder()) {
       // A leader that has reported a run has also rewritten its record, with a later term.
@@ -63,10 +74,11 @@ final class RunRecorder {
         // The run in this process may be older than the recorded one, which has then crashed.
         boolean continuesHere =
             runningHere.apply(record.name()).filter(run -> isRunning(record, run)).isPresent();
-        reportUnfinished(leader, record, continuesHere ? Outcome.INTERRUPTED : Outcome.UNKNOWN);
+        reportUnfinished(
+            leader, record, continuesHere ? Outcome.INTERRUPTED : Outcome.UNKNOWN, now);
       } else if (unreported.isPresent()
           && record.lastOutcome().equals(Optional.of(Outcome.INTERRUPTED))) {
-        reportUnfinished(leader, record, Outcome.INTERRUPTED);
+        reportUnfinished(leader, record, Outcome.INTERRUPTED, now);
       }
     }
     List<Runnable> writes = deferred.values().stream().flatMap(List::stream).toList();
@@ -76,28 +88,25 @@ final class RunRecorder {
     }
   }
 
-  private void reportUnfinished(RecordLeader leader, JobRecord record, Outcome outcome) {
+  private void reportUnfinished(RecordLeader leader, JobRecord record, Outcome outcome, Now now) {
     Start run = record.start().orElseThrow();
     boolean crashed = outcome == Outcome.UNKNOWN;
-    log.report(
-        new JobEvent(
-            JobEvent.Kind.UNFINISHED,
-            record.name(),
-            run.scheduledTime(),
-            "has an unfinished run of "
-                + run.scheduledTime()
-                + ": member "
-                + run.memberId()
-                + " started it in term "
-                + run.term()
-                + (crashed ? ", and has not reported its end." : ", and it was interrupted.")));
     Plan plan = record.plan();
     int crashes = plan.crashes() + (crashed && plan.open().isPresent() ? 1 : 0);
-    leader.write(
+    JobRecord ended =
         record
             .ended(outcome, Optional.empty())
-            .with(plan.withOpen(plan.open(), Math.min(crashes, Byte.MAX_VALUE))),
-        true);
+            .with(plan.withOpen(plan.open(), Math.min(crashes, Byte.MAX_VALUE)));
+    String detail =
+        "has an unfinished run of %s: member %s started it in term %s, and %s. %s."
+            .formatted(
+                run.scheduledTime(),
+                run.memberId(),
+                run.term(),
+                crashed ? "has not reported its end" : "it was interrupted",
+                TickPlanner.describeRepetition(ended, jobs.apply(record.name()), now));
+    log.report(new JobEvent(JobEvent.Kind.UNFINISHED, record.name(), run.scheduledTime(), detail));
+    leader.write(ended, true);
   }
 
   Claim claim(RecordLeader leader, StartedRun run, Ticks.Due due) {

@@ -65,6 +65,21 @@ public final class StartedRun {
     return job.name;
   }
 
+  /** Whether the job has {@code atLeastOnceWithin}. */
+  public boolean mayRepeat() {
+    return job.schedule.repeatWindow().isPresent();
+  }
+
+  /** A sentence, without its full stop, that says what follows if this run does not finish. */
+  public String describeRepetition() {
+    if (cause == Cause.DELAY) {
+      return TickPlanner.NEXT_RUN_FOLLOWS;
+    }
+    return mayRepeat()
+        ? "The next leader repeats the run, if that is still within the time of atLeastOnceWithin"
+        : TickPlanner.NOT_REPEATED;
+  }
+
   public Cause cause() {
     return cause;
   }

@@ -7,10 +7,13 @@ package io.github.election4j.internal.schedule;
 import io.github.election4j.JobStatus;
 import io.github.election4j.internal.records.JobRecord;
 import io.github.election4j.internal.records.JobRecord.Plan;
+import io.github.election4j.internal.records.JobRecord.Start;
 import io.github.election4j.internal.records.ReadResult;
+import io.github.election4j.internal.records.RecordCodec;
 import io.github.election4j.internal.records.RecordLeader;
 import io.github.election4j.internal.records.RecordStore;
 import io.github.election4j.internal.schedule.JobEvent.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -19,6 +22,9 @@ import java.util.Optional;
  * section 10 rules 5 and 6).
  */
 final class TickPlanner {
+  static final String NEXT_RUN_FOLLOWS = "The job runs again when a leadership begins";
+  static final String NOT_REPEATED =
+      "The run is not repeated; to have such runs repeated, give the job atLeastOnceWithin";
 
   /** The job may be what kills its process, so it must not take down leader after leader. */
   private static final int MAX_CRASHES = 3;
@@ -59,10 +65,13 @@ final class TickPlanner {
     }
     job.ticks.planAfter(covered, now);
     Plan plan = record.plan().covering(covered, job.schedule.next(covered));
-    if (record.nextTick().isPresent() && !hasSameSchedule(job, record.plan())) {
+    boolean isSameSchedule = hasSameSchedule(job, record.plan());
+    boolean isUnchanged = isSameSchedule && job.description.startsWith(record.schedule());
+    if (record.nextTick().isPresent() && !isSameSchedule) {
       reportOtherSchedule(job, record, plan, now);
     }
-    record = record.with(job.description, mayRepeat ? repeatIfDue(job, plan, now) : plan);
+    record =
+        record.with(job.description, mayRepeat ? repeatIfDue(job, plan, isUnchanged, now) : plan);
     if (!known.equals(Optional.of(record))) {
       leader.write(record, true);
     }
@@ -88,7 +97,10 @@ final class TickPlanner {
   }
 
   private static boolean hasSameSchedule(JobState job, Plan recorded) {
-    return job.schedule.next(recorded.covered()).equals(recorded.next());
+    return job.schedule
+        .next(recorded.covered())
+        .map(RecordCodec::clamp)
+        .equals(recorded.next().map(RecordCodec::clamp));
   }
 
   private void reportOtherSchedule(JobState job, JobRecord recorded, Plan plan, Now now) {
@@ -175,32 +187,30 @@ final class TickPlanner {
   private static Instant unlessRepeatable(JobState job, Instant assumed, Now now) {
     return job.schedule
         .repeatWindow()
-        .map(now.wall()::minus)
+        .map(window -> later(now.wall().minus(window), job.earliestTick))
         .filter(assumed::isAfter)
         .orElse(assumed);
   }
 
-  /** Returns the plan, without its open tick if that is given up. */
-  private Plan repeatIfDue(JobState job, Plan plan, Now now) {
+  /**
+   * Returns the plan, without its open tick if that is given up. {@code isUnchanged} says whether
+   * the job still has the schedule of its record.
+   */
+  private Plan repeatIfDue(JobState job, Plan plan, boolean isUnchanged, Now now) {
     if (plan.open().isEmpty()
         || job.schedule.repeatWindow().isEmpty()
         || job.overdueTick(now).isPresent()) {
       return plan;
     }
     Instant tick = plan.open().get();
-    String refusal;
-    if (plan.crashes() >= MAX_CRASHES) {
-      refusal =
-          MAX_CRASHES
-              + " leaders have ended without a report while they ran it. Check whether the job"
-              + " crashes its process.";
-    } else if (!tick.isAfter(now.wall().minus(job.schedule.repeatWindow().get()))) {
-      refusal = "the tick is older than the time of atLeastOnceWithin.";
-    } else if (tick.isAfter(plan.covered())) {
-      refusal = "the tick is in the future. Check the clocks of the members.";
-    } else if (!job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
-      refusal = "the schedule no longer has that tick.";
-    } else {
+    Optional<String> refusal = whyNotRepeated(plan, job.schedule.repeatWindow().get(), now);
+    // Only for a changed schedule, because a function that adds to its argument fails this test.
+    if (refusal.isEmpty()
+        && !isUnchanged
+        && !job.schedule.next(tick.minusNanos(1)).equals(Optional.of(tick))) {
+      refusal = Optional.of("the schedule no longer has that tick");
+    }
+    if (refusal.isEmpty()) {
       report(Kind.REPEATED, job.name, tick, "repeats its unfinished run of " + tick + ".");
       job.ticks.repeat(tick);
       return plan;
@@ -209,8 +219,45 @@ final class TickPlanner {
         Kind.GIVEN_UP,
         job.name,
         tick,
-        "does not repeat its unfinished run of " + tick + ", because " + refusal);
+        "does not repeat its unfinished run of " + tick + ", because " + refusal.get() + ".");
     return plan.withOpen(Optional.empty(), 0);
+  }
+
+  private static Optional<String> whyNotRepeated(Plan plan, Duration window, Now now) {
+    Instant tick = plan.open().orElseThrow();
+    if (plan.crashes() >= MAX_CRASHES) {
+      return Optional.of(
+          MAX_CRASHES
+              + " leaders have ended without a report while they ran it. Check whether the job"
+              + " crashes its process");
+    } else if (!tick.isAfter(now.wall().minus(window))) {
+      return Optional.of("the tick is older than the time of atLeastOnceWithin");
+    } else if (tick.isAfter(plan.covered())) {
+      return Optional.of("the tick is in the future. Check the clocks of the members");
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * A sentence, without its full stop, that says whether the unfinished run of a record will be
+   * repeated. {@code job} is empty if this leader has not registered the job.
+   */
+  static String describeRepetition(JobRecord record, Optional<JobState> job, Now now) {
+    Optional<Duration> window = job.flatMap(own -> own.schedule.repeatWindow());
+    if (record.hasFixedDelay()) {
+      return NEXT_RUN_FOLLOWS;
+    } else if (!record.plan().open().equals(record.start().map(Start::scheduledTime))) {
+      return "The run was started by hand, and is not repeated";
+    } else if (window.isEmpty()) {
+      return job.isEmpty() && record.mayRepeat()
+          ? "The run is repeated if a leader has the job within the time of atLeastOnceWithin"
+          : NOT_REPEATED;
+    } else if (record.nextTick().filter(tick -> !tick.isAfter(now.wall())).isPresent()) {
+      return "The run is not repeated, because a later tick runs in its place";
+    }
+    return whyNotRepeated(record.plan(), window.get(), now)
+        .map(reason -> "The run is not repeated, because " + reason)
+        .orElse("The run will be repeated");
   }
 
   private void report(Kind kind, String name, Instant tick, String detail) {

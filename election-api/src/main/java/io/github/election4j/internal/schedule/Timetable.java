@@ -50,6 +50,7 @@ public final class Timetable {
   private static final long STALL_NANOS = Duration.ofSeconds(5).toNanos();
 
   private static final long START_RETRY_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long REPEAT_RETRY_NANOS = Duration.ofSeconds(1).toNanos();
 
   /** How long a new leader waits for its application to register a job that is due. */
   private static final long REGISTRATION_NANOS = Duration.ofSeconds(5).toNanos();
@@ -73,6 +74,7 @@ public final class Timetable {
   private final Runner runner;
   private final RunRecorder recorder;
   private final UnplannedJobs unplanned;
+  private final InfrequentRuns infrequent;
   private final Map<String, JobState> jobs = new LinkedHashMap<>();
 
   private Optional<Tenure> tenure = Optional.empty();
@@ -82,22 +84,28 @@ public final class Timetable {
     this.replication = replication;
     this.openNames = openNames;
     this.runner = runner;
-    recorder = new RunRecorder(store, replication, runner);
+    recorder = new RunRecorder(store, replication, runner, this::find);
     unplanned = new UnplannedJobs(store, runner);
+    infrequent = new InfrequentRuns(runner);
   }
 
   /**
-   * How far apart the batches of ticks are at least, with so many jobs: 20 ms with 10,000. If their
-   * ticks are spread evenly, a message and a wake-up for each would double the leader's CPU time.
+   * The minimum time between two batches of ticks, which is 1 ms for each 500 jobs. If the ticks of
+   * 10,000 jobs are spread evenly, a message and a wake-up for each would double the leader's CPU
+   * time. Fewer than 500 jobs have no pause, so they also run on a test's clock that stands still.
    */
   public static long batchNanos(int jobs) {
-    return jobs * 2_000L;
+    return Duration.ofMillis(jobs / 500).toNanos();
   }
 
   public void add(JobState job, Now now) {
     jobs.put(job.name, job);
     replication.onNeeded();
     tenure.ifPresent(own -> own.plan(job, now));
+  }
+
+  private Optional<JobState> find(String name) {
+    return Optional.ofNullable(jobs.get(name));
   }
 
   /** Removes a job. If it has a run, {@link #onRunEnded} must still follow. */
@@ -146,14 +154,16 @@ public final class Timetable {
 
   /** The application has started a run itself. {@link #onRunEnded} must follow. */
   public void onCallStarted(StartedRun run) {
+    infrequent.onStarted(run);
 
     tenure.filter(own -> own.term == run.term()).ifPresent(own -> own.track(run));
-    Optional.ofNullable(jobs.get(run.name())).ifPresent(job -> recorder.onStarted(job, run));
+    find(run.name()).ifPresent(job -> recorder.onStarted(job, run));
   }
 
   public void onRunEnded(StartedRun run, Outcome outcome, Now now) {
     openNames.release(run);
-    Optional<JobState> job = Optional.ofNullable(jobs.get(run.name()));
+    infrequent.onEnded(run, outcome, now);
+    Optional<JobState> job = find(run.name());
     recorder.onEnded(run, outcome, job.flatMap(state -> state.schedule.delay()), now);
     if (outcome != Outcome.INTERRUPTED) {
       job.ifPresent(
@@ -171,8 +181,7 @@ public final class Timetable {
 
   /** A call that was no run of a job has given up its name, for which a tick may have waited. */
   public void onNameFreed(String name, Now now) {
-    Optional.ofNullable(jobs.get(name))
-        .ifPresent(job -> tenure.ifPresent(own -> own.plan(job, now)));
+    find(name).ifPresent(job -> tenure.ifPresent(own -> own.plan(job, now)));
   }
 
   /** Starts what is due, and returns the time after which to poll again at the latest. */
@@ -287,7 +296,7 @@ public final class Timetable {
 
     private void planAfterRead(RecordLeader leader, Now now) {
       leader.recordDoubt(now.wallAt(gainedNanos));
-      recorder.onRead(leader, openNames::ownerOf);
+      recorder.onRead(leader, openNames::ownerOf, now);
       planner = Optional.of(new TickPlanner(store, leader, runner));
       for (JobState job : jobs.values()) {
         plan(job, now);
@@ -388,9 +397,16 @@ public final class Timetable {
     }
 
     private long nanosUntilAllowed(JobState job, Now now) {
-      return handOver.isEmpty()
-          ? 0
-          : handOver.get().nanosUntilAllowed(job, job.knownDuration(store.find(job.name)), now);
+      if (handOver.isEmpty()) {
+        return 0;
+      }
+      Optional<JobRecord> record = store.find(job.name);
+      // After a run that has stopped for the hand-over, a further run would stop too, and would
+      // hide
+      // the first run from the successor.
+      return record.filter(JobRecord::isLeftOpen).isPresent()
+          ? JobState.NEVER
+          : handOver.get().nanosUntilAllowed(job, job.knownDuration(record), now);
     }
 
     private void retryAfter(JobState job, long nanos, Now now) {
@@ -414,6 +430,7 @@ public final class Timetable {
     private boolean tryStart(StartedRun run, Now now) {
       boolean started = run.job.starter.test(run);
       if (started) {
+        infrequent.onStarted(run);
         track(run);
       } else {
         openNames.release(run);
@@ -437,7 +454,7 @@ public final class Timetable {
     private void reportIfStuck(StartedRun run, Now now) {
       long takenNanos = now.nanos() - run.started().nanos();
       long limitNanos =
-          Optional.ofNullable(jobs.get(run.name()))
+          find(run.name())
               .map(job -> job.stuckAfterNanos(run, store.find(job.name)))
               .orElse(JobState.NEVER);
       if (takenNanos >= limitNanos) {
@@ -452,12 +469,19 @@ public final class Timetable {
       if (run.term() == term) {
         run.job.beginDelay(now.nanos());
       }
+      job.ifPresent(state -> queueAfterRun(state, run, outcome == Outcome.INTERRUPTED, now));
+    }
+
+    private void queueAfterRun(JobState job, StartedRun run, boolean interrupted, Now now) {
       // The tick of an interrupted run may have to be repeated.
-      if ((outcome == Outcome.INTERRUPTED && handOver.isEmpty())
-          || job.filter(state -> state.needsPlan()).isPresent()) {
-        job.ifPresent(state -> plan(state, now));
+      if ((interrupted && handOver.isEmpty()) || job.needsPlan()) {
+        plan(job, now);
       } else {
-        job.ifPresent(state -> enqueue(state, now));
+        enqueue(job, now);
+      }
+      if (interrupted && run.mayRepeat() && run.term() == term && job.equals(run.job)) {
+        // A run that gets no thread ends at once, so its repetitions would form a busy loop.
+        retryAfter(job, REPEAT_RETRY_NANOS, now);
       }
     }
 

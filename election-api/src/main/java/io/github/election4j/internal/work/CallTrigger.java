@@ -155,7 +155,12 @@ public final class CallTrigger {
   public final class Call {
     private final Optional<String> job;
     private final Run run;
+
+    /** The group whose grace period this call is entitled to. */
     private final Group group;
+
+    /** The group of an enclosing run, to which that run returns after this call. */
+    private final Group groupBefore;
 
     /** Empty if the call is a part of an enclosing run. */
     private final Optional<Borrowed> borrowed;
@@ -173,12 +178,16 @@ public final class CallTrigger {
       this.job = job;
       this.run = run;
       this.borrowed = borrowed;
+      groupBefore = run.group();
     }
 
     private boolean open() {
       run.forgetReported();
       // With isValid, a job around a task that is skipped does not count as finished.
       boolean starts = job.isPresent() ? run.enterJob(job.get()) : run.isValid();
+      if (starts && borrowed.isEmpty() && use.isScheduled()) {
+        run.moveTo(group);
+      }
       return starts && (borrowed.isEmpty() || group.tryRegister(run));
     }
 
@@ -192,12 +201,12 @@ public final class CallTrigger {
       Outcome outcome = Outcome.FAILED;
       try {
         Outcomes.Result result =
-            outcomes.onJobEnded(run, job, thrown, job.isPresent() || borrowed.isPresent());
+            outcomes.onCallEnded(run, job, thrown, job.isPresent() || borrowed.isPresent());
         outcome = result.outcome();
         cutShort = result.cutShort();
       } finally {
         // First, so that the timetable has learned of the end when a hand-over completes.
-        use.onEnded(outcome);
+        use.onEnded(outcome, run.hasStoppedForHandOver(thrown.isPresent()));
         close();
       }
     }
@@ -224,8 +233,11 @@ public final class CallTrigger {
       if (borrowed.isPresent()) {
         clearedInterrupt = borrowed.get().giveBack();
         run.markEnded();
-        group.unregister(run);
+        run.group().unregister(run);
       } else if (job.isPresent()) {
+        // After the end of the lease, the run stays in the job's group, whose grace is still
+        // running.
+        run.moveTo(groupBefore);
         run.leaveJob();
         if (!run.hasValidLease() && !run.mayFinish()) {
           // The enclosing task gets the interrupt that was delayed for this job.

@@ -23,7 +23,8 @@ interface NameUse {
 
   default void onStarted(Run run) {}
 
-  default void onEnded(JobStatus.Outcome outcome) {
+  /** {@code hasStopped} is the result of {@link Run#hasStoppedForHandOver}. */
+  default void onEnded(JobStatus.Outcome outcome, boolean hasStopped) {
     onRefused();
   }
 }

@@ -88,19 +88,37 @@ final class Outcomes {
   }
 
   /**
-   * Takes the end of a call or a scheduled run. {@code tracked} says whether the outcome counts for
-   * {@link TaskStatus#failing()}.
+   * Reports the end of a call. {@code tracked} says whether the outcome counts for {@link
+   * TaskStatus#failing()}.
    */
-  Result onJobEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
-    boolean failed = thrown.filter(run::isFailure).isPresent();
-    if (!failed && (thrown.isPresent() || run.isCutShort())) {
-      return new Result(Outcome.INTERRUPTED, Optional.of(onCutShort(run, job, thrown)));
+  Result onCallEnded(Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
+    return isCutShort(run, thrown)
+        ? new Result(Outcome.INTERRUPTED, Optional.of(onCutShort(run, job, thrown, "")))
+        : new Result(onFinished(run, job, thrown, tracked), Optional.empty());
+  }
+
+  /** Reports the end of a run that the timetable has started. */
+  Outcome onScheduledRunEnded(Run run, StartedRun started, Optional<Throwable> thrown) {
+    Optional<String> job = Optional.of(started.name());
+    if (!isCutShort(run, thrown) && !new JobRun(run, started).isLeftOpen(thrown.isPresent())) {
+      return onFinished(run, job, thrown, true);
     }
+    thrown.filter(Error.class::isInstance).ifPresent(error -> onFailure(run, job, error));
+    onCutShort(run, job, thrown, ". " + started.describeRepetition());
+    return Outcome.INTERRUPTED;
+  }
+
+  private static boolean isCutShort(Run run, Optional<Throwable> thrown) {
+    return thrown.isPresent() ? !run.isFailure(thrown.get()) : run.isCutShort();
+  }
+
+  private Outcome onFinished(
+      Run run, Optional<String> job, Optional<Throwable> thrown, boolean tracked) {
     if (tracked) {
       setFailing(job, run.term(), thrown);
     }
     thrown.ifPresent(failure -> onFailure(run, job, failure));
-    return new Result(failed ? Outcome.FAILED : Outcome.SUCCEEDED, Optional.empty());
+    return thrown.isPresent() ? Outcome.FAILED : Outcome.SUCCEEDED;
   }
 
   void onScheduleFailed(String name, long term, Throwable thrown, Duration delay) {
@@ -204,7 +222,7 @@ final class Outcomes {
   }
 
   private JobCutShortException onCutShort(
-      Run run, Optional<String> job, Optional<Throwable> thrown) {
+      Run run, Optional<String> job, Optional<Throwable> thrown, String advice) {
     if (thrown.orElse(null) instanceof JobCutShortException inner && !run.markReported(inner)) {
       return inner;
     }
@@ -218,7 +236,8 @@ final class Outcomes {
         .map(run::markReported)
         .orElse(true)) {
       cutShort.incrementAndGet();
-      String text = cut.getMessage() + thrown.map(cause -> ". It threw " + cause).orElse("");
+      String text =
+          cut.getMessage() + advice + thrown.map(cause -> ". It threw " + cause).orElse("");
       host.log(Level.WARNING, run.term(), "run interrupted", text, Optional.empty());
     }
     return cut;

@@ -56,8 +56,7 @@ abstract class Registered implements Registration {
   final boolean launch(Group group, Body body) {
     Run run = group.newRun(this::isCancelled);
     TaskLauncher.OwnThread thread =
-        run.attach(
-            threads.prepare(() -> executeAndReport(run, body), run, () -> end(group, run, body)));
+        run.attach(threads.prepare(() -> executeAndReport(run, body), run, () -> end(run, body)));
     job.ifPresent(run::enterJob);
     latest = Optional.of(run);
     // Read after the write of latest: close() finds this run, or this thread finds the close.
@@ -70,7 +69,7 @@ abstract class Registered implements Registration {
       thread.start();
     } catch (RuntimeException | Error noThread) {
       body.onReturned(run, Optional.of(noThread));
-      end(group, run, body);
+      end(run, body);
     }
     return true;
   }
@@ -85,13 +84,13 @@ abstract class Registered implements Registration {
     body.onReturned(run, thrown);
   }
 
-  private static void end(Group group, Run run, Body body) {
+  private static void end(Run run, Body body) {
     run.markEnded();
     try {
       // First, so that the trigger has learned of the end when a hand-over completes.
       body.onEnded(run);
     } finally {
-      group.unregister(run);
+      run.group().unregister(run);
     }
   }
 

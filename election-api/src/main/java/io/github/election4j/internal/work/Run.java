@@ -6,6 +6,7 @@ package io.github.election4j.internal.work;
 
 import io.github.election4j.JobCutShortException;
 import io.github.election4j.Leadership;
+import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.internal.work.TaskLauncher.RunThread;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ final class Run implements Leadership {
 
   private volatile RunThread thread = () -> {};
 
+  /** The group whose grace period applies. Only the run's thread changes it. */
+  private volatile Group group;
+
   /** How many calls of {@code runJobIfLeader} are open. Only the run's thread writes it. */
   private volatile int jobs;
 
@@ -37,6 +41,7 @@ final class Run implements Leadership {
   private final List<String> openJobs = new ArrayList<>(1);
 
   private volatile boolean foundInvalid;
+  private volatile boolean foundHandOver;
   private volatile boolean interrupted;
   private volatile boolean ended;
 
@@ -44,10 +49,11 @@ final class Run implements Leadership {
   private Optional<Throwable> reported = Optional.empty();
 
   /** {@code cancelled} says whether the registration of the task is closed. */
-  Run(long number, Object owner, Leadership leadership, BooleanSupplier cancelled) {
+  Run(long number, Object owner, Group group, BooleanSupplier cancelled) {
     this.number = number;
     this.owner = owner;
-    this.leadership = leadership;
+    this.group = group;
+    leadership = group.leadership;
     this.cancelled = cancelled;
   }
 
@@ -79,7 +85,11 @@ final class Run implements Leadership {
 
   @Override
   public boolean isHandingOver() {
-    return leadership.isHandingOver();
+    boolean handingOver = leadership.isHandingOver();
+    if (handingOver) {
+      foundHandOver = true;
+    }
+    return handingOver;
   }
 
   @Override
@@ -141,13 +151,25 @@ final class Run implements Leadership {
     return interrupted || foundInvalid || !(hasValidLease() || leadership.isHandingOver());
   }
 
-  /** Why {@link #isCutShort} is true, and what to do about it. */
+  /**
+   * Whether a hand-over may have made the job stop early: {@link #isHandingOver} has returned true
+   * to the job, or the job has thrown during the hand-over, when the application may be shutting
+   * down.
+   */
+  boolean hasStoppedForHandOver(boolean hasThrown) {
+    return foundHandOver || (hasThrown && leadership.isHandingOver());
+  }
+
+  /** Why the run has not finished, and what to do about it. */
   String whyCutShort() {
     if (cancelled.getAsBoolean() && interrupted) {
       return "the registration of its task was closed";
     }
     if (!leadership.isHandingOver()) {
       return "the lease was lost";
+    }
+    if (!interrupted && !foundInvalid) {
+      return "it stopped during a hand-over";
     }
     return interrupted
         ? "a hand-over interrupted it. To let it finish, "
@@ -182,6 +204,26 @@ final class Run implements Leadership {
   }
 
   // ---- the end
+
+  Group group() {
+    return group;
+  }
+
+  /**
+   * Gives this run the grace period of another group of its term, unless that group accepts no more
+   * runs. Only for the run's own thread.
+   *
+   * <p>Safety: the run leaves its group only after {@code target} has accepted it as it would a new
+   * run, so a release waits for the run at every moment.
+   */
+  void moveTo(Group target) {
+    Group source = group;
+    if (!target.equals(source)) {
+      boolean accepted = target.tryRegister(this);
+      group = accepted ? target : source;
+      (accepted ? source : target).unregister(this);
+    }
+  }
 
   /** Higher for a later run. */
   long number() {

@@ -223,7 +223,7 @@ final class RunRegistry {
     // ---- for any thread
 
     Run newRun(BooleanSupplier cancelled) {
-      return new Run(numbers.incrementAndGet(), RunRegistry.this, leadership, cancelled);
+      return new Run(numbers.incrementAndGet(), RunRegistry.this, this, cancelled);
     }
 
     /** Returns whether the run may start. {@link #unregister} must follow in either case. */

@@ -10,7 +10,6 @@ import io.github.election4j.Leadership;
 import io.github.election4j.Registration;
 import io.github.election4j.Schedule;
 import io.github.election4j.ScheduledJob;
-import io.github.election4j.ScheduledRun;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.JobNames;
@@ -22,7 +21,6 @@ import io.github.election4j.internal.schedule.Timetable;
 import io.github.election4j.internal.work.RunRegistry.Group;
 import io.github.election4j.internal.work.WorkHost.Level;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,7 +62,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     this.registry = registry;
     this.launcher = launcher;
     this.outcomes = outcomes;
-    names = new JobNames(RecordKeeper.maxRecordsBytes(host));
+    names = new JobNames(RecordKeeper.maxRecordsBytes(host), host.earliestTick(), host::log);
     worker = new BatchWorker(host, "jobs", this::poll);
     records = new RecordKeeper(host, worker, names::contains, this);
     timetable = new Timetable(records.store, records.replication, openNames, new Runner());
@@ -282,6 +280,7 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     private final StartedRun started;
     private final ScheduledJob work;
     private volatile Outcome outcome = Outcome.FAILED;
+    private volatile boolean hasThread;
 
     RunByTimetable(StartedRun started, ScheduledJob work) {
       this.started = started;
@@ -290,15 +289,18 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
 
     @Override
     public void execute(Run run) throws Exception {
+      hasThread = true;
       started.attach(run::stack);
       if (!run.isCutShort()) {
-        work.run(new JobRun(run, started.scheduledTime()));
+        work.run(new JobRun(run, started));
       }
     }
 
     @Override
     public void onReturned(Run run, Optional<Throwable> thrown) {
-      outcome = outcomes.onJobEnded(run, Optional.of(started.name()), thrown, true).outcome();
+      Outcome own = outcomes.onScheduledRunEnded(run, started, thrown);
+      // A run without a thread is logged as a failure, but its work was never attempted.
+      outcome = !hasThread && started.mayRepeat() ? Outcome.INTERRUPTED : own;
     }
 
     @Override
@@ -333,26 +335,8 @@ final class TimetableTrigger implements RunRegistry.Holder, RecordKeeper.Listene
     }
 
     @Override
-    public void onEnded(Outcome outcome) {
-      onRunEnded(started, outcome);
-    }
-  }
-
-  private record JobRun(Run run, Instant scheduledTime) implements ScheduledRun {
-
-    @Override
-    public long term() {
-      return run.term();
-    }
-
-    @Override
-    public boolean isValid() {
-      return !run.isCutShort();
-    }
-
-    @Override
-    public boolean isHandingOver() {
-      return run.isHandingOver();
+    public void onEnded(Outcome outcome, boolean hasStopped) {
+      onRunEnded(started, hasStopped && started.mayRepeat() ? Outcome.INTERRUPTED : outcome);
     }
   }
 }

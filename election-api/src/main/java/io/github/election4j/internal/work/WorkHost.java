@@ -13,6 +13,7 @@ import io.github.election4j.internal.records.RecordFile;
 import io.github.election4j.internal.schedule.JobEvent;
 import io.github.election4j.internal.schedule.Now;
 import io.github.election4j.wire.Envelope;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,11 @@ public interface WorkHost {
   long nanoTime();
 
   Now now();
+
+  /** No job runs a tick from before this time, even with {@code atLeastOnceWithin}. */
+  default Instant earliestTick() {
+    return Instant.MIN;
+  }
 
   /**
    * Queues a task for the member's <em>executor</em>, which runs one task at a time. The executor

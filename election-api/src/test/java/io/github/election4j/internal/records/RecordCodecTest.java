@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -106,5 +107,23 @@ class RecordCodecTest {
     assertThrows(
         UnsupportedOperationException.class,
         () -> RecordCodec.decode(new Envelope("a", 8, new byte[0])));
+  }
+
+  @Test
+  @DisplayName("A record whose flag for an optional field is neither 0 nor 1 is refused")
+  void refusesInvalidFlag() {
+    RecordMessage message =
+        new RecordMessage(
+            RecordMessage.Kind.APPEND,
+            6,
+            0,
+            1,
+            RecordMessage.Memory.NONE,
+            List.of(JobRecord.of("job", "", Instant.EPOCH, Optional.empty())));
+    byte[] body = RecordCodec.encode("a", 5, message).body();
+    body[body.length - 1] = 2;
+    Exception refusal =
+        assertThrows(IOException.class, () -> RecordCodec.decode(new Envelope("a", 4, body)));
+    assertTrue(refusal.getMessage().contains("flag"), refusal::getMessage);
   }
 }

@@ -15,6 +15,9 @@ import io.github.election4j.internal.records.RecordStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
@@ -28,7 +31,9 @@ class JobNamesTest {
   private static final Now START = new Now(0, Instant.EPOCH);
   private static final Schedule VALID = Schedule.every(Duration.ofSeconds(1));
 
-  private final JobNames names = new JobNames(RecordCodec.MAX_RECORDS_BYTES);
+  private final List<JobEvent> logged = new ArrayList<>();
+  private final JobNames names =
+      new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, logged::add);
 
   private String refusal(String name, Schedule schedule) {
     return assertThrows(
@@ -95,7 +100,7 @@ class JobNamesTest {
   @DisplayName(
       "lists a job that no leader has recorded as overdue, unless the leader keeps no records")
   void unrecorded() {
-    JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES);
+    JobNames own = new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, logged::add);
     RecordStore store = new RecordStore(own::contains, RecordCodec.MAX_RECORDS_BYTES);
     own.add("job", Schedule.every(Duration.ofSeconds(10)), START, run -> false);
     Now later = new Now(25_000_000_000L, Instant.ofEpochSecond(25));
@@ -105,5 +110,21 @@ class JobNamesTest {
     assertEquals(
         Optional.of(Instant.ofEpochSecond(30)),
         own.list(store, later, false).getFirst().nextTick());
+  }
+
+  @Test
+  @DisplayName(
+      "A job whose last tick has passed is accepted with one line in the log, and has no next tick")
+  void endedSchedule() {
+    ZonedDateTime launch = Instant.ofEpochSecond(10).atZone(ZoneOffset.UTC);
+    Schedule once = Schedule.of(after -> after.isBefore(launch) ? launch : null, ZoneOffset.UTC);
+    Now later = new Now(0, Instant.ofEpochSecond(25));
+    names.add("launch", once, later, run -> false);
+    names.add("repeatable", once.atLeastOnceWithin(Duration.ofHours(1)), later, run -> false);
+
+    assertEquals(List.of("launch"), logged.stream().map(JobEvent::job).toList());
+    assertFalse(logged.getFirst().kind().isWarning());
+    RecordStore store = new RecordStore(names::contains, RecordCodec.MAX_RECORDS_BYTES);
+    assertEquals(Optional.empty(), names.list(store, later, true).getFirst().nextTick());
   }
 }

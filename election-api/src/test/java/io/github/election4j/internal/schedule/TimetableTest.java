@@ -34,6 +34,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The timetable of a sole voter, whose records outlast its leaderships. Times are milliseconds. The
@@ -133,7 +135,7 @@ class TimetableTest {
 
   private void add(String job, Schedule schedule, long duration) {
     durations.put(job, duration);
-    states.put(job, new JobState(job, schedule, nanos(time), this::tryStart));
+    states.put(job, new JobState(job, schedule, nanos(time), Instant.MIN, this::tryStart));
     timetable.add(states.get(job), now());
     pollAt = time;
   }
@@ -658,7 +660,7 @@ class TimetableTest {
   }
 
   private List<String> listedByMemberWithoutJobs() {
-    return new JobNames(RecordCodec.MAX_RECORDS_BYTES)
+    return new JobNames(RecordCodec.MAX_RECORDS_BYTES, Instant.MIN, event -> {})
         .list(store, now(), true).stream().map(JobStatus::name).toList();
   }
 
@@ -680,7 +682,8 @@ class TimetableTest {
     assertEquals(
         List.of(
             "report has an unfinished run of 1970-01-01T00:00:10Z: member a started it in term 1,"
-                + " and has not reported its end."),
+                + " and has not reported its end. The run is not repeated; to have such runs"
+                + " repeated, give the job atLeastOnceWithin."),
         warnings);
   }
 
@@ -824,5 +827,58 @@ class TimetableTest {
 
     assertEquals(3_500, released);
     assertEquals(List.of(1_000L, 2_000L, 3_000L), starts("job"));
+  }
+
+  @Test
+  @DisplayName("Only a job with at least an hour between its ticks logs its start and its end")
+  void logsInfrequentRuns() {
+    wallOffset = 3_600_000 - 10;
+    add("hourly", every(3_600_000), 1_500);
+    add("frequent", every(1_800_000), 1_500);
+    lead();
+    passTo(2_000);
+
+    assertEquals(2, runs.size());
+    assertEquals(
+        List.of(
+            "hourly has started its run of 1970-01-01T01:00:00Z.",
+            "hourly has ended its run of 1970-01-01T01:00:00Z after 1.500 s: SUCCEEDED."),
+        notices);
+  }
+
+  @Test
+  @DisplayName("The starts and ends of at most 200 runs a second are logged")
+  void limitsLoggedRuns() {
+    wallOffset = 3_600_000 - 10;
+    IntStream.range(0, 300).forEach(job -> add("job-" + job, every(3_600_000), 5));
+    lead();
+    passTo(100);
+
+    assertEquals(300, runs.size());
+    assertEquals(400, notices.size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 12000, give the job atLeastOnceWithin",
+    "9000, 12000, The run will be repeated",
+    "1000, 12000, 'not repeated, because the tick is older'",
+    "60000, 21000, 'not repeated, because a later tick'"
+  })
+  @DisplayName("The warning about an unfinished run says whether the run will be repeated")
+  void announcesRepetition(long window, long failoverAt, String expected) {
+    time = 9_500;
+    Schedule schedule =
+        window == 0 ? every(10_000) : every(10_000).atLeastOnceWithin(Duration.ofMillis(window));
+    add("report", every(10_000), 5_000);
+    lead();
+    passTo(10_500);
+    crash();
+    time = failoverAt;
+    add("report", schedule, 5_000);
+    lead();
+    passTo(failoverAt + 10);
+
+    assertTrue(warnings.getFirst().contains(expected), warnings::toString);
   }
 }

@@ -21,10 +21,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -181,5 +184,55 @@ class JobTroublesTest {
 
     Await.until("it has ended", () -> !work.isAnyRunning());
     assertEquals(1, work.runsCutShort());
+  }
+
+  @Test
+  @DisplayName("A new leader that finds 600 unfinished runs says that 100 of them are not logged")
+  void manyUnfinishedRuns() {
+    AtomicInteger started = new AtomicInteger();
+    for (int job = 0; job < 600; job++) {
+      work.schedule(
+          "job-" + job,
+          OFTEN,
+          run -> {
+            started.incrementAndGet();
+            new CountDownLatch(1).await();
+          });
+    }
+    member.lead(1);
+    Await.until(
+        "all runs are recorded",
+        () ->
+            started.get() == 600
+                && work.jobs().stream().allMatch(job -> job.running().isPresent()));
+    member.stepDown();
+    Await.until("all runs have ended", () -> !work.isAnyRunning());
+    member.lead(2);
+
+    Await.until(
+        "the summary is logged",
+        () ->
+            member.log.stream()
+                .anyMatch(
+                    line ->
+                        line.text().startsWith("100 more unfinished")
+                            && line.text().contains("jobs()")));
+  }
+
+  @Test
+  @DisplayName(
+      "With atLeastOnceWithin, a run that gets no thread is logged as a failure and repeated")
+  void noThread() {
+    member.isOutOfThreads = true;
+    ZonedDateTime tick = ZonedDateTime.now(ZoneOffset.UTC).minusMinutes(1);
+    Schedule once = Schedule.of(after -> after.isBefore(tick) ? tick : null, ZoneOffset.UTC);
+    work.schedule("report", once.atLeastOnceWithin(Duration.ofHours(1)), run -> {});
+    member.lead(1);
+    Await.until("the start has failed", () -> work.status().failing());
+
+    member.isOutOfThreads = false;
+    Await.until("the run is repeated", () -> work.jobs().getFirst().lastSuccess().isPresent());
+    assertEquals(
+        tick.toInstant(), work.jobs().getFirst().latestRun().orElseThrow().scheduledTime());
   }
 }

@@ -53,6 +53,10 @@ final class TestWork {
   final SerialExecutor executor;
   final LeaderWork work;
   final AtomicInteger executorTasks = new AtomicInteger();
+
+  /** While this is true, no thread for a run can be started. */
+  volatile boolean isOutOfThreads;
+
   private final Clock clock;
 
   TestWork(
@@ -88,7 +92,7 @@ final class TestWork {
                 WorkHost.class.getClassLoader(),
                 new Class<?>[] {WorkHost.class},
                 (proxy, method, arguments) -> {
-                  if (method.getName().equals("log")) {
+                  if (method.getName().equals("log") && arguments.length > 1) {
                     log.add(
                         new Line(
                             (WorkHost.Level) arguments[0],
@@ -98,7 +102,21 @@ final class TestWork {
                   executorTasks.addAndGet(method.getName().equals("execute") ? 1 : 0);
                   return method.invoke(host, arguments);
                 });
-    work = new LeaderWork(counting, new ThreadTaskLauncher(threads.threads()), grace, grace);
+    work =
+        new LeaderWork(counting, new ThreadTaskLauncher(limited(threads.threads())), grace, grace);
+  }
+
+  private ThreadTaskLauncher.Threads limited(ThreadTaskLauncher.Threads real) {
+    return (ThreadTaskLauncher.Threads)
+        Proxy.newProxyInstance(
+            WorkHost.class.getClassLoader(),
+            new Class<?>[] {ThreadTaskLauncher.Threads.class},
+            (proxy, method, arguments) -> {
+              if (method.getName().equals("start") && isOutOfThreads) {
+                throw new OutOfMemoryError("unable to create native thread");
+              }
+              return method.invoke(real, arguments);
+            });
   }
 
   static NodeView view(Role role, long term, Lease lease) {

@@ -97,6 +97,56 @@ class ScheduledJobsTest {
 
     @Test
     @DisplayName(
+        "A run by hand inside a task has the job's grace period, and the hand-over waits for the"
+            + " task")
+    void runByHandInTask() throws Exception {
+      Election leader = leader(member -> {});
+      leader.schedule("report", Schedule.every(Duration.ofDays(36_500)), run -> {});
+      CompletableFuture<Boolean> ran = new CompletableFuture<>();
+      leader.whileLeaderOnce(
+          leadership -> {
+            try {
+              ran.complete(leader.runJobIfLeader("report", job -> finish.acquire()));
+            } finally {
+              ran.complete(false);
+            }
+          });
+      Await.until("the report runs", finish::hasQueuedThreads);
+      Semaphore otherTask = new Semaphore(0);
+      leader.whileLeaderOnce(leadership -> otherTask.acquireUninterruptibly());
+      Await.until("the other task runs", otherTask::hasQueuedThreads);
+
+      leader.eligible(false);
+      Await.until("the grace period of tasks is over", () -> leader.tasks().hanging());
+      assertTrue(leader.health().detail().contains("job 'report'"), leader.health()::detail);
+      finish.release();
+      otherTask.release();
+      assertTrue(ran.get());
+    }
+
+    @Test
+    @DisplayName(
+        "After a run by hand has ended, the enclosing task has the grace period of tasks again")
+    void taskAfterRunByHand() {
+      Election leader = leader(member -> {});
+      leader.schedule("by hand", Schedule.every(Duration.ofDays(36_500)), run -> {});
+      Semaphore task = new Semaphore(0);
+      leader.whileLeaderOnce(
+          leadership -> {
+            assertTrue(leader.runJobIfLeader("by hand", job -> {}));
+            task.acquireUninterruptibly();
+          });
+      Await.until("the task continues", task::hasQueuedThreads);
+      ScheduledRun report = startReport(leader);
+
+      leader.eligible(false);
+      Await.until("the task has overrun its grace", () -> leader.tasks().hanging());
+      assertTrue(report.isValid());
+      task.release();
+    }
+
+    @Test
+    @DisplayName(
         "is listed by members that lack it, and repeated by a successor after an interrupt")
     void records() throws Exception {
       InMemoryCluster cluster =

@@ -103,6 +103,15 @@ record JobPlan(
       return schedule.repeatWindow().map(Duration::toNanos).orElse(0L);
     }
 
+    /** Whether a run calls {@code isHandingOver()} before it ends, as every second job does. */
+    boolean asksForHandOver() {
+      return name.hashCode() % 2 == 0;
+    }
+
+    boolean isInfrequent() {
+      return schedule.delay().map(Duration::toNanos).orElse(ticks.periodNanos()) >= 3_600 * SECOND;
+    }
+
     boolean isChanged() {
       return versions == Versions.BEFORE_CHANGE || versions == Versions.AFTER_CHANGE;
     }

@@ -593,12 +593,18 @@ public final class JobProcess implements TaskLauncher {
       endedAt = now();
       history.note(id, "ends " + this);
       endedWallNanos = wallNanos();
-      cut = isInterrupted() || !isExclusive(tenure.term);
+      boolean interrupted = isInterrupted() || !isExclusive(tenure.term);
       boolean throwing = job.habit() == Habit.THROWS && random.nextBoolean();
+      boolean asks = job.asksForHandOver() && !byHand;
+      boolean isLeftOpen = job.windowNanos() > 0 && tenure.isHandingOver() && (throwing || asks);
+      cut = interrupted || isLeftOpen;
       hasSucceeded = !cut && !throwing;
-      long failures = wired.driver().work().status().failures() + (throwing && !cut ? 1 : 0);
-      long cutShort = wired.driver().work().runsCutShort() + (cut ? 1 : 0);
-      call(new Body(run -> {}, throwing));
+      // The caller of a run by hand gets the exception, so that run is counted as a failure.
+      boolean countsAsCut = byHand ? interrupted : cut;
+      long failures =
+          wired.driver().work().status().failures() + (throwing && !countsAsCut ? 1 : 0);
+      long cutShort = wired.driver().work().runsCutShort() + (countsAsCut ? 1 : 0);
+      call(new Body(asks ? ScheduledRun::isHandingOver : run -> {}, throwing));
       require(
           wired.driver().work().status().failures() == failures
               && wired.driver().work().runsCutShort() == cutShort,
@@ -611,7 +617,7 @@ public final class JobProcess implements TaskLauncher {
       return JobProcess.this;
     }
 
-    /** Whether it has returned or thrown within its leadership. */
+    /** Whether it has returned or thrown within its leadership, and has not left its tick open. */
     boolean hasFinished() {
       return endedAt != NEVER && !cut;
     }

@@ -214,6 +214,10 @@ final class TickPromise {
                           tenure ->
                               history.possessionsOf(job).noneMatch(each -> each.spans(tenure)));
           case REPEATED, RUN_WITHOUT_RECORD -> job.windowNanos() > 0;
+          case STARTED, ENDED ->
+              history.plan.jobs().stream()
+                  .anyMatch(each -> each.name().equals(job.name()) && each.isInfrequent());
+          case SCHEDULE_ENDED -> false;
         };
     require(hasCause, kind + " of " + history.describe(job, tick), "has no cause");
   }
