@@ -17,6 +17,7 @@ import io.github.election4j.ElectionException;
 import io.github.election4j.Leader;
 import io.github.election4j.Member;
 import io.github.election4j.Role;
+import io.github.election4j.Schedule;
 import io.github.election4j.testkit.Await;
 import io.github.election4j.transport.inmemory.InMemoryCluster;
 import java.time.Duration;
@@ -25,13 +26,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("A cluster in memory, as a user's own test starts it,")
 class InMemoryClusterTest {
@@ -242,6 +247,35 @@ class InMemoryClusterTest {
       return false;
     } catch (InterruptedException | TimeoutException unexpected) {
       throw new AssertionError(unexpected);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  @DisplayName(
+      "A crash interrupts the leader's job without a hand-over, even if the leader is the only"
+          + " member")
+  void crashInterrupts(int size) throws Exception {
+    try (InMemoryCluster cluster = Clusters.calm(size)) {
+      String leader = Clusters.agreed(cluster).id();
+      Semaphore never = new Semaphore(0);
+      List<Boolean> handOvers = new CopyOnWriteArrayList<>();
+      cluster
+          .member(leader)
+          .schedule(
+              "report",
+              Schedule.fixedDelay(Duration.ofDays(1)),
+              run -> {
+                try {
+                  never.acquire();
+                } finally {
+                  handOvers.add(run.isHandingOver());
+                }
+              });
+      Await.until("the job runs", never::hasQueuedThreads);
+
+      cluster.crash(leader);
+      assertEquals(List.of(false), handOvers);
     }
   }
 }

@@ -266,15 +266,28 @@ public final class InMemoryCluster implements AutoCloseable {
   }
 
   /**
-   * Stops a member as if its process had been killed, without a hand-over. The member's tasks are
-   * interrupted and awaited in the same way as when a member is closed. Does nothing if the member
-   * is not running.
+   * Stops a member as if its process had been killed, without a hand-over. The member's tasks and
+   * jobs are interrupted at once, and then awaited as when a member is closed. Does nothing if the
+   * member is not running.
    *
    * @param id the id of the member
    */
   public void crash(String id) {
     network.kill(id);
+    Optional.ofNullable(running.get(id)).ifPresent(InMemoryCluster::dropLease);
     stop(id);
+  }
+
+  /** Interrupts the member's tasks and jobs, which a close would allow to finish. */
+  private static void dropLease(Election member) {
+    try {
+      member.reset();
+      member.eligible(false);
+      // A sole voter may have elected itself again before it became ineligible.
+      member.reset();
+    } catch (IllegalStateException alreadyEnded) {
+      // A member that is closed or has failed has no lease.
+    }
   }
 
   /**

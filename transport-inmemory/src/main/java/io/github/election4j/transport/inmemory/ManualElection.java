@@ -30,13 +30,17 @@ import io.github.election4j.TaskStatus;
 import io.github.election4j.internal.records.Members;
 import io.github.election4j.internal.work.LeaderWork;
 import io.github.election4j.internal.work.ThreadTaskLauncher;
+import io.github.election4j.transport.inmemory.ManualHost.Options;
 import io.github.election4j.wire.Configuration;
 import io.github.election4j.wire.ConfigurationId;
 import io.github.election4j.wire.ConfigurationMember;
 import io.github.election4j.wire.Envelope;
 import io.github.election4j.wire.WireLimits;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,6 +71,16 @@ import java.util.function.UnaryOperator;
  * }
  * }
  *
+ * <p>With a start time, the election has a clock that the test advances:
+ *
+ * {@snippet :
+ * try (ManualElection election = new ManualElection("a", Instant.parse("2030-01-01T01:00:00Z"))) {
+ *   election.schedule("report", Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC), report);
+ *   election.grant().advance(Duration.ofHours(1));   // the run of 02:00 has started
+ *   election.awaitJobs(Duration.ofSeconds(10));      // and has ended
+ * }
+ * }
+ *
  * <p>It differs from a real member in these ways:
  *
  * <ul>
@@ -78,9 +92,9 @@ import java.util.function.UnaryOperator;
  *   <li>The delays of {@link OnFailure} do not apply: a failed task runs again at the next {@link
  *       #grant()}. Likewise {@link #syncMembers} calls its supplier once in each leadership.
  *   <li>{@link #resign} hands over to an imaginary member, {@code other}.
- *   <li>{@linkplain #schedule Scheduled jobs} follow the real clocks, and use the same grace period
- *       as tasks. Ticks that pass while {@code other} leads are treated as done. A tick after
- *       {@link #lose()} runs at the next {@link #grant()}.
+ *   <li>{@linkplain #schedule Scheduled jobs} use the same grace period as tasks, which is always
+ *       measured in real time. Ticks that pass while {@code other} leads are treated as done. A
+ *       tick after {@link #lose()} runs at the next {@link #grant()}.
  * </ul>
  *
  * <p>Thread-safe.
@@ -91,7 +105,9 @@ public final class ManualElection implements Election {
 
   private static final String OTHER = "other";
   private static final Duration LEASE = Duration.ofHours(1);
+  private static final Duration DEFAULT_GRACE = Duration.ofSeconds(10);
   private static final Duration MAX_GRACE = Duration.ofHours(1);
+  private static final Duration MAX_ADVANCE = Duration.ofDays(36_525);
 
   private static final ElectionCounters.Answers NO_ANSWERS =
       new ElectionCounters.Answers(0, Map.of());
@@ -179,7 +195,7 @@ public final class ManualElection implements Election {
    * @param id the member's id; not null
    */
   public ManualElection(String id) {
-    this(id, Duration.ofSeconds(10));
+    this(id, DEFAULT_GRACE);
   }
 
   /**
@@ -190,11 +206,23 @@ public final class ManualElection implements Election {
    * @throws IllegalArgumentException unless {@code taskGrace} is 0 to 1 hour
    */
   public ManualElection(String id, Duration taskGrace) {
-    this(id, taskGrace, false, UnaryOperator.identity());
+    this(id, taskGrace, new Options(Optional.empty()));
   }
 
   /**
-   * Creates the member of the Spring starter's {@code election.standalone}.
+   * Creates an eligible member in term 0 that knows no leader, and whose clock stands still until
+   * the test {@linkplain #advance advances} it.
+   *
+   * @param id the member's id; not null
+   * @param start the time that the clock shows at first; not null
+   */
+  public ManualElection(String id, Instant start) {
+    this(id, DEFAULT_GRACE, new Options(Optional.of(new ManualClock(start))));
+  }
+
+  /**
+   * Creates the member of the Spring starter's {@code election.standalone}. It runs no tick from
+   * before its creation, so that a test's result does not depend on the time of day.
    *
    * @param id the member's id
    * @param taskGrace how long the end of a leadership waits for tasks and jobs
@@ -206,6 +234,10 @@ public final class ManualElection implements Election {
       "InvalidBlockTag") // Error Prone does not know that a constructor may be @hidden.
   public ManualElection(
       String id, Duration taskGrace, boolean platformThreads, UnaryOperator<String> wording) {
+    this(id, taskGrace, new Options(platformThreads, wording, Optional.empty(), Instant.now()));
+  }
+
+  private ManualElection(String id, Duration taskGrace, Options options) {
     if (requireNonNull(taskGrace, "taskGrace").isNegative() || taskGrace.compareTo(MAX_GRACE) > 0) {
       throw new IllegalArgumentException(
           "taskGrace is %s; expected 0 to 1 hour".formatted(taskGrace));
@@ -216,7 +248,7 @@ public final class ManualElection implements Election {
     alone =
         new Configuration(
             ConfigurationId.FIRST, List.of(new ConfigurationMember(voter, "", 1, true, 0)));
-    host = new Host(platformThreads, wording);
+    host = new Host(options);
     launcher = new ThreadTaskLauncher(host);
     shutdownMillis = taskGrace.toMillis();
     work = new LeaderWork(host, launcher, taskGrace, taskGrace);
@@ -274,6 +306,59 @@ public final class ManualElection implements Election {
     transferTo(OTHER, Duration.ZERO);
   }
 
+  /**
+   * Moves the clock forward, and starts the runs that are then due. It does not wait for those runs
+   * to end; call {@link #awaitJobs} for that. The clock jumps, so if it passes several ticks of a
+   * job, only the latest tick runs.
+   *
+   * @param time 0 to 100 years
+   * @return this election
+   * @throws IllegalArgumentException if the time is out of range
+   * @throws IllegalStateException if this election was created without a start time
+   * @throws InterruptedException if the calling thread is interrupted
+   */
+  public ManualElection advance(Duration time) throws InterruptedException {
+    if (time.isNegative() || time.compareTo(MAX_ADVANCE) > 0) {
+      throw new IllegalArgumentException("the time is " + time + "; expected 0 to 100 years");
+    }
+    if (host.options.clock().isEmpty()) {
+      throw new IllegalStateException("the clock is real; use new ManualElection(id, start)");
+    }
+    // What is due before the jump must start at the earlier time.
+    host.awaitIdle(() -> true, MAX_ADVANCE);
+    host.options.clock().get().advance(time);
+    host.awaitIdle(() -> true, MAX_ADVANCE);
+    return this;
+  }
+
+  /**
+   * Waits until no scheduled job is running or about to start. {@link #jobs()} then has the
+   * outcomes of all runs.
+   *
+   * @param timeout the longest wait, in real time
+   * @throws TimeoutException if a job is still running after that time
+   * @throws InterruptedException if the calling thread is interrupted
+   */
+  public void awaitJobs(Duration timeout) throws InterruptedException, TimeoutException {
+    if (!host.awaitIdle(() -> runningJobs().isEmpty(), requireNonNull(timeout, "timeout"))) {
+      throw new TimeoutException("jobs are still running after " + timeout + ": " + runningJobs());
+    }
+  }
+
+  private List<String> runningJobs() {
+    return jobs().stream().filter(job -> job.running().isPresent()).map(JobStatus::name).toList();
+  }
+
+  /**
+   * Returns the clock that the scheduled jobs follow, for code under test that reads the time.
+   *
+   * @return the clock, in UTC, which shows the real time if this election has no start time
+   */
+  public Clock clock() {
+    InstantSource source = () -> host.now().wall();
+    return source.withZone(ZoneOffset.UTC);
+  }
+
   @Override
   public Leader resign(Duration timeout) {
     return transferTo(OTHER, timeout);
@@ -325,7 +410,7 @@ public final class ManualElection implements Election {
   private void noteEndOfOtherLeader() {
     if (!isLeader() && leader.isPresent()) {
       // The imaginary leader keeps no records, so its ticks count as done.
-      work.legacy().onHeartbeat(OTHER, term, System.nanoTime());
+      work.legacy().onHeartbeat(OTHER, term, host.nanoTime());
       work.legacy().onLegacyLeader(term);
     }
   }
@@ -655,8 +740,8 @@ public final class ManualElection implements Election {
 
     private boolean resigned;
 
-    Host(boolean platformThreads, UnaryOperator<String> wording) {
-      super(platformThreads, wording);
+    Host(Options options) {
+      super(options);
     }
 
     @Override
@@ -670,7 +755,7 @@ public final class ManualElection implements Election {
 
     /** Listeners and waits must not run within a task of the executor. */
     private void changeLater(Runnable action) {
-      executeBlocking("change", () -> change(action));
+      newPlatformThread("change", () -> change(action)).start();
     }
 
     @Override
@@ -748,7 +833,7 @@ public final class ManualElection implements Election {
 
     void deliver(ElectionEvent event) {
       try {
-        listener.onEvent(Instant.now(), event);
+        listener.onEvent(host.now().wall(), event);
       } catch (Exception failure) {
         InMemoryLog.logger()
             .log(System.Logger.Level.WARNING, "A listener failed on " + event, failure);

@@ -10,6 +10,7 @@ import io.github.election4j.internal.work.ThreadTaskLauncher;
 import io.github.election4j.internal.work.WorkHost;
 import io.github.election4j.wire.PlainText;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /** The clock, threads and log of a {@link ManualElection}. An idle election has no thread. */
@@ -31,24 +35,76 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
           new SynchronousQueue<>(),
           body -> newPlatformThread("worker", body));
 
-  private final boolean platformThreads;
-  private final UnaryOperator<String> wording;
+  final Options options;
 
-  ManualHost(boolean platformThreads, UnaryOperator<String> wording) {
-    this.platformThreads = platformThreads;
-    this.wording = wording;
+  /**
+   * Guards {@link #blockingTasks}. While it is held at a count of 0, the job records are stable.
+   */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final Condition idle = lock.newCondition();
+
+  /** The number of tasks of {@link #executeBlocking} that have not ended. */
+  private int blockingTasks;
+
+  ManualHost(Options options) {
+    this.options = options;
+  }
+
+  /** {@code clock} is empty if the election follows the real clocks. */
+  record Options(
+      boolean platformThreads,
+      UnaryOperator<String> wording,
+      Optional<ManualClock> clock,
+      Instant earliestTick) {
+    Options(Optional<ManualClock> clock) {
+      this(false, UnaryOperator.identity(), clock, Instant.MIN);
+    }
   }
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return now().nanos();
   }
 
   @Override
   public Now now() {
-    return new Now(System.nanoTime(), Instant.now());
+    return options.clock.map(ManualClock::now).orElse(new Now(System.nanoTime(), Instant.now()));
   }
 
+  @Override
+  public Instant earliestTick() {
+    return options.earliestTick;
+  }
+
+  /** Waits until the scheduler has no work and a condition holds. Returns false on a timeout. */
+  boolean awaitIdle(BooleanSupplier condition, Duration timeout) throws InterruptedException {
+    long leftNanos = TimeUnit.NANOSECONDS.convert(timeout);
+    lock.lockInterruptibly();
+    try {
+      while (blockingTasks > 0 || !condition.getAsBoolean()) {
+        if (leftNanos <= 0) {
+          return false;
+        }
+        leftNanos = idle.awaitNanos(leftNanos);
+      }
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void countBlockingTasks(int change) {
+    lock.lock();
+    try {
+      blockingTasks += change;
+      idle.signalAll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Always in real time, so that a grace period ends even if nobody advances the clock. */
   @Override
   public Registration executeAfter(long delayNanos, Runnable task) {
     CompletableFuture<Boolean> due =
@@ -59,13 +115,25 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
 
   @Override
   public void executeBlocking(String purpose, Runnable task) {
-    workers.execute(task);
+    countBlockingTasks(1);
+    workers.execute(
+        () -> {
+          try {
+            task.run();
+          } finally {
+            countBlockingTasks(-1);
+          }
+        });
   }
 
   @Override
   public void wakeAt(long atNanos, Runnable task) {
-    CompletableFuture.delayedExecutor(atNanos - nanoTime(), TimeUnit.NANOSECONDS, Runnable::run)
-        .execute(task);
+    if (options.clock.isPresent()) {
+      options.clock.get().wakeAt(atNanos, task);
+    } else {
+      CompletableFuture.delayedExecutor(atNanos - nanoTime(), TimeUnit.NANOSECONDS, Runnable::run)
+          .execute(task);
+    }
   }
 
   @Override
@@ -73,13 +141,13 @@ abstract class ManualHost implements WorkHost, ThreadTaskLauncher.Threads {
     InMemoryLog.logger()
         .log(
             System.Logger.Level.valueOf(level.name()),
-            PlainText.line(wording.apply(text)),
+            PlainText.line(options.wording.apply(text)),
             cause.orElse(null));
   }
 
   @Override
   public Thread newUserThread(String purpose, Runnable body) {
-    return (platformThreads ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
+    return (options.platformThreads ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
         .name(name(purpose))
         .unstarted(body);
   }

@@ -1,0 +1,255 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.transport.inmemory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.github.election4j.JobStatus;
+import io.github.election4j.JobStatus.Outcome;
+import io.github.election4j.Schedule;
+import io.github.election4j.ScheduledRun;
+import io.github.election4j.testkit.Await;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("Scheduled jobs on a manual election whose clock the test advances")
+class ManualClockTest {
+  private static final Instant ONE_O_CLOCK = Instant.parse("2030-01-01T01:00:00Z");
+  private static final Instant TICK = ONE_O_CLOCK.plusSeconds(3_600);
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final Schedule NIGHTLY = Schedule.daily(LocalTime.of(2, 0), ZoneOffset.UTC);
+  private static final Schedule REPEATABLE = NIGHTLY.atLeastOnceWithin(Duration.ofHours(6));
+
+  private final ManualElection election = new ManualElection("a", ONE_O_CLOCK);
+  private final BlockingQueue<Instant> starts = new LinkedBlockingQueue<>();
+
+  @AfterEach
+  void close() {
+    election.lose();
+    election.close();
+  }
+
+  private void record(ScheduledRun run) {
+    starts.add(run.scheduledTime());
+  }
+
+  private void blockInFirstTerm(ScheduledRun run) throws InterruptedException {
+    record(run);
+    new CountDownLatch(run.term() == 1 ? 1 : 0).await();
+  }
+
+  private JobStatus report() {
+    return election.jobs().getFirst();
+  }
+
+  private void pass(Duration time) throws InterruptedException, TimeoutException {
+    election.advance(time).awaitJobs(Await.TIMEOUT);
+  }
+
+  @Test
+  @DisplayName("A job runs when the clock reaches its tick, and not a nanosecond earlier")
+  void runsAtTick() throws Exception {
+    election.grant().schedule("report", NIGHTLY, this::record);
+    pass(HOUR.minusNanos(1));
+    assertEquals(List.of(), List.copyOf(starts));
+
+    pass(Duration.ofNanos(1));
+    assertEquals(List.of(TICK), List.copyOf(starts));
+    assertEquals(Optional.of(TICK), report().lastSuccess());
+    assertEquals(TICK, election.clock().instant());
+  }
+
+  @Test
+  @DisplayName("If the clock jumps over several ticks, only the latest tick runs")
+  void jumps() throws Exception {
+    election.grant().schedule("report", NIGHTLY, this::record);
+    pass(Duration.ofDays(3));
+    assertEquals(List.of(TICK.plus(Duration.ofDays(2))), List.copyOf(starts));
+  }
+
+  @Test
+  @DisplayName("Jobs that are registered one after another all run while the clock stands still")
+  void severalJobs() throws Exception {
+    election.grant().advance(HOUR.multipliedBy(2));
+    for (int job = 1; job <= 3; job++) {
+      election.schedule("job" + job, REPEATABLE, this::record);
+      election.awaitJobs(Await.TIMEOUT);
+      assertEquals(job, starts.size());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 1", "6, 0"})
+  @DisplayName("A run that a crash has ended is repeated only within the time of atLeastOnceWithin")
+  void repeats(int hoursLater, int repetitions) throws Exception {
+    election.schedule("report", REPEATABLE, this::blockInFirstTerm);
+    election.grant().advance(HOUR);
+    assertEquals(TICK, starts.take());
+    election.lose();
+    election.advance(HOUR.multipliedBy(hoursLater)).grant().awaitJobs(Await.TIMEOUT);
+    assertEquals(Collections.nCopies(repetitions, TICK), List.copyOf(starts));
+  }
+
+  @Test
+  @DisplayName("An unfinished run is repeated if the schedule's function adds to its argument")
+  void relativeFunction() throws Exception {
+    Schedule relative = Schedule.of(after -> after.plusSeconds(30), ZoneOffset.UTC);
+    election.schedule(
+        "report", relative.atLeastOnceWithin(Duration.ofSeconds(25)), this::blockInFirstTerm);
+    election.grant().advance(Duration.ofSeconds(5));
+    Instant tick = starts.take();
+    election.lose();
+    election.grant().awaitJobs(Await.TIMEOUT);
+    assertEquals(List.of(tick), List.copyOf(starts));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTC", "Europe/Berlin", "America/New_York"})
+  @DisplayName("A one-time job runs once if its function returns LocalDateTime.MAX afterwards")
+  void farTick(String zone) throws Exception {
+    LocalDateTime launch = LocalDateTime.of(2031, 7, 1, 2, 0);
+    Schedule once =
+        Schedule.of(
+            after ->
+                (after.toLocalDateTime().isBefore(launch) ? launch : LocalDateTime.MAX)
+                    .atZone(after.getZone()),
+            ZoneId.of(zone));
+    election.grant().schedule("report", once, this::record);
+    pass(Duration.ofDays(1_000));
+    election.handOver();
+    election.grant();
+    pass(Duration.ofDays(1_000));
+    assertEquals(List.of(launch.atZone(ZoneId.of(zone)).toInstant()), List.copyOf(starts));
+    assertFalse(election.tasks().failing());
+  }
+
+  /** Waits for the hand-over without asking the run, and then ends in the given way. */
+  private void endInHandOver(String way, BooleanSupplier isHandingOver) throws IOException {
+    Await.until("the hand-over begins", () -> !election.isLeader());
+    if (way.equals("throws")) {
+      throw new IOException("the pool is closed");
+    }
+    assertTrue(way.equals("finishes") || isHandingOver.getAsBoolean());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, stops, INTERRUPTED, 1",
+    "true, throws, INTERRUPTED, 1",
+    "true, finishes, SUCCEEDED, 0",
+    "false, stops, SUCCEEDED, 0",
+    "false, throws, FAILED, 0"
+  })
+  @DisplayName("With atLeastOnceWithin, a run that stops or throws during a hand-over is repeated")
+  void endsInHandOver(boolean repeatable, String way, Outcome outcome, int repetitions)
+      throws Exception {
+    election.schedule(
+        "report",
+        repeatable ? REPEATABLE : NIGHTLY,
+        run -> {
+          record(run);
+          if (run.term() == 1) {
+            endInHandOver(way, run::isHandingOver);
+          }
+        });
+    election.grant().advance(HOUR);
+    starts.take();
+    election.handOver();
+    assertEquals(Optional.of(outcome), report().lastOutcome());
+    assertEquals(outcome == Outcome.SUCCEEDED, report().lastSuccess().isPresent());
+
+    election.grant().awaitJobs(Await.TIMEOUT);
+    assertEquals(Collections.nCopies(repetitions, TICK), List.copyOf(starts));
+  }
+
+  @Test
+  @DisplayName("Runs that stop for a hand-over do not count towards the limit of three crashes")
+  void stopsAreNoCrashes() throws Exception {
+    election.schedule(
+        "report",
+        REPEATABLE,
+        run -> {
+          record(run);
+          endInHandOver("stops", run::isHandingOver);
+        });
+    election.advance(HOUR);
+    for (int start = 0; start < 5; start++) {
+      election.grant();
+      assertEquals(TICK, starts.take());
+      election.handOver();
+    }
+  }
+
+  @Test
+  @DisplayName("A run by hand that stops for a hand-over is no success of a repeatable job")
+  void runByHandStops() throws Exception {
+    election.grant().schedule("report", REPEATABLE, this::record);
+    election.awaitJobs(Await.TIMEOUT);
+    election.runJobIfLeader(
+        "report",
+        job -> {
+          election.handOver();
+          assertTrue(job.isHandingOver());
+        });
+    Await.until("the end is recorded", () -> report().lastOutcome().isPresent());
+    assertEquals(Optional.of(Outcome.INTERRUPTED), report().lastOutcome());
+  }
+
+  @Test
+  @DisplayName("A job's next tick is no earlier than the end of its initial delay")
+  void initialDelay() throws Exception {
+    Duration minute = Duration.ofMinutes(1);
+    election.grant().schedule("rate", Schedule.every(minute).withInitialDelay(HOUR), this::record);
+    election.schedule("delay", Schedule.fixedDelay(minute).withInitialDelay(HOUR), this::record);
+    pass(HOUR.dividedBy(2));
+    for (JobStatus job : election.jobs()) {
+      assertEquals(Optional.of(TICK), job.nextTick());
+    }
+    assertEquals(List.of(), List.copyOf(starts));
+    pass(HOUR.dividedBy(2));
+    assertEquals(List.of(TICK, TICK), List.copyOf(starts));
+  }
+
+  @Test
+  @DisplayName("awaitJobs names the jobs that are still running when it times out")
+  void timesOut() throws Exception {
+    election.schedule("report", NIGHTLY, this::blockInFirstTerm);
+    election.grant().advance(HOUR);
+    Exception timeout =
+        assertThrows(TimeoutException.class, () -> election.awaitJobs(Duration.ZERO));
+    assertTrue(timeout.getMessage().contains("report"), timeout::getMessage);
+  }
+
+  @Test
+  @DisplayName("advance refuses a negative time, and an election that follows the real clock")
+  void refuses() {
+    assertThrows(IllegalArgumentException.class, () -> election.advance(HOUR.negated()));
+    try (ManualElection real = new ManualElection("b")) {
+      assertThrows(IllegalStateException.class, () -> real.advance(HOUR));
+    }
+  }
+}
