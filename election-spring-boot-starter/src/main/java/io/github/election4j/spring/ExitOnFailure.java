@@ -7,6 +7,7 @@ package io.github.election4j.spring;
 import io.github.election4j.Election;
 import io.github.election4j.ElectionEvent;
 import io.github.election4j.ElectionHealth;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -17,6 +18,9 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 final class ExitOnFailure {
   private static final int STATUS = 1;
+
+  /** Two threads can find the failure, and only the first of them logs. */
+  private static final AtomicBoolean IS_EXITING = new AtomicBoolean();
 
   private ExitOnFailure() {}
 
@@ -40,8 +44,10 @@ final class ExitOnFailure {
         && context instanceof ConfigurableApplicationContext own
         && own.isActive()
         && !isWeb(own)) {
-      LogFactory.getLog(ExitOnFailure.class)
-          .error("The application exits, because its member of the election has failed.");
+      if (IS_EXITING.compareAndSet(false, true)) {
+        LogFactory.getLog(ExitOnFailure.class)
+            .error("The application exits, because its member of the election has failed.");
+      }
       // The shutdown hook of Spring Boot closes the context.
       System.exit(STATUS);
     }

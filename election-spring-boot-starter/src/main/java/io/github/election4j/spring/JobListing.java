@@ -9,6 +9,7 @@ import static java.util.Objects.requireNonNull;
 import io.github.election4j.Election;
 import io.github.election4j.JobStatus;
 import io.github.election4j.Schedule;
+import io.github.election4j.wire.PlainText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -70,7 +71,7 @@ final class JobListing {
             .flatMap(JobStatus::nextTick)
             .map(tick -> "at " + tick)
             .orElse("when a leadership begins");
-    return job.name() + " (next run " + next + ")";
+    return PlainText.line(job.name() + " (next run " + next + ", " + job.schedule() + ")");
   }
 
   private Optional<JobStatus> status(MethodJobs.Job job) {

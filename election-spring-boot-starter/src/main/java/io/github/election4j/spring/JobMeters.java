@@ -8,6 +8,7 @@ import io.github.election4j.Election;
 import io.github.election4j.JobStatus;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
+import io.github.election4j.internal.work.JobRun;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
@@ -102,6 +103,10 @@ final class JobMeters {
         .register(registry);
   }
 
+  private static boolean isCutShort(ScheduledRun run, boolean hasThrown) {
+    return !run.isValid() || (run instanceof JobRun own && own.isLeftOpen(hasThrown));
+  }
+
   private static boolean isUnfinished(JobStatus job) {
     return job.running().isEmpty()
         && job.lastOutcome()
@@ -147,14 +152,14 @@ final class JobMeters {
       Timer outcome = failures;
       try {
         job.run(run);
-        if (run.isValid()) {
+        if (!isCutShort(run, false)) {
           outcome = successes;
           lastSuccessMillis = registry.config().clock().wallTime();
         } else {
           outcome = cutShort;
         }
       } catch (Exception thrown) {
-        outcome = run.isValid() ? failures : cutShort;
+        outcome = isCutShort(run, true) ? cutShort : failures;
         throw thrown;
       } finally {
         sample.stop(outcome);

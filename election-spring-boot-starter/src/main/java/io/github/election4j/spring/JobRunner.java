@@ -8,22 +8,25 @@ import io.github.election4j.Election;
 import io.github.election4j.ScheduledJob;
 import io.github.election4j.ScheduledRun;
 import io.micrometer.observation.ObservationRegistry;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Calls the method of a job with what Spring puts around a scheduled method: from the outside, the
- * application's decorators and the observation. The starter's meters surround both.
+ * scheduler's decorator and the observation. The starter's meters surround both.
  */
 final class JobRunner {
   private static final boolean HAS_MICROMETER =
@@ -38,10 +41,10 @@ final class JobRunner {
   private final Optional<JobMeters> meters;
   private final ObservationRegistry observations;
 
-  /** From the innermost, as in Spring's {@code CompositeTaskDecorator}. */
-  private final List<TaskDecorator> decorators;
+  /** Resolved at the first run, when the application's scheduler is known. */
+  private final Supplier<Optional<TaskDecorator>> decorator;
 
-  JobRunner(BeanFactory beans, Election election) {
+  JobRunner(ListableBeanFactory beans, Election election) {
     this.beans = beans;
     this.election = election;
     meters = HAS_MICROMETER ? JobMeters.of(beans, election) : Optional.empty();
@@ -49,7 +52,7 @@ final class JobRunner {
         beans
             .getBeanProvider(ObservationRegistry.class)
             .getIfUnique(() -> ObservationRegistry.NOOP);
-    decorators = beans.getBeanProvider(TaskDecorator.class).orderedStream().toList();
+    decorator = SingletonSupplier.of(() -> SchedulerDecorator.find(beans));
   }
 
   Election election() {
@@ -73,11 +76,7 @@ final class JobRunner {
   /** As with Spring's scheduler, a decorator does not see the exception of the task. */
   private void decorate(Callable<?> call) throws Exception {
     FutureTask<?> task = new FutureTask<>(call);
-    Runnable decorated = task;
-    for (TaskDecorator decorator : decorators) {
-      decorated = decorator.decorate(decorated);
-    }
-    decorated.run();
+    decorator.get().map(found -> found.decorate(task)).orElse(task).run();
     if (task.state() == Future.State.FAILED) {
       ReflectionUtils.rethrowException(task.exceptionNow());
     }
@@ -85,7 +84,9 @@ final class JobRunner {
 
   private boolean observe(String beanName, JobMethod method, ScheduledRun run) throws Exception {
     // Only the bean factory has the final proxy, because post-processors see a bean before it.
-    Object bean = beans.getBean(beanName);
+    // A scoped proxy is bypassed, because that of @RefreshScope holds a lock during the whole call.
+    String target = ScopedProxyUtils.getTargetBeanName(beanName);
+    Object bean = beans.getBean(beans.containsBean(target) ? target : beanName);
     ScheduledTaskObservationContext context =
         new ScheduledTaskObservationContext(bean, method.method());
     ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION

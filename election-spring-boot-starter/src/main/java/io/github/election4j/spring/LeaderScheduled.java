@@ -34,10 +34,11 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>The method takes no parameter, or a {@link ScheduledRun}. It is called through the bean's
  * proxy, so a transaction commits inside the run. A direct call is an ordinary call, on any
- * replica. Each run is Spring's observation of a scheduled task, inside the application's {@code
- * TaskDecorator} beans. Its thread is virtual if {@code spring.threads.virtual.enabled} is true,
- * unless {@code election.platform-threads} is set. The starter warns if the method's transaction
- * would commit after a checked exception; it does not check the methods that the job calls.
+ * replica. Each run is Spring's observation of a scheduled task, inside the {@code TaskDecorator}
+ * of the scheduler that would run a {@code Scheduled} method. Its thread is virtual if {@code
+ * spring.threads.virtual.enabled} is true, unless {@code election.platform-threads} is set. The
+ * starter warns if the method's transaction would commit after a checked exception; it does not
+ * check the methods that the job calls.
  *
  * <p>The application fails to start in these cases:
  *
@@ -52,13 +53,13 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <p>Lazy beans with jobs are created at the start. If a lazy {@code Bean} method declares a return
  * type that lacks the annotation, the jobs begin only when the bean is first used, so declare the
- * class itself. The jobs of a bean in a scope, such as {@code RefreshScope}, are called through its
- * proxy, and follow a refreshed schedule. The jobs of a destroyed bean end.
+ * class itself. The jobs of a bean in a scope, such as {@code RefreshScope}, are called on the
+ * scope's current bean, and follow a refreshed schedule. The jobs of a destroyed bean end.
  *
- * <p>The job's name is {@code beanName.methodName}. If the annotation is repeated on a method, each
- * further annotation defines a separate job, with the suffix {@code #2}, {@code #3} and so on.
- * These jobs wait for each other. An overriding method that is not annotated inherits the
- * annotation. This annotation can also be used as a meta-annotation.
+ * <p>Without a {@link #name}, the job's name is {@code beanName.methodName}. If the annotation is
+ * repeated on a method, each further annotation defines a separate job, with the suffix {@code #2},
+ * {@code #3} and so on. These jobs wait for each other. An overriding method that is not annotated
+ * inherits the annotation. This annotation can also be used as a meta-annotation.
  *
  * @since 0.1
  */
@@ -68,6 +69,13 @@ import org.springframework.aot.hint.annotation.Reflective;
 @Repeatable(LeaderScheduled.List.class)
 @Reflective
 public @interface LeaderScheduled {
+  /**
+   * The job's name in the records, the log and the meters, and for {@link Election#runJobIfLeader}.
+   * Set it for a job that must stay the same job when its bean or method is renamed.
+   *
+   * @return a name that no other job has; by default {@code beanName.methodName}
+   */
+  String name() default "";
 
   /**
    * A Spring cron expression with six fields, or a macro such as {@code "@daily"}.

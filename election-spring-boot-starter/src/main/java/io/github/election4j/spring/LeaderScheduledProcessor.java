@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -62,6 +64,12 @@ final class LeaderScheduledProcessor
 
   /** By the name of the bean, which for a scoped bean is that of its proxy. */
   private final Map<String, List<MethodJobs>> found = new ConcurrentSkipListMap<>();
+
+  /**
+   * The jobs of destroyed beans, by the names of the beans. A run may outlast its bean, so a new
+   * bean of that name takes over these objects, and its jobs wait for that run.
+   */
+  private final Map<String, List<MethodJobs>> destroyed = new ConcurrentHashMap<>();
 
   private final Set<MethodJobs> checked = ConcurrentHashMap.newKeySet();
 
@@ -112,10 +120,22 @@ final class LeaderScheduledProcessor
 
   @Override
   public Object postProcessAfterInitialization(Object bean, String beanName) {
+    if (started && found.containsKey(beanName) && isRebound(beanName)) {
+      found.getOrDefault(beanName, List.of()).forEach(this::refresh);
+    }
     find(
         bean instanceof FactoryBean ? BeanFactory.FACTORY_BEAN_PREFIX + beanName : beanName,
         AopProxyUtils.ultimateTargetClass(bean));
     return bean;
+  }
+
+  /**
+   * At each refresh, Spring Cloud destroys and initializes a {@link ConfigurationProperties} bean,
+   * which remains the singleton. Its jobs stay registered meanwhile, so that no tick is lost.
+   */
+  private boolean isRebound(String name) {
+    return beans.containsSingleton(name)
+        && beans.findAnnotationOnBean(name, ConfigurationProperties.class) != null;
   }
 
   private List<JobMethod> methodsOf(Class<?> type) {
@@ -130,14 +150,19 @@ final class LeaderScheduledProcessor
 
   private void find(String beanName, Class<?> type) {
     String owner = ownerOf(beanName);
-    if (methodsOf(type).isEmpty() || found.containsKey(owner)) {
+    if (methodsOf(type).isEmpty() || found.containsKey(owner) || isCopyOfSingleton(owner, type)) {
       return;
     }
+    List<MethodJobs> earlier = Objects.requireNonNullElse(destroyed.remove(owner), List.of());
     List<MethodJobs> all = new ArrayList<>();
     Map<String, Integer> annotations = new HashMap<>();
     for (JobMethod method : methodsOf(type)) {
       String name = method.method().getName();
-      MethodJobs jobs = new MethodJobs(owner, method, annotations.getOrDefault(name, 0));
+      MethodJobs jobs =
+          earlier.stream()
+              .filter(each -> each.method.equals(method))
+              .findAny()
+              .orElseGet(() -> new MethodJobs(owner, method, annotations.getOrDefault(name, 0)));
       annotations.merge(name, method.annotations().size(), Integer::sum);
       method.orRefuse(
           () -> {
@@ -154,6 +179,13 @@ final class LeaderScheduledProcessor
     }
   }
 
+  /** Spring Cloud creates a temporary copy of a bean to find the defaults of its properties. */
+  private boolean isCopyOfSingleton(String name, Class<?> type) {
+    return started
+        && !beans.containsBean(name)
+        && all().stream().anyMatch(jobs -> methodsOf(type).contains(jobs.method));
+  }
+
   @Override
   public boolean requiresDestruction(Object bean) {
     return !methodsOf(AopProxyUtils.ultimateTargetClass(bean)).isEmpty();
@@ -165,11 +197,14 @@ final class LeaderScheduledProcessor
   public void postProcessBeforeDestruction(Object bean, String beanName) {
     for (String name : List.copyOf(found.keySet())) {
       // For destroyBean(Object), Spring passes the name of the class.
-      if (name.equals(beanName)
-          || name.equals(BeanFactory.FACTORY_BEAN_PREFIX + beanName)
-          || bean == beans.getSingleton(name)) {
-        Optional.ofNullable(found.remove(name))
-            .ifPresent(all -> all.forEach(jobs -> jobs.runWith(Optional.empty())));
+      boolean isThisBean =
+          name.equals(beanName)
+              || name.equals(BeanFactory.FACTORY_BEAN_PREFIX + beanName)
+              || bean == beans.getSingleton(name);
+      List<MethodJobs> all = isThisBean && !isRebound(name) ? found.remove(name) : null;
+      if (all != null) {
+        destroyed.put(name, all);
+        all.forEach(jobs -> jobs.runWith(Optional.empty()));
       }
     }
   }

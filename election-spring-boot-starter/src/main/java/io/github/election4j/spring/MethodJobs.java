@@ -66,9 +66,11 @@ final class MethodJobs {
     int count = earlier;
     for (LeaderScheduled annotation : method.annotations()) {
       count++;
-      String name = beanName + "." + method.method().getName() + (count == 1 ? "" : "#" + count);
       ScheduleAttributes attributes =
           ScheduleAttributes.of(annotation, new EmbeddedValueResolver(beans));
+      String standard =
+          beanName + "." + method.method().getName() + (count == 1 ? "" : "#" + count);
+      String name = attributes.name().isEmpty() ? standard : attributes.name();
       attributes
           .schedule()
           .ifPresent(

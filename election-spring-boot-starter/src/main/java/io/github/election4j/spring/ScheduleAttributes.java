@@ -27,6 +27,7 @@ import org.springframework.util.StringValueResolver;
 
 /** The attributes of one annotation, with their placeholders resolved. An absent one is empty. */
 record ScheduleAttributes(
+    String name,
     String cron,
     String zone,
     String rate,
@@ -53,6 +54,7 @@ record ScheduleAttributes(
     UnaryOperator<String> resolve =
         text -> Objects.requireNonNullElse(resolver.resolveStringValue(text), "").strip();
     return new ScheduleAttributes(
+        resolve.apply(annotation.name()),
         resolve.apply(annotation.cron()),
         resolve.apply(annotation.zone()),
         either("fixedRate", annotation.fixedRate(), resolve.apply(annotation.fixedRateString())),
@@ -88,7 +90,7 @@ record ScheduleAttributes(
             .orElseGet(ZoneId::systemDefault);
     Schedule schedule =
         parse("cron", cron, ScheduleAttributes::withTicks)
-            .map(expression -> Schedule.of(expression::next, id))
+            .map(expression -> Schedule.of(expression::next, id, cron))
             .or(() -> period().map(Schedule::every))
             .orElseGet(() -> Schedule.fixedDelay(limitedDelay()))
             .withInitialDelay(initialDelay());

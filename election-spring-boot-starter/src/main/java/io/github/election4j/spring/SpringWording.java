@@ -7,6 +7,7 @@ package io.github.election4j.spring;
 import io.github.election4j.internal.settings.Setting;
 import io.github.election4j.internal.settings.Settings;
 import io.github.election4j.internal.settings.Spellings;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -20,10 +21,23 @@ final class SpringWording {
   /** The properties by the names of their settings, in camel case and with hyphens. */
   private static final Map<String, String> PROPERTIES = properties();
 
-  /** A name of several words that is not part of a longer one, and its option of the command. */
-  private static final Pattern NAME =
-      Pattern.compile(
-          "(?<![\\w.'/-])(?:--)?([a-z]+(?:[A-Z-][a-z]+)+)(?![\\w('-])(?: \\(--[a-z-]+\\))?");
+  /**
+   * Text that may come from the application: a quoted name or value, and the rest of a message from
+   * where it quotes an exception.
+   */
+  private static final String FOREIGN_TEXT =
+      "(?<!\\w)'.*?'(?!\\w)"
+          + "|\\b(?:It threw|ended with|failed:|could not start:) .*"
+          + "|(?<![\\w.])(?!io\\.github\\.election4j\\.[A-Z])(?:[a-z]\\w*\\.)+[A-Z][\\w$]*: .*";
+
+  /** A name of several words that is not part of a longer name, and its option of the command. */
+  private static final String NAME =
+      "(?<![\\w.'/-])(?:--)?(the option bind|[a-z]+(?:[A-Z-][a-z]+)+)(?![\\w('-])(?:"
+          + " \\(--[a-z-]+\\))?";
+
+  /** Only a match of {@link #NAME} has a group 1. */
+  private static final Pattern FOREIGN_TEXT_OR_NAME =
+      Pattern.compile(FOREIGN_TEXT + "|" + NAME, Pattern.DOTALL);
 
   private static final Pattern WAITS_FOR_OTHERS =
       Pattern.compile(
@@ -39,15 +53,17 @@ final class SpringWording {
           .forEach(
               name -> properties.put(name, EnvironmentProperties.PREFIX + "." + setting.key()));
     }
-    return Map.copyOf(properties);
+    properties.put("the option bind", EnvironmentProperties.PREFIX + ".bind");
+    // Unlike Map.copyOf, this map may be asked for the null that a match of FOREIGN_TEXT gives.
+    return Collections.unmodifiableMap(properties);
   }
 
   static String withProperties(String text) {
-    return NAME.matcher(text)
+    return FOREIGN_TEXT_OR_NAME
+        .matcher(text)
         .replaceAll(
             found ->
-                Matcher.quoteReplacement(PROPERTIES.getOrDefault(found.group(1), found.group())))
-        .replace("the option bind", "election.bind");
+                Matcher.quoteReplacement(PROPERTIES.getOrDefault(found.group(1), found.group())));
   }
 
   /** The advice is for a developer's machine. In a deployment, it would make every copy lead. */

@@ -19,6 +19,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.context.PropertyPlaceholderAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -32,6 +33,9 @@ final class JobApplication {
     PropertyPlaceholderAutoConfiguration.class
   })
   static class Small {}
+
+  @ImportAutoConfiguration(TaskSchedulingAutoConfiguration.class)
+  static class Scheduling extends Small {}
 
   @EnableAutoConfiguration
   static class Complete {}
@@ -54,6 +58,12 @@ final class JobApplication {
 
   JobApplication with(Consumer<GenericApplicationContext> step) {
     steps.add(step);
+    return this;
+  }
+
+  /** Adds Boot's scheduler and its builder, and nothing else of {@link #complete}. */
+  JobApplication withSchedulingOfBoot() {
+    source = Scheduling.class;
     return this;
   }
 

@@ -54,7 +54,7 @@ class LeaderScheduledAttributesTest {
     assertEquals(
         attributes(Scheduled.class),
         attributes(LeaderScheduled.class).stream()
-            .filter(each -> !each.contains("atLeastOnceWithin"))
+            .filter(each -> !each.contains("atLeastOnceWithin") && !each.contains(" name "))
             .toList());
   }
 

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,11 +37,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.actuate.scheduling.ScheduledTasksEndpoint;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.OverridingClassLoader;
 import org.springframework.core.task.TaskDecorator;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.TaskExecutionOutcome;
 
@@ -81,21 +89,81 @@ class SameAsScheduledTest {
         };
   }
 
+  @EnableScheduling
+  static class SpringPoller {
+    final CompletableFuture<String> user = new CompletableFuture<>();
+
+    @Scheduled(fixedDelay = 3_600_000)
+    void poll() {
+      user.complete(String.valueOf(USER.get()));
+    }
+  }
+
+  private static ThreadPoolTaskScheduler schedulerWith(String user) {
+    ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+    if (!user.isEmpty()) {
+      scheduler.setTaskDecorator(setting(user));
+    }
+    return scheduler;
+  }
+
+  private static void addScheduling(String kind, GenericApplicationContext context) {
+    switch (kind) {
+      case "two decorators" ->
+          context.registerBean("second", TaskDecorator.class, () -> setting("second"));
+      case "plain scheduler" ->
+          context.registerBean("own", ThreadPoolTaskScheduler.class, () -> schedulerWith(""));
+      case "two schedulers" -> {
+        context.registerBean("other", ThreadPoolTaskScheduler.class, () -> schedulerWith("other"));
+        context.registerBean(
+            "taskScheduler", ThreadPoolTaskScheduler.class, () -> schedulerWith("named"));
+      }
+      case "configurer" ->
+          context.registerBean(
+              SchedulingConfigurer.class,
+              () -> tasks -> tasks.setScheduler(new SimpleAsyncTaskScheduler()));
+      default -> assertEquals("one decorator", kind);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "one decorator",
+        "two decorators",
+        "plain scheduler",
+        "two schedulers",
+        "configurer"
+      })
+  @DisplayName("A job runs inside the same decorators as a @Scheduled method of its application")
+  void sameDecorators(String kind) {
+    try (ConfigurableApplicationContext application =
+        new JobApplication(Poller.class)
+            .withSchedulingOfBoot()
+            .with(context -> context.registerBean(SpringPoller.class))
+            .with(
+                context ->
+                    context.registerBean("first", TaskDecorator.class, () -> setting("first")))
+            .with(context -> addScheduling(kind, context))
+            .run()) {
+      assertEquals(
+          application.getBean(SpringPoller.class).user.join(),
+          awaitPolls(application, 1).users.getFirst());
+    }
+  }
+
   @Test
-  @DisplayName("runs inside all decorators, and its exception still counts")
+  @DisplayName(
+      "Without @EnableScheduling, a job has the decorator of Boot's scheduler, and its exception"
+          + " counts")
   void decorators() {
     try (ConfigurableApplicationContext application =
         new JobApplication(Poller.class)
-            .with(
-                context ->
-                    context.registerBean("inner", TaskDecorator.class, () -> setting("inner")))
-            .with(
-                context ->
-                    context.registerBean("outer", TaskDecorator.class, () -> setting("outer,")))
+            .withSchedulingOfBoot()
+            .with(context -> context.registerBean(TaskDecorator.class, () -> setting("user")))
             .run()) {
       assertEquals(
-          List.of("outer,inner", "outer,inner"),
-          List.copyOf(awaitPolls(application, 2).users).subList(0, 2));
+          List.of("user", "user"), List.copyOf(awaitPolls(application, 2).users).subList(0, 2));
       assertInstanceOf(
           IOException.class,
           application.getBean(Election.class).tasks().lastFailure().orElseThrow());
@@ -278,7 +346,7 @@ class SameAsScheduledTest {
           endpoint.scheduledTasks().getFixedDelay().getFirst().getLastExecution().getStatus());
       assertEquals(
           List.of(
-              "Jobs that run on the leader: jobs.hourly (next run when a leadership begins), jobs.yearly (next run at %s). A shutdown may need 7 s."
+              "Jobs that run on the leader: jobs.hourly (next run when a leadership begins, with a delay of PT1H), jobs.yearly (next run at %s, by '0 0 2 1 1 *' in UTC). A shutdown may need 7 s."
                   .formatted(next)),
           lines);
     }
@@ -324,7 +392,16 @@ class SameAsScheduledTest {
         "set stretchUpTo (--stretch-up-to) to 3 s|set election.stretch-up-to to 3 s",
         "lower replica-staleness.|lower election.replica-staleness.",
         "Job 'taskGrace' and election.task-grace stay|Job 'taskGrace' and election.task-grace stay",
-        "a hand-over calls isValid()|a hand-over calls isValid()"
+        "a hand-over calls isValid()|a hand-over calls isValid()",
+        "set the option bind, for example|set election.bind, for example",
+        "Job 'my closeTimeout job' needs the leader's taskGrace|Job 'my closeTimeout job' needs the"
+            + " leader's election.task-grace",
+        "set taskGrace. It threw Broken[closeTimeout expired]|set election.task-grace. It threw"
+            + " Broken[closeTimeout expired]",
+        "stopped: com.acme.Down: broker closeTimeout expired|stopped: com.acme.Down: broker"
+            + " closeTimeout expired",
+        "Discovery failed: broker closeTimeout expired|Discovery failed: broker closeTimeout"
+            + " expired"
       })
   @DisplayName("names properties in the library's messages")
   void wording(String text, String expected) {

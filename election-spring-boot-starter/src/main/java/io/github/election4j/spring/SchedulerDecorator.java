@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026 The Election4j Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.github.election4j.spring;
+
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.task.ThreadPoolTaskSchedulerBuilder;
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.TaskSchedulerRouter;
+
+/**
+ * Finds the {@link TaskDecorator} that Spring would apply to a {@code Scheduled} method, which is
+ * the decorator of the scheduler that would run the method. Other decorator beans may be meant for
+ * other executors, and may fail outside a web request.
+ *
+ * <p>Spring has no getter for a scheduler's decorator, so this class reads the field.
+ */
+final class SchedulerDecorator {
+  private SchedulerDecorator() {}
+
+  /** Spring applies a {@code SchedulingConfigurer} only at the end of the context's refresh. */
+  static Optional<TaskDecorator> find(ListableBeanFactory beans) {
+    return configuredScheduler(beans)
+        .or(() -> schedulerBean(beans))
+        .flatMap(scheduler -> read(scheduler, "taskDecorator", TaskDecorator.class));
+  }
+
+  private static Optional<Object> configuredScheduler(ListableBeanFactory beans) {
+    return unique(beans, ScheduledAnnotationBeanPostProcessor.class)
+        .flatMap(processor -> read(processor, "registrar", ScheduledTaskRegistrar.class))
+        .<Object>map(ScheduledTaskRegistrar::getScheduler)
+        .filter(scheduler -> !(scheduler instanceof TaskSchedulerRouter));
+  }
+
+  /** Follows {@link TaskSchedulerRouter}, and then Boot's auto-configuration of a scheduler. */
+  private static Optional<Object> schedulerBean(ListableBeanFactory beans) {
+    String name = TaskSchedulerRouter.DEFAULT_TASK_SCHEDULER_BEAN_NAME;
+    if (Stream.of(TaskScheduler.class, ScheduledExecutorService.class)
+        .anyMatch(type -> beans.getBeanNamesForType(type).length > 0)) {
+      return unique(beans, TaskScheduler.class)
+          .map(Object.class::cast)
+          .or(() -> Optional.of(name).filter(beans::containsBean).map(beans::getBean));
+    }
+    // Without @EnableScheduling, Boot creates no scheduler. This one is never started.
+    return unique(beans, ThreadPoolTaskSchedulerBuilder.class).map(builder -> builder.build());
+  }
+
+  private static <T> Optional<T> unique(ListableBeanFactory beans, Class<T> type) {
+    return Optional.ofNullable(beans.getBeanProvider(type).getIfUnique());
+  }
+
+  private static <T> Optional<T> read(Object bean, String field, Class<T> type) {
+    Object target = AopProxyUtils.getSingletonTarget(bean);
+    DirectFieldAccessor fields = new DirectFieldAccessor(target == null ? bean : target);
+    return Optional.of(field)
+        .filter(fields::isReadableProperty)
+        .map(fields::getPropertyValue)
+        .filter(type::isInstance)
+        .map(type::cast);
+  }
+}
