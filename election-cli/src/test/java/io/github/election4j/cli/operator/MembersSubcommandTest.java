@@ -392,7 +392,8 @@ class MembersSubcommandTest {
 
     awaitWording("members: no leader", () -> refusal("remove", "c", "--timeout", "300ms"));
     running.get("a").close();
-    refused("none reachable", "list");
+    // Just after the close, a connection may be reset instead of refused.
+    awaitWording("members: none reachable", () -> refusal("list"));
     refused("none reachable", "remove", "c");
   }
 

@@ -179,11 +179,11 @@ public record OperatorCall(
       } catch (ConnectException | SocketTimeoutException conclusive) {
         throw conclusive;
       } catch (IOException failed) {
-        // Within a TLS handshake a member can only close the connection. Later it sends a refusal.
+        // A member that cuts a handshake off may close the connection without a refusal. Within a
+        // TLS handshake it always does, and its limit may be shorter than the default.
         boolean mayBeCutOff =
-            failed instanceof ProtocolException
-                ? deadline.clock().nanoTime() - beganNanos >= SLOW_HANDSHAKE_NANOS
-                : keys.isPresent();
+            deadline.clock().nanoTime() - beganNanos >= SLOW_HANDSHAKE_NANOS
+                || (keys.isPresent() && !(failed instanceof ProtocolException));
         if (!mayBeCutOff || attempt == MAX_ATTEMPTS) {
           throw failed;
         }

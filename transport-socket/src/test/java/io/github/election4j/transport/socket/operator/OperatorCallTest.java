@@ -29,11 +29,11 @@ class OperatorCallTest {
   private final AtomicLong nowNanos = new AtomicLong();
 
   @ParameterizedTest
-  @CsvSource({"0, 1", "1, 2", "9, 4"})
+  @CsvSource({"0, false, 1", "1, false, 2", "9, false, 4", "1, true, 2"})
   @DisplayName("repeats a refused handshake only if it was slow, and makes four attempts at most")
-  void repeatsSlowHandshake(int slow, int attempts) throws Exception {
+  void repeatsSlowHandshake(int slow, boolean silently, int attempts) throws Exception {
     try (ServerSocket member = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-      Thread.startVirtualThread(new FutureTask<>(() -> refuseAll(member, slow), true));
+      Thread.startVirtualThread(new FutureTask<>(() -> refuseAll(member, slow, silently), true));
       OperatorCall call =
           new OperatorCall(
               "127.0.0.1:" + member.getLocalPort(),
@@ -47,13 +47,18 @@ class OperatorCallTest {
     }
   }
 
-  /** Each of the first {@code slow} handshakes takes two seconds. */
-  private void refuseAll(ServerSocket member, int slow) {
+  /**
+   * Each of the first {@code slow} handshakes takes two seconds, and ends without a refusal if
+   * {@code silently} is true.
+   */
+  private void refuseAll(ServerSocket member, int slow, boolean silently) {
     for (int attempt = 1; true; attempt++) {
       try (Socket socket = member.accept()) {
         Frame unused = OperatorCall.read(socket, Hello.MAX_BYTES);
         nowNanos.addAndGet(attempt <= slow ? Duration.ofSeconds(2).toNanos() : 0);
-        socket.getOutputStream().write(Frame.refused(0, "attempt " + attempt).toBytes());
+        if (attempt > slow || !silently) {
+          socket.getOutputStream().write(Frame.refused(0, "attempt " + attempt).toBytes());
+        }
       } catch (IOException closed) {
         return;
       }
