@@ -29,7 +29,9 @@ final class HandOverStarts {
   private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
   private final long beganNanos;
-  private final long interruptNanos;
+
+  /** When the remaining runs are interrupted. No run starts after this time. */
+  final long interruptNanos;
 
   /** The runs that were under way at the beginning and still are, from the oldest. */
   private final SequencedSet<StartedRun> awaited;

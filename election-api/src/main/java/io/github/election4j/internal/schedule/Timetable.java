@@ -259,7 +259,10 @@ public final class Timetable {
       lacking.takeDue(now).forEach(name -> lapseIfLacking(name, now));
       watched.takeDue(now).forEach(run -> reportIfStuck(run, now));
       updateStall(replication.progress(), now);
-      long waitNanos = MAX_WAIT_NANOS;
+      long waitNanos =
+          handOver.isPresent() && leader.isPresent()
+              ? flushIfPastInterrupts(handOver.get(), leader.get(), now)
+              : MAX_WAIT_NANOS;
       if (handOver.filter(HandOverStarts::hasOtherWorkEnded).isPresent() && runs.isEmpty()) {
         if (stalled) {
           release(now);
@@ -485,6 +488,26 @@ public final class Timetable {
       }
     }
 
+    /**
+     * No run starts after the interrupts, so the records can be flushed then. If a run outlasts the
+     * grace period, this leader never releases, and its successor would otherwise be in doubt when
+     * this member has left a small cluster. Returns the time after which to ask again.
+     */
+    private long flushIfPastInterrupts(HandOverStarts ending, RecordLeader leader, Now now) {
+      long untilNanos = ending.interruptNanos - now.nanos();
+      if (untilNanos > 0) {
+        return Math.min(untilNanos, MAX_WAIT_NANOS);
+      }
+      flush(leader);
+      return MAX_WAIT_NANOS;
+    }
+
+    /** Safety: the flush promises that no further tick is claimed in this term. */
+    private boolean flush(RecordLeader leader) {
+      List.copyOf(claims.keySet()).forEach(this::withdraw);
+      return leader.flush();
+    }
+
     /** Returns the time after which to ask again. */
     private long releaseIfComplete(HandOverStarts ending, RecordLeader leader, Now now) {
       if (hasLegacyVoter) {
@@ -502,9 +525,8 @@ public final class Timetable {
           return pauseNanos > 0 ? pauseNanos : MAX_WAIT_NANOS;
         }
       }
-      List.copyOf(claims.keySet()).forEach(this::withdraw);
       // Without the flush, the successor would take the last runs for unfinished.
-      if (leader.flush()) {
+      if (flush(leader)) {
         release(now);
       }
       return MAX_WAIT_NANOS;
