@@ -11,29 +11,34 @@ import java.util.regex.Pattern;
 
 /**
  * An address in the form {@code HOST:PORT} or {@code [IPV6]:PORT}. Both parts keep their spelling,
- * including brackets and leading zeros, because the id of a replica is derived from that text. The
- * factories accept any text.
+ * including brackets and leading zeros, because the id of a replica is derived from the spelling. The factory methods accept any string without throwing.
  */
 public record HostPort(String host, String port) {
 
   private static final Pattern FORM = Pattern.compile("(?:[\\w.-]+|\\[.+]):\\d{1,5}");
   private static final Pattern NUMERIC = Pattern.compile("[\\d.]+");
 
-  /** An IPv6 address, its optional zone, and the text after the bracket. */
+  /** Captures an IPv6 address in brackets, its optional zone, and whatever follows the brackets. */
   private static final Pattern BRACKETS = Pattern.compile("\\[([\\p{XDigit}:.]+)(%[^]]*)?](.*)");
 
-  /** Adds brackets to an IPv6 host that has none. */
+  /** Creates an address, and encloses an IPv6 host in brackets if it has no brackets yet. */
   public static HostPort of(String host, String port) {
     return new HostPort(
         host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host, port);
   }
 
-  /** Empty if the text has another form, as the address of another transport may. */
+  /**
+   * Parses an address. Returns empty if the string is not of the form {@code HOST:PORT}, which is
+   * possible for the addresses of other transports.
+   */
   public static Optional<HostPort> parse(String text) {
     return FORM.matcher(text).matches() ? split(text) : Optional.empty();
   }
 
-  /** Splits at the last colon, and checks neither part. Empty if no host precedes a colon. */
+  /**
+   * Splits a string at its last colon, without validating the parts. Returns empty if there is no
+   * colon or the host is empty.
+   */
   public static Optional<HostPort> split(String text) {
     int colon = text.lastIndexOf(':');
     return colon > 0
@@ -41,7 +46,10 @@ public record HostPort(String host, String port) {
         : Optional.empty();
   }
 
-  /** A text for comparisons, which ignores case and the spelling of an IPv6 address. */
+  /**
+   * Returns a canonical form of an address for comparisons, which is independent of case and of the
+   * spelling of an IPv6 address.
+   */
   public static String canonical(String address) {
     String lowerCase = address.toLowerCase(Locale.ROOT);
     Matcher parts = BRACKETS.matcher(lowerCase);
@@ -53,7 +61,10 @@ public record HostPort(String host, String port) {
         .orElse(lowerCase);
   }
 
-  /** Throws a {@link NumberFormatException} for a malformed port, which {@link #parse} excludes. */
+  /**
+   * Returns the port as a number. Throws {@link NumberFormatException} if the port is malformed,
+   * which cannot happen for a result of {@link #parse}.
+   */
   public int portNumber() {
     return Integer.parseInt(port);
   }
@@ -62,7 +73,10 @@ public record HostPort(String host, String port) {
     return host.startsWith("[");
   }
 
-  /** Whether the host has only digits and dots, so that it is no name even if it is malformed. */
+  /**
+   * Returns whether the host consists of digits and dots. Such a host is not a host name, even if
+   * it is not a valid IPv4 address either.
+   */
   public boolean isNumeric() {
     return NUMERIC.matcher(host).matches();
   }

@@ -14,10 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes IP addresses as {@code InetAddress} does, but without that class, because the
- * rules of the election use them and must reach no I/O.
+ * An IP address that is parsed and formatted as by {@code InetAddress}. This record does not use {@code InetAddress}, because the election logic handles addresses and must not depend on classes that perform I/O.
  *
- * @param bytes 4 or 16 numbers of 0 to 255; 4 also for an IPv4 address that is mapped to IPv6
+ * @param bytes 4 or 16 numbers from 0 to 255; an IPv4-mapped IPv6 address has 4
  */
 public record IpAddress(List<Integer> bytes) {
 
@@ -33,7 +32,7 @@ public record IpAddress(List<Integer> bytes) {
     bytes = List.copyOf(bytes);
   }
 
-  /** Whether a text has the form of an IPv4 address, even if a number is too large. */
+  /** Returns whether a string has the form of an IPv4 address, even if a number is too large. */
   public static boolean isFourNumbers(String text) {
     return FOUR_NUMBERS.matcher(text).matches();
   }
@@ -47,7 +46,7 @@ public record IpAddress(List<Integer> bytes) {
         .map(IpAddress::new);
   }
 
-  /** The text has no brackets and no zone. */
+  /** Parses an IPv6 address that has no brackets and no zone; empty if it is malformed. */
   static Optional<IpAddress> parseIpv6(String text) {
     List<Integer> bytes = new ArrayList<>();
     List<Integer> tail = new ArrayList<>();
@@ -67,7 +66,10 @@ public record IpAddress(List<Integer> bytes) {
     return Optional.of(new IpAddress(bytes.subList(mapped ? MAPPED.size() : 0, IPV6_BYTES)));
   }
 
-  /** Adds the bytes of a text without {@code ::}, and returns false if it is malformed. */
+  /**
+   * Parses colon-separated groups that contain no {@code ::}, and appends them to {@code bytes}.
+   * Returns false if the groups are malformed.
+   */
   private static boolean addGroups(String text, boolean mayEndInIpv4, List<Integer> bytes) {
     String[] words = text.isEmpty() ? new String[0] : text.split(":", -1);
     for (int i = 0; i < words.length; i++) {
@@ -86,7 +88,7 @@ public record IpAddress(List<Integer> bytes) {
     return bytes.size() == IPV6_BYTES;
   }
 
-  /** The spelling of {@code InetAddress.getHostAddress()}. */
+  /** Formats the address as {@code InetAddress.getHostAddress()} does. */
   @Override
   public String toString() {
     return isIpv6()

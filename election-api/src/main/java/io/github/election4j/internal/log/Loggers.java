@@ -13,9 +13,8 @@ import java.util.Map;
  * Finds loggers that still work while the JVM shuts down.
  *
  * <p>{@code java.util.logging} removes all handlers and levels in a shutdown hook of its own, which
- * runs at the same time as the hook that closes a member. That also removes Spring Boot's bridge to
- * the application's log. So each lookup saves the handlers and levels of the library's loggers, and
- * during a shutdown a lookup returns the {@link SavedLogger} instead of the system logger. The
+ * runs at the same time as the hook that closes a member. The reset also removes Spring Boot's bridge to the application's log. Therefore each call of {@link #get} saves the handlers and levels of the library's loggers, and
+ * during a shutdown the method returns a {@link SavedLogger} instead of the system logger. The
  * configuration of {@code java.util.logging} is only read, never changed.
  *
  * @since 0.1
@@ -25,7 +24,7 @@ public final class Loggers {
   /** The logger of the core. */
   public static final String CORE = "io.github.election4j.core";
 
-  /** The logger for lines of the core that only repeat an event. */
+  /** The logger for those messages of the core that only repeat an election event. */
   public static final String EVENTS = CORE + ".events";
 
   /** The logger of the socket transport. */
@@ -36,25 +35,24 @@ public final class Loggers {
   private Loggers() {}
 
   /**
-   * Returns the logger for one line. Do not keep it, because a shutdown may begin before the next
-   * line. This method may block, as a logger may, so only the thread of a log calls it.
+   * Returns the logger for one log message. Do not cache the logger, because a shutdown may begin before the next message. Like a logger, this method may block, so call it only on a thread that writes the log.
    *
    * @param name one of the constants of this class
    * @return the system logger, or its substitute during a shutdown
    */
   public static Logger get(String name) {
     Logger logger = System.getLogger(name);
-    // This check comes first, because SavedLogger cannot be loaded in an image without the module.
+    // Check the module first, because SavedLogger cannot be loaded without java.logging.
     if (!"java.logging".equals(logger.getClass().getModule().getName())
         || !SavedLogger.isNeeded()) {
       return logger;
     }
-    // All loggers are saved together, because the transport's first line may be part of the close.
+    // Save all loggers at once, because the transport may log for the first time during shutdown.
     Map<String, Logger> current = new HashMap<>();
     for (String each : List.of(CORE, EVENTS, SOCKET)) {
       current.put(each, SavedLogger.of(each));
     }
-    // Checked after the copy, because a shutdown that begins meanwhile leaves the copy incomplete.
+    // Check after copying, because a shutdown that begins meanwhile leaves the copy incomplete.
     if (isJvmShuttingDown()) {
       return saved.getOrDefault(name, logger);
     }
@@ -63,13 +61,14 @@ public final class Loggers {
   }
 
   /**
-   * Tells whether the JVM is shutting down. The answer changes before any shutdown hook starts.
+   * Returns whether the JVM is shutting down. The result becomes true before any shutdown hook starts.
    *
-   * @return true from then on
+   * @return true once the shutdown has begun
    */
   public static boolean isJvmShuttingDown() {
     try {
-      // The JDK has no query for this. A running thread is no waiting hook, so nothing is removed.
+      // The JDK has no method for this, but removeShutdownHook throws during a shutdown. Otherwise
+      // the call has no effect, because the current thread is not a registered hook.
       Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
       return false;
     } catch (IllegalStateException shuttingDown) {

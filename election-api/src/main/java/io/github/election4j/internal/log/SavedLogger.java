@@ -21,16 +21,17 @@ import java.util.logging.SocketHandler;
 import java.util.logging.StreamHandler;
 
 /**
- * Writes to the handlers that a logger of {@code java.util.logging} had before the shutdown. The
- * JDK closes them, but the console's handler and the bridges to other frameworks still work then. A
- * line for a handler that no longer works goes to standard error.
+ * Writes to the handlers that a logger of {@code java.util.logging} had before the shutdown. The JDK closes these handlers, but the console handler and the bridges to other frameworks still work after they are closed. If a handler no longer works, the message is written to standard error.
  *
  * <p>This is the only class of the library that needs the module {@code java.logging}.
  */
 record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Handler> handlers)
     implements System.Logger {
 
-  /** Other log managers, such as those of Tomcat and Quarkus, have their own shutdown. */
+  /**
+   * Returns whether the JDK's default log manager is in use. Other log managers, such as those of
+   * Tomcat and Quarkus, handle the shutdown themselves.
+   */
   static boolean isNeeded() {
     return LogManager.getLogManager().getClass() == LogManager.class;
   }
@@ -64,7 +65,10 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
     return name;
   }
 
-  /** The severities of {@link System.Logger} are the values of {@code java.util.logging}. */
+  /**
+   * Compares the numbers directly, because the severities of {@link System.Logger} equal the level
+   * values of {@code java.util.logging}.
+   */
   @Override
   public boolean isLoggable(Level level) {
     return level.getSeverity() >= threshold;
@@ -115,8 +119,9 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
   }
 
   /**
-   * Asked after the write. A subclass of {@link StreamHandler} stops like its superclass, unless it
-   * overrides {@code close}, and only a closed one refuses a line that its level and filter accept.
+   * Returns whether a {@link StreamHandler} has been closed; called after publishing to the
+   * handler. A subclass stops writing when it is closed, unless it overrides {@code close}. A
+   * closed handler is recognized by rejecting a record that the handler's level and filter accept.
    */
   private static boolean wasClosed(Handler handler, LogRecord line) {
     Filter own = handler.getFilter();
@@ -126,7 +131,10 @@ record SavedLogger(String name, int threshold, Optional<Filter> filter, List<Han
         && (own == null || own.isLoggable(line));
   }
 
-  /** Decided by type, because a handler that is open now may be closed before it has written. */
+  /**
+   * Returns whether a handler stops writing when it is closed. The result depends on the type and
+   * not on the current state, because an open handler may be closed before it writes the record.
+   */
   private static boolean stopsWhenClosed(Handler handler) {
     return handler instanceof FileHandler
         || handler instanceof SocketHandler

@@ -17,9 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The counters, times, eligibility and cautions of a member. The released {@code PeersReply} has
- * only a map of numbers for them, so {@link #encode} and {@link #decode} convert at the wire, and
- * no other code knows the keys of times, eligibility and cautions. Immutable.
+ * The counters, timeouts, eligibility and cautions that a member reports to an operator. The
+ * released {@code PeersReply} can carry them only in a map of numbers. {@link #encode} and {@link
+ * #decode} convert to and from that map, so no other code depends on the keys for timeouts,
+ * eligibility and cautions. Immutable.
  */
 public final class MemberReport {
 
@@ -31,13 +32,17 @@ public final class MemberReport {
   private static final List<String> TIME_KEYS =
       List.of(HEARTBEAT, MIN_TIMEOUT, MAX_TIMEOUT, RPC_TIMEOUT, PROMISE);
 
-  /** Followed by the reason. The value is 1. */
+  /** The prefix of a key that ends with a reason for ineligibility. The key's value is 1. */
   private static final String NOT_ELIGIBLE = "not-eligible-";
 
-  /** Followed by the name of the caution. The value is 1. */
+  /** The prefix of a key that ends with the name of a caution. The key's value is 1. */
   private static final String CAUTION = "caution-";
 
-  /** The times in force. Not a {@link Timing}, whose checks a peer's numbers need not pass. */
+  /**
+   * The heartbeat interval, timeouts and lease duration in effect. This record does not use {@link
+   * Timing}, because the values that a peer reports need not satisfy the rules for a {@code
+   * Timing}.
+   */
   public record Times(
       Duration heartbeatInterval,
       Duration minElectionTimeout,
@@ -45,7 +50,7 @@ public final class MemberReport {
       Duration rpcTimeout,
       Duration promise) {
 
-    /** Takes the times that belong to a promise. */
+    /** Combines a timing with the corresponding lease duration. */
     public static Times of(Timing timing, Duration promise) {
       return new Times(
           timing.heartbeatInterval(),
@@ -62,7 +67,8 @@ public final class MemberReport {
   private final List<String> cautions;
 
   /**
-   * Leaves out any counter with a key of the times, eligibility or cautions, such as a transport's.
+   * Creates a report. Drops any counter, for example from a transport, whose key is reserved for
+   * the timeouts, eligibility or cautions.
    */
   public MemberReport(
       Map<String, Long> counters,
@@ -80,13 +86,13 @@ public final class MemberReport {
     this.cautions = List.copyOf(cautions);
   }
 
-  /** Without cautions. */
+  /** Creates a report without cautions. */
   public MemberReport(
       Map<String, Long> counters, Optional<Times> times, List<String> ineligibility) {
     this(counters, times, ineligibility, List.of());
   }
 
-  /** Reads the numbers of a {@code PeersReply}, also of a member that reports only counters. */
+  /** Decodes the map in a {@code PeersReply}, even if the member reports only counters. */
   public static MemberReport decode(Map<String, Long> numbers) {
     Optional<Times> times =
         numbers.keySet().containsAll(TIME_KEYS)
@@ -113,8 +119,8 @@ public final class MemberReport {
   }
 
   /**
-   * The numbers for a {@code PeersReply}. If they exceed {@code maxBytes} or the limit of the
-   * protocol, the last counters are left out.
+   * Encodes this report as the map for a {@code PeersReply}. If the map would exceed {@code
+   * maxBytes} or the protocol's limit on entries, the last counters are omitted.
    */
   public Map<String, Long> encode(int maxBytes) {
     Map<String, Long> state = new LinkedHashMap<>();
@@ -144,26 +150,31 @@ public final class MemberReport {
     return Short.BYTES + key.getBytes(StandardCharsets.UTF_8).length + Long.BYTES;
   }
 
-  /** By the names of {@link io.github.election4j.NamedCounters#byName()}, in display order. */
+  /**
+   * Returns the counters in display order, keyed as in {@link
+   * io.github.election4j.NamedCounters#byName()}.
+   */
   public Map<String, Long> counters() {
     return Collections.unmodifiableMap(counters);
   }
 
-  /** Empty if the member does not report them. */
+  /** Returns the timeouts in effect; empty if the member does not report them. */
   public Optional<Times> times() {
     return times;
   }
 
   /**
-   * Why the member may not lead, such as {@code task-hangs}. A newer member may have other reasons.
+   * Returns the reasons why the member may not lead, such as {@code task-hangs}. A member of a
+   * newer version may report reasons that this version does not define.
    */
   public List<String> ineligibility() {
     return ineligibility;
   }
 
   /**
-   * The risks that the member sees although it works, such as {@code minority-bootstrap}. A newer
-   * member may have other names.
+   * Returns the risks that the member has detected although it is working, such as {@code
+   * minority-bootstrap}. A member of a newer version may report names that this version does not
+   * define.
    */
   public List<String> cautions() {
     return cautions;

@@ -12,12 +12,16 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * How old an answer from the JVM's cache of addresses can be. The JDK reads the properties once, at
- * its first lookup, and does not tell which values it has found.
+ * Computes the maximum age of an entry in the JVM's address cache from the cache's properties. The
+ * JDK reads these properties only once, at its first lookup, and has no API that returns the values
+ * in effect.
  */
 public final class AddressCache {
 
-  /** The usual lag of a name outside the JVM: 30 s in CoreDNS, and the publication of a pod. */
+  /**
+   * The usual time by which DNS lags outside the JVM: 30 s in the cache of CoreDNS, plus the time
+   * to publish a pod's address.
+   */
   public static final Duration NAME_SERVICE_LAG = Duration.ofSeconds(40);
 
   /** The JDK's default for {@code networkaddress.cache.ttl}. */
@@ -37,7 +41,9 @@ public final class AddressCache {
 
   private final Seconds fresh;
 
-  /** For how long after {@link #fresh} an answer replaces a lookup that fails. */
+  /**
+   * For how long after {@link #fresh} has expired the JDK uses a cached result if a lookup fails.
+   */
   private final Seconds stale;
 
   AddressCache(UnaryOperator<String> security, UnaryOperator<String> system) {
@@ -55,7 +61,7 @@ public final class AddressCache {
     return new AddressCache(Security::getProperty, System::getProperty);
   }
 
-  /** The JDK ignores a value that it cannot parse. */
+  /** Parses a property. Like the JDK, this method ignores a value that cannot be parsed. */
   private static Optional<Integer> read(
       UnaryOperator<String> properties, String key, Function<String, Integer> parser) {
     try {
@@ -65,14 +71,20 @@ public final class AddressCache {
     }
   }
 
-  /** The age if the properties were set before the first lookup; empty if it has no end. */
+  /**
+   * Returns the maximum age of a cache entry, assuming that the properties were set before the
+   * first lookup; empty if entries never expire.
+   */
   public Optional<Duration> stated() {
     long seconds = fresh.first().orElse(DEFAULT_SECONDS);
     long further = seconds == 0 ? 0 : Math.max(0, stale.first().orElse(0));
     return seconds < 0 ? Optional.empty() : Optional.of(Duration.ofSeconds(seconds + further));
   }
 
-  /** The age whichever of the properties were set too late; empty if it may have no end. */
+  /**
+   * Returns the maximum age of a cache entry in the worst case, in which any of the properties may
+   * have been set too late to take effect; empty if entries may never expire.
+   */
   public Optional<Duration> longest() {
     if (fresh.both().anyMatch(seconds -> seconds < 0)) {
       return Optional.empty();

@@ -21,8 +21,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Looks names up in the background, so that a name service that hangs delays no caller for long.
- * All elections of a process share one lookup of a name at a time. Thread-safe.
+ * Resolves host names in the background, so that a hanging name service does not block callers for
+ * long. At most one lookup per name runs at a time, and all elections of the process share its
+ * result. Thread-safe.
  */
 public final class HostLookups {
 
@@ -48,7 +49,10 @@ public final class HostLookups {
     this.nanoTime = nanoTime;
   }
 
-  /** Starts a lookup, unless one is running or began less than {@link #INTERVAL} ago. */
+  /**
+   * Starts a lookup, unless the previous lookup of the name is still running or began less than
+   * {@link #INTERVAL} ago.
+   */
   void refresh(String name) {
     if (lookups.size() >= MAX_NAMES) {
       lookups
@@ -70,7 +74,7 @@ public final class HostLookups {
     return nanoTime.getAsLong() - lookup.startNanos();
   }
 
-  /** A lookup would pin the carrier of a virtual thread. */
+  /** Starts a lookup on a platform thread, because it would pin the carrier of a virtual thread. */
   private Lookup start(String name, List<InetAddress> previous) {
     Thread.Builder threads =
         Thread.ofPlatform()
@@ -85,8 +89,8 @@ public final class HostLookups {
   }
 
   /**
-   * The result of the last lookup that has ended; empty if that has failed. Waits for a running one
-   * until it is as old as {@code patience}.
+   * Returns the result of the latest completed lookup, which is empty if that lookup failed. If a
+   * lookup is running, first waits for it until {@code patience} has passed since its start.
    */
   List<InetAddress> latest(String name, Duration patience) {
     Lookup lookup = lookups.get(name);
@@ -111,7 +115,10 @@ public final class HostLookups {
     }
   }
 
-  /** The name of this machine; empty if it is unknown. Outside Linux it takes a lookup. */
+  /**
+   * Returns the host name of this machine, or an empty string if it is unknown. On systems other
+   * than Linux, this method blocks for a name lookup.
+   */
   public static String hostName() {
     try {
       Path ofKernel = Path.of("/proc/sys/kernel/hostname");

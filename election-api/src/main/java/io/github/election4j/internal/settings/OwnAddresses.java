@@ -17,12 +17,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Which listed addresses a replica of this process may take, and in which order. Thread-safe. */
+/**
+ * Determines which addresses of the replica list this process may bind, and in which order it tries
+ * them. Thread-safe.
+ */
 public final class OwnAddresses {
 
   /**
-   * The addresses that this process has bound, each with the number of its latest use. Its other
-   * elections try the latest first, to share it: a process must not take the address of another.
+   * The addresses that this process has bound, each with the sequence number of its latest use.
+   * Further elections of the process try the most recently used address first and share it, so that
+   * the process does not occupy an address that another process needs.
    */
   private static final Map<String, Long> BOUND = new ConcurrentHashMap<>();
 
@@ -31,7 +35,10 @@ public final class OwnAddresses {
 
   private OwnAddresses() {}
 
-  /** The candidates that this process has bound come first. The others keep their order. */
+  /**
+   * Sorts the candidates so that the addresses that this process has bound come first. The other
+   * candidates keep their order.
+   */
   public static List<Member> boundFirst(List<Member> candidates) {
     Map<String, Long> bound = Map.copyOf(BOUND);
     return candidates.stream()
@@ -48,8 +55,9 @@ public final class OwnAddresses {
   }
 
   /**
-   * The listed addresses to which a replica may move. Blocks for lookups of host names. Safety:
-   * every machine has the loopback addresses, so all replicas could move there, and each lead.
+   * Returns the listed addresses to which a replica may switch. Blocks for lookups of host names. A
+   * replica never switches from another address to a loopback address: every machine has the
+   * loopback addresses, so every replica could switch to one and become a leader.
    */
   public static List<Member> alternatives(Member self, List<Member> listed) {
     boolean onLoopback = ReplicaListRules.isLoopback(self.address());
@@ -60,8 +68,8 @@ public final class OwnAddresses {
   }
 
   /**
-   * Whether the interfaces that are up have more than one address that is neither loopback nor
-   * link-local. True if the interfaces cannot be listed.
+   * Returns whether the active network interfaces have more than one address that is neither
+   * loopback nor link-local. Returns true if the interfaces cannot be listed.
    */
   public static boolean hasSeveral() {
     try {

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Derives the id of a replica from its address, and shows the address to people again. An id cannot
- * have brackets, so {@code [fd09::11]:7400} has the id {@code fd09::11-:7400-} with a hash. The
- * wire and JSON keep the id.
+ * Derives the id of a replica from its address, and converts ids back to addresses for display. An
+ * id cannot contain brackets, so the id of {@code [fd09::11]:7400} is {@code fd09::11-:7400-}
+ * followed by a hash. Protocol messages and JSON output contain the id, not the address.
  */
 public final class ReplicaIds {
 
@@ -23,7 +23,10 @@ public final class ReplicaIds {
 
   private ReplicaIds() {}
 
-  /** Must not change: replicas of different releases have to derive the same id. */
+  /**
+   * Returns the id of the replica at an address. The algorithm must not change, because replicas of
+   * different releases have to derive the same id.
+   */
   public static String idOf(String address) {
     String id = address.toLowerCase(Locale.ROOT);
     if (!WireLimits.isName(id)) {
@@ -35,14 +38,17 @@ public final class ReplicaIds {
     return id;
   }
 
-  /** The text with the address of each IPv6 replica in place of its id. */
+  /** Replaces the id of each IPv6 replica in {@code text} with the replica's address. */
   public static String asAddresses(String text) {
     return text.contains("-:")
         ? IPV6_ID.matcher(text).replaceAll(id -> Matcher.quoteReplacement(addressOf(id)))
         : text;
   }
 
-  /** An id has lost the leading colons of its address. Its hash tells whether there were any. */
+  /**
+   * Restores the address from an id. {@link #idOf} removes leading colons, so this method tries the
+   * address with and without them, and returns the variant whose hash matches.
+   */
   private static String addressOf(MatchResult id) {
     return Stream.of("", "::")
         .map(colons -> "[%s%s]:%s".formatted(colons, id.group(1), id.group(2)))

@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Finds the faults by which a DNS name or a fixed list cannot name each replica exactly once. A
- * name that does not resolve is no fault. Thread-safe.
+ * Validates a replica list that is a DNS name or a fixed list, and detects errors that prevent the
+ * list from containing each replica exactly once. A name that cannot be resolved is not an error.
+ * Thread-safe.
  */
 public final class ReplicaListRules {
 
@@ -29,16 +30,20 @@ public final class ReplicaListRules {
   private static final Pattern LOCALHOST =
       Pattern.compile("(?:.+\\.)?localhost|localhost\\.localdomain");
 
-  /** Without the names below localhost, which a container network may give to any containers. */
+  /**
+   * Matches {@code localhost:PORT}. Subdomains of localhost do not match, because a container
+   * network may assign such names to any container.
+   */
   private static final Pattern LOCALHOST_AND_PORT =
       Pattern.compile("(?i)localhost(?:\\.localdomain)?\\.?:\\d+");
 
-  /** An entry and its addresses, as far as they are known. */
+  /** An entry of the list, and the IP addresses to which it has been resolved so far. */
   private record Resolved(HostPort entry, boolean isLiteral, List<InetAddress> addresses) {
 
     /**
-     * Unrelated names may share an address for a while, when one machine has taken over the address
-     * of another and a cache is stale.
+     * Returns whether two entries are spellings of the same address. Unrelated host names do not
+     * match even if they resolve to the same IP address. That can happen temporarily, when one
+     * machine has taken over the address of another machine and a cache is stale.
      */
     boolean isSpellingOf(Resolved other) {
       if (entry.portNumber() != other.entry.portNumber()) {
@@ -52,7 +57,7 @@ public final class ReplicaListRules {
 
   private final boolean isDnsName;
 
-  /** Without the addresses of other transports that are no {@code HOST:PORT}. */
+  /** The entries of the form {@code HOST:PORT}. Addresses of other transports are omitted. */
   private final List<HostPort> entries;
 
   private final HostLookups lookups;
@@ -66,7 +71,10 @@ public final class ReplicaListRules {
     this.hostName = hostName;
   }
 
-  /** A supplier and a list of pods have no entries, and so no faults. */
+  /**
+   * Returns the rules for a list. For a supplier or a list of pods, {@code entries} is empty, and
+   * the rules find no errors.
+   */
   public static ReplicaListRules of(List<String> entries, boolean isDnsName) {
     return new ReplicaListRules(entries, isDnsName, HostLookups.SYSTEM, HostLookups::hostName);
   }
@@ -81,14 +89,14 @@ public final class ReplicaListRules {
         .isPresent();
   }
 
-  /** Whether a list is {@code localhost:PORT}, the one DNS name whose answer cannot lag. */
+  /** Returns whether a list is {@code localhost:PORT}, the only DNS name that cannot be stale. */
   public static boolean isLocalhost(String list) {
     return LOCALHOST_AND_PORT.matcher(list).matches();
   }
 
   /**
-   * The entry with this host in any spelling, and with the port if one is given; empty if there are
-   * several. Looks nothing up.
+   * Returns the entry that has the given host, in any spelling, and the port if a port is given.
+   * Returns empty unless exactly one entry matches. Performs no name lookup.
    */
   public Optional<String> onlyEntryAt(String host, Optional<String> port) {
     List<HostPort> found =
@@ -102,7 +110,7 @@ public final class ReplicaListRules {
     return found.size() == 1 ? Optional.of(found.getFirst().toString()) : Optional.empty();
   }
 
-  /** The listed names that have no address. Blocks like {@link #fault}. */
+  /** Returns the listed host names that cannot be resolved. Blocks like {@link #fault}. */
   public List<String> unresolvedNames() {
     return resolve(PATIENCE).stream()
         .filter(each -> each.addresses().isEmpty())
@@ -112,10 +120,10 @@ public final class ReplicaListRules {
   }
 
   /**
-   * Returns the fault of the list and its remedy; empty if it has none. Blocks for lookups, for at
+   * Returns the error in the list, with advice on how to fix it; empty if the list is valid. Blocks for lookups, for at
    * most {@link #PATIENCE}.
    *
-   * @param onLoopback whether the user runs the replicas on loopback on purpose
+   * @param onLoopback whether the user intentionally runs the replicas on loopback addresses
    */
   public Optional<String> fault(boolean onLoopback) {
     if (!isDnsName) {
@@ -129,8 +137,9 @@ public final class ReplicaListRules {
   }
 
   /**
-   * The same for a list that has passed {@link #fault}, and whose lookup has just returned {@code
-   * listed}. Does not block, so it sees a change of a name in a fixed list one call late.
+   * Like {@link #fault}, but for a list that has passed that check, and whose latest lookup has
+   * returned {@code listed}. This method does not block, so if a name in a fixed list resolves to
+   * new addresses, only the next call detects the change.
    */
   public Optional<String> laterFault(List<Member> listed, boolean onLoopback) {
     if (!isDnsName) {
@@ -169,7 +178,7 @@ public final class ReplicaListRules {
     List<Resolved> earlier = new ArrayList<>();
     for (Resolved next : resolve(patience)) {
       String host = next.entry().host();
-      // Many systems answer their own host name with the address of each interface.
+      // This machine's host name is exempt: many systems resolve it to one address per interface.
       if (next.addresses().size() > 1 && !isSameHost(host, hostName.get())) {
         return Optional.of(
             "expected one address for each name in a fixed list, but '%s' has %d, so several replicas would take it as their id. Use one DNS name for all replicas, a supplier, or the IP addresses"
@@ -186,7 +195,7 @@ public final class ReplicaListRules {
     return Optional.empty();
   }
 
-  /** All lookups start before the first wait, so that the waits do not add up. */
+  /** Resolves all entries. All lookups start before the first wait, so the waits overlap. */
   private List<Resolved> resolve(Duration patience) {
     entries.stream()
         .filter(entry -> literal(entry).isEmpty())
@@ -207,7 +216,11 @@ public final class ReplicaListRules {
         .toList();
   }
 
-  /** A process with an address of each family would be listed twice, and answer as one only. */
+  /**
+   * Returns only the addresses of the preferred family, or all addresses if there are none of that
+   * family. A process with both an IPv4 and an IPv6 address would otherwise be listed as two
+   * replicas, but would respond as only one of them.
+   */
   public static List<InetAddress> ofOneFamily(
       List<InetAddress> all, Class<? extends InetAddress> preferred) {
     boolean hasPreferred = all.stream().anyMatch(preferred::isInstance);
@@ -217,7 +230,10 @@ public final class ReplicaListRules {
         .toList();
   }
 
-  /** The IP address, if it takes no lookup. An IPv4 address with leading zeros counts as a name. */
+  /**
+   * Returns the IP address of an entry if no lookup is needed. An IPv4 address with leading zeros
+   * is treated as a host name.
+   */
   private static Optional<InetAddress> literal(HostPort entry) {
     HostPort address =
         isLocalhost(entry.toString()) ? new HostPort("127.0.0.1", entry.port()) : entry;
@@ -243,7 +259,7 @@ public final class ReplicaListRules {
             || (literal(one).isPresent() && literal(one).equals(literal(other))));
   }
 
-  /** Whether the names are equal, or one is the other with a domain. */
+  /** Returns whether two host names are equal, or differ only by an appended domain. */
   private static boolean isSameHost(String one, String other) {
     String first = normalize(one) + ".";
     String second = normalize(other) + ".";

@@ -13,12 +13,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** One row of {@link Settings}. Only that table changes it, while it builds the row. */
+/** One row of the table in {@link Settings}. A row is modified only while that table is built. */
 public final class Setting {
 
-  /** The kinds of settings, which differ in who reads them and in which subcommands have them. */
+  /**
+   * The kind of a setting, which determines the code that reads it and the subcommands that accept
+   * it.
+   */
   public enum Kind {
-    /** Says who the member is. These depend on each other, so they have no parser of their own. */
+    /**
+     * Identifies the member. These settings depend on each other, so they are parsed together and
+     * their rows have no parser.
+     */
     IDENTITY,
     /** Read by the transport. */
     TRANSPORT,
@@ -27,7 +33,7 @@ public final class Setting {
     /** Must be the same for all members of a cluster. */
     TIMING,
     BEHAVIOUR,
-    /** Has no option, because the command sets it. */
+    /** Not available as a command-line option, because the command sets the value itself. */
     LIBRARY
   }
 
@@ -42,7 +48,10 @@ public final class Setting {
   private Optional<Function<ElectionBuilder, String>> inForce = Optional.empty();
   private Optional<Function<String, Consumer<ElectionBuilder>>> reader = Optional.empty();
 
-  /** {@code synopsis} is the key and a placeholder of the value, which a switch does not have. */
+  /**
+   * Creates a row. {@code synopsis} is the key followed by a placeholder for the value, as in
+   * {@code state DIR}. For a switch, it is only the key.
+   */
   Setting(Kind kind, String synopsis, String help) {
     int blank = synopsis.indexOf(' ');
     this.kind = kind;
@@ -51,45 +60,55 @@ public final class Setting {
     this.help = help;
   }
 
-  /** {@code parser} fails like those of {@link SettingValues}. */
+  /**
+   * Sets how the value is parsed and applied to a builder. {@code parser} must report an invalid
+   * value as the parsers in {@link SettingValues} do.
+   */
   <T> Setting reads(Function<String, T> parser, BiConsumer<ElectionBuilder, T> setter) {
     reader = Optional.of(parser.andThen(value -> builder -> setter.accept(builder, value)));
     return this;
   }
 
   /**
-   * The value that a builder has. That of a new builder is the default, so it stands only there.
+   * Sets the function that reads the current value from a builder. The default is read from a new
+   * builder with this function, so the table does not have to repeat the default.
    */
   Setting shows(Function<ElectionBuilder, String> value) {
     inForce = Optional.of(value);
     return this;
   }
 
-  /** For a default that a builder cannot show. */
+  /** Sets the description of a default that cannot be read from a builder. */
   Setting byDefault(String text) {
     defaultText = text;
     return this;
   }
 
-  /** Further names that properties may use, the builder's first. See {@link Spellings}. */
+  /**
+   * Adds alternative keys for properties. Pass the name of the builder's method first. See {@link
+   * Spellings}.
+   */
   Setting alsoNamed(String... names) {
     otherNames.addAll(List.of(names));
     return this;
   }
 
-  /** Its value has commas, and its option can be repeated. */
+  /** Marks the value as a comma-separated list, whose command-line option can be repeated. */
   Setting list() {
     list = true;
     return this;
   }
 
-  /** The environment variable that replaces the option. */
+  /** Sets the environment variable that can be used instead of the command-line option. */
   Setting variable(String name) {
     variable = name;
     return this;
   }
 
-  /** Parses a value into the change of a builder; empty if the row has no parser of its own. */
+  /**
+   * Returns a function that parses a value and returns an action that applies it to a builder;
+   * empty if the row has no parser.
+   */
   public Optional<Function<String, Consumer<ElectionBuilder>>> reader() {
     return reader;
   }
@@ -102,7 +121,7 @@ public final class Setting {
     return key;
   }
 
-  /** Empty for a switch. */
+  /** Returns the placeholder for the value, such as {@code DIR}; empty for a switch. */
   public String placeholder() {
     return placeholder;
   }
@@ -123,17 +142,17 @@ public final class Setting {
     return placeholder.equals("FILE") || placeholder.equals("DIR");
   }
 
-  /** Empty if there is none. */
+  /** Returns the name of the environment variable; empty if the setting has no variable. */
   public String variable() {
     return variable;
   }
 
-  /** Empty if the builder cannot show the value. */
+  /** Returns the value of this setting in a builder; empty if it cannot be read from a builder. */
   public Optional<String> valueIn(ElectionBuilder builder) {
     return inForce.map(value -> value.apply(builder));
   }
 
-  /** Empty if there is no default. */
+  /** Returns the default value as a string; empty if the setting has no default. */
   public String defaultText() {
     return valueIn(Election.builder()).orElse(defaultText);
   }

@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The subjects of faults that are only a part of a setting, each with the key of that setting. Any
- * other subject is a name in {@link Settings}. The released record {@code Fault} cannot hold such a
- * constant, so rules take the subject from here, and {@link #named} finds the constant again.
+ * The parts of a setting that a configuration error can refer to, such as the address of one
+ * member, each with the key of the whole setting. The <em>subject</em> of an error is the string in
+ * {@code Fault.setting()}. It identifies either one of these parts or a setting in {@link
+ * Settings}. The released record {@code Fault} cannot hold an enum constant, so validation code
+ * gets the subject from {@link #subject()}, and {@link #named} maps the subject back to the
+ * constant.
  */
 public enum SettingPart {
   MEMBER_ID("member", "member id", "%1$s in %2$s"),
@@ -23,7 +26,7 @@ public enum SettingPart {
   private final String key;
   private final String subject;
 
-  /** Formats the subject and the user's name of the key. */
+  /** A format string whose arguments are the subject and the user's name for the key. */
   private final String phrase;
 
   SettingPart(String key, String subject, String phrase) {
@@ -32,7 +35,10 @@ public enum SettingPart {
     this.phrase = phrase;
   }
 
-  /** The part that has made a subject, also after {@link #describe} has added its key. */
+  /**
+   * Returns the part that a subject refers to, even if {@link #describe} has added the key to the
+   * subject.
+   */
   public static Optional<SettingPart> named(String subject) {
     return Stream.of(values())
         .filter(
@@ -58,7 +64,10 @@ public enum SettingPart {
     return subject + " '" + memberId + "'";
   }
 
-  /** Names a subject of this part for a user who knows its key as {@code name}. */
+  /**
+   * Describes the subject {@code ofFault} for an error message, with {@code name} as the key of the
+   * setting, for example "member id in --member".
+   */
   public String describe(String ofFault, String name) {
     return phrase.formatted(ofFault, name);
   }

@@ -20,13 +20,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The values of single {@link Settings} as text, in both directions. A parser throws an {@link
- * IllegalArgumentException} whose message is the expected form, and takes words in any of their
- * {@link Spellings}. The SPI's {@code PropertyValues} publishes and documents the general parsers.
+ * Parses and formats the values of individual {@link Settings}. For an invalid value, a parser
+ * throws an {@link IllegalArgumentException} whose message describes the expected form. Keywords
+ * are accepted in any of their {@link Spellings}. The SPI's {@code PropertyValues} publishes and
+ * documents the general-purpose parsers.
  */
 public final class SettingValues {
 
-  /** Only ASCII digits. Java also accepts those of other scripts, which look alike in a log. */
+  /**
+   * Matches a duration with ASCII digits only. Java's number parsers also accept the digits of
+   * other scripts, which look like ASCII digits in a log.
+   */
   private static final Pattern DURATION =
       Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,9})?) ?((?i:us|ms|s|m|h))");
 
@@ -35,7 +39,7 @@ public final class SettingValues {
 
   private SettingValues() {}
 
-  /** The text of an option of the command that takes no value is empty. */
+  /** Parses a switch. An empty string means true, because a command-line switch has no value. */
   public static boolean flag(String text) {
     return oneOf(
         text.isEmpty() ? "true" : text, Map.of("true", true, "false", false), "true or false");
@@ -102,7 +106,7 @@ public final class SettingValues {
     return Optional.of(new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)));
   }
 
-  /** The shortest and the longest duration. */
+  /** Parses a range such as {@code 150ms..300ms}, and returns its lower and upper bounds. */
   public static List<Duration> durationRange(String text) {
     try {
       List<Duration> ends =
@@ -111,7 +115,7 @@ public final class SettingValues {
         return ends;
       }
     } catch (IllegalArgumentException notDurations) {
-      // The exception below names the expected form.
+      // Fall through to the exception below, which describes the expected form of a range.
     }
     throw new IllegalArgumentException(
         "a range of durations such as 150ms..300ms, the shorter first");
@@ -175,7 +179,7 @@ public final class SettingValues {
     if (duration.toSeconds() > 0 && duration.toNanosPart() == 0) {
       return duration.toSeconds() + "s";
     }
-    // Without BigDecimal, which takes 13 ms to load: a new leader says how long its lease is.
+    // Avoid BigDecimal, which takes 13 ms to load: a new leader calls this to print its lease.
     long micros = duration.toNanos() / 1_000;
     String fraction = "%03d".formatted(micros % 1_000).replaceFirst("0+$", "");
     return micros / 1_000 + (fraction.isEmpty() ? "" : "." + fraction) + "ms";

@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The table of all settings that can be given as text. The properties, the options of the command,
- * its {@code --help} and {@code --check}, and the test of {@code settings.md} derive from it, in
- * this order of rows.
+ * The table of all settings that can be given as strings. The property keys, the command's options,
+ * the output of {@code --help} and {@code --check}, and the test of {@code settings.md} are all
+ * derived from this table, in the order of its rows.
  */
 public final class Settings {
 
-  /** A cluster of replicas has no more members than this. */
+  /** The maximum number of members in a cluster of replicas. */
   public static final int MAX_FOUNDERS = 100;
 
   public static final List<Setting> ALL =
@@ -252,17 +252,26 @@ public final class Settings {
     return ALL.stream().filter(setting -> setting.kind() == kind).toList();
   }
 
-  /** Whether a key has a {@link WrittenList}, as replicas does although it is not repeatable. */
+  /**
+   * Returns whether the value of a key is a {@link WrittenList}. This includes {@code replicas},
+   * although that option cannot be repeated.
+   */
   public static boolean hasList(String key) {
     return key.equals("replicas") || named(key).filter(Setting::isList).isPresent();
   }
 
-  /** Only commas separate the values of other keys, such as groups or those of a transport. */
+  /**
+   * Splits the value of a key into its entries. If the value is not a {@link WrittenList}, as for
+   * groups or the keys of a transport, only commas separate the entries.
+   */
   public static List<String> valuesOf(String key, String text) {
     return hasList(key) ? WrittenList.entries(text) : WrittenList.splitAtCommas(text);
   }
 
-  /** The known name that was probably meant: another name of a setting, or a typo. */
+  /**
+   * Returns the known key that the user probably meant, if {@code name} is an alternative name or a
+   * misspelling of that key.
+   */
   public static Optional<String> suggest(String name, Collection<String> known) {
     return named(name)
         .map(Setting::key)
@@ -270,14 +279,19 @@ public final class Settings {
         .or(() -> Spellings.nearest(name, known));
   }
 
-  /** The key for the subject of a fault; empty if only the builder has that setting. */
+  /**
+   * Returns the key of the setting that a configuration error refers to; empty if the setting
+   * exists only in the builder.
+   */
   public static Optional<String> keyOf(String subject) {
     return SettingPart.named(subject)
         .map(SettingPart::key)
         .or(() -> named(subject).map(Setting::key));
   }
 
-  /** The setting that has this key or other name, in any of its {@link Spellings}. */
+  /**
+   * Returns the setting with the given key or alternative name, in any of its {@link Spellings}.
+   */
   public static Optional<Setting> named(String name) {
     String wanted = Spellings.normalize(name);
     for (Setting setting : ALL) {

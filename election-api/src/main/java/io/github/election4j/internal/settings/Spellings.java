@@ -22,20 +22,23 @@ public final class Spellings {
 
   private Spellings() {}
 
-  /** The same text for all spellings of a name: in lower case, and without separators. */
+  /**
+   * Converts a name to lower case and removes its separators, so that all spellings of the name
+   * become equal.
+   */
   public static String normalize(String name) {
     return name.toLowerCase(Locale.ROOT).replace("-", "").replace("_", "").replace(".", "");
   }
 
   /**
-   * The usual spellings of a name in camel case or with hyphens, for a source that cannot list its
-   * keys. The name itself is the first.
+   * Returns the usual spellings of a name, for a source that cannot list its keys. {@code name}
+   * must be in camel case or hyphenated, and is the first element of the result.
    */
   public static Set<String> of(String name) {
     List<String> words = words(name);
     Set<String> spellings = new LinkedHashSet<>(List.of(name));
     spellings.addAll(joined(words));
-    // Nested YAML, such as "replica: staleness:", has a dot after any word.
+    // Nested YAML, such as "replica: staleness:", can produce a key with a dot after any word.
     for (int split = 1; split < words.size(); split++) {
       List<String> parents = joined(words.subList(0, split));
       List<String> children = joined(words.subList(split, words.size()));
@@ -87,7 +90,7 @@ public final class Spellings {
     return word.isEmpty() ? word : Character.toUpperCase(word.charAt(0)) + word.substring(1);
   }
 
-  /** The known name that differs by the fewest typos. */
+  /** Returns the known name with the smallest edit distance, up to {@link #MAX_TYPOS}. */
   static Optional<String> nearest(String name, Collection<String> known) {
     Optional<String> key = Optional.empty();
     String written = normalize(name);

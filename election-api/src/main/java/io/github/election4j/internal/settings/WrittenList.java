@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads lists of replicas, members and pins, for the builder, the properties and the command.
- * Commas or blanks separate the entries, and a comma may follow the last. Quotes or brackets may
- * enclose the list, and quotes each entry. One without its partner stays, and makes the entry
- * invalid, because the rest of such a list was probably lost.
+ * Parses lists of replicas, members and certificate pins, for the builder, the properties and the
+ * command. Commas or white space separate the entries, and the list may end with a comma. Quotes or
+ * brackets may enclose the list, and quotes may enclose each entry. An unpaired quote or bracket is
+ * not removed and makes its entry invalid, because the rest of such a list was probably lost.
  */
 public final class WrittenList {
 
@@ -22,38 +22,44 @@ public final class WrittenList {
 
   private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}\\p{Cf}]+");
 
-  /** The inner brackets are those of IPv6 addresses. */
+  /** Matches a list in square brackets, which may contain IPv6 addresses in their own brackets. */
   private static final Pattern IN_BRACKETS =
       Pattern.compile("\\[(?:[^\\[\\]]++|\\[[^\\[\\]]*+])*+]");
 
-  /** An address with its port, or a fingerprint. */
+  /** Matches a complete entry: an address with its port, or a certificate fingerprint. */
   private static final Pattern WHOLE_ENTRY = Pattern.compile(".+:\\d{1,5}|[\\p{XDigit}:]{64,}");
 
   private static final Pattern SEMICOLON_AFTER_PORT = Pattern.compile(":\\d{1,5}\\s*+;");
 
   private WrittenList() {}
 
-  /** A comma may follow the last element. */
+  /** Splits a string at its commas, and ignores a trailing comma. */
   public static List<String> splitAtCommas(String text) {
     List<String> elements = Stream.of(text.split(",", -1)).map(WrittenText::strip).toList();
     boolean endsWithComma = elements.size() > 1 && elements.getLast().isEmpty();
     return endsWithComma ? elements.subList(0, elements.size() - 1) : elements;
   }
 
-  /** At least one entry. Each keeps its spelling, which for a replica is its id on the wire. */
+  /**
+   * Returns the entries of a list; never empty. The spelling of each entry is preserved, because a
+   * replica's id in protocol messages is derived from that spelling.
+   */
   public static List<String> entries(String text) {
     return splitAtCommas(unwrap(text)).stream().flatMap(WrittenList::splitAtBlanks).toList();
   }
 
   /**
-   * Whether a comma follows the only entry. The others are then mostly on further lines, or in an
-   * unset variable.
+   * Returns whether a comma follows the only entry. Such a list is probably truncated: the other
+   * entries are usually on the following lines, or in a variable that is not set.
    */
   public static boolean isCut(String text) {
     return unwrap(text).endsWith(",") && entries(text).size() == 1;
   }
 
-  /** What was expected in place of a semicolon or a quote that has stayed in an entry. */
+  /**
+   * If an entry still contains a separating semicolon or an unpaired quote, returns the expected
+   * syntax for the error message.
+   */
   public static Optional<String> punctuationRule(String entry) {
     if (SEMICOLON_AFTER_PORT.matcher(entry).find()) {
       return Optional.of("commas between the entries, and no semicolon (;)");
@@ -65,7 +71,10 @@ public final class WrittenList {
         : Optional.empty();
   }
 
-  /** Blanks separate only whole entries, so a comment or a label selector stays in one piece. */
+  /**
+   * Splits at white space only if every resulting word is a complete entry, so that a comment or a
+   * label selector is not split.
+   */
   private static Stream<String> splitAtBlanks(String text) {
     List<String> words = BLANKS.splitAsStream(unquote(text)).map(WrittenList::unquote).toList();
     return words.size() > 1 && words.stream().allMatch(WHOLE_ENTRY.asMatchPredicate())
@@ -78,7 +87,7 @@ public final class WrittenList {
     return IN_BRACKETS.matcher(list).matches() ? inside(list) : list;
   }
 
-  /** Removes the blanks and one pair of quotes around a text. */
+  /** Removes the surrounding white space and one pair of enclosing quotes from a string. */
   public static String unquote(String written) {
     String text = WrittenText.strip(written);
     int quote = text.isEmpty() ? -1 : OPENING_QUOTES.indexOf(text.charAt(0));

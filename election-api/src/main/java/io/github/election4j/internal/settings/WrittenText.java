@@ -10,19 +10,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The rules for text that people write into files, which the command's options file and properties
- * share. They do not apply to the command line, where the shell has done its work. Each rule is
- * returned as the end of a message, if the text breaks it.
+ * Validates values that users write in the command's options file or in properties. The rules do
+ * not apply to the command line, where the shell has already removed comments and expanded
+ * variables. If a value violates a rule, the rule's method returns the last part of the error
+ * message.
  */
 public final class WrittenText {
 
-  /** The comment signs of common formats, which would become a part of the value. */
+  /**
+   * Matches the comment markers of common file formats, which would otherwise become part of the
+   * value.
+   */
   private static final Pattern COMMENT =
       Pattern.compile("(?:^|(?<=[\\s\\p{Z}]))[#;]|(?<=[\\s\\p{Z}])(?:!|//|/\\*|--|(?i:rem)\\s)");
 
   /**
-   * The placeholders of shells, systemd, Windows and template engines, unless a letter or digit
-   * precedes them. Percent-encoding is none.
+   * Matches the placeholders of shells, systemd, Windows and template engines, unless a letter or
+   * digit precedes them. Percent-encoding does not count as a placeholder.
    */
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
@@ -30,7 +34,10 @@ public final class WrittenText {
 
   private WrittenText() {}
 
-  /** Also no-break spaces, and invisible characters such as a byte-order mark. */
+  /**
+   * Returns whether a character is white space, a no-break space, or an invisible character such as
+   * a byte-order mark.
+   */
   public static boolean isBlank(char sign) {
     return Character.isWhitespace(sign)
         || Character.isSpaceChar(sign)
@@ -49,7 +56,10 @@ public final class WrittenText {
     return text.substring(from, to);
   }
 
-  /** A comment behind a value. The caller has removed the characters that were escaped. */
+  /**
+   * Returns an error if a comment follows the value, or if a value that should be a path is not a
+   * single path. The caller must first remove the characters that were escaped.
+   */
   public static Optional<String> commentRule(String value, boolean isPath) {
     if (isPath && value.contains("-----BEGIN")) {
       return Optional.of("expected the path of a file, not its content");
@@ -66,7 +76,10 @@ public final class WrittenText {
     return Optional.empty();
   }
 
-  /** A path that was probably meant for another program to complete, or for another system. */
+  /**
+   * Returns an error if a path does not exist, and has an unexpanded placeholder or the separators
+   * of another operating system.
+   */
   public static Optional<String> pathRule(String path) {
     if (exists(path)) {
       return Optional.empty();
@@ -80,12 +93,18 @@ public final class WrittenText {
     return Optional.empty();
   }
 
-  /** Whether the value of a key may be the secret itself in place of its file, and is not shown. */
+  /**
+   * Returns whether a user might give the secret itself, instead of its file, as the value of a
+   * key. Error messages must not include such a value.
+   */
   public static boolean mayBeSecret(String key) {
     return key.equals("tls-password") || key.equals("tls-key") || key.equals("tls-cert");
   }
 
-  /** A path that exists as it is written is meant so, and it may hold a member's votes. */
+  /**
+   * Returns whether a path exists exactly as written. Such a path is accepted even if it looks like
+   * a mistake, because it may already hold a member's votes.
+   */
   public static boolean exists(String path) {
     return new File(path).exists();
   }

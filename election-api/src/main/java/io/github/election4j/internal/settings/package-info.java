@@ -3,8 +3,8 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The table of settings, and the rules for settings that are given as text, such as a list of
- * replicas. Properties and the options of the command both derive from it. Exported only to the
- * core and the command, so it is no API.
+ * The table of settings, and the rules for settings that are given as strings, such as a replica
+ * list. The property keys and the command's options are both derived from the table. This package
+ * is not public API: it is exported only to the core, the command and the Spring starter.
  */
 package io.github.election4j.internal.settings;
