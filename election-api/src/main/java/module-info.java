@@ -58,7 +58,7 @@
  */
 @SuppressWarnings("module") // The modules that get qualified exports are built after this one.
 module io.github.election4j {
-  // Used only where it is the backend of System.Logger, so an image does not need it.
+  // Optional in a jlink image: java.logging is used only if it is the backend of System.Logger.
   requires static java.logging;
 
   exports io.github.election4j;

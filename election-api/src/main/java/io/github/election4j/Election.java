@@ -48,8 +48,8 @@ import java.util.function.Supplier;
  *       whenever this member leads.
  *   <li>{@link #runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member leads. A
  *       hand-over waits for the job, for at most the task grace period.
- *   <li>{@link #isLeader isLeader()} tells whether this member leads at this moment.
- *   <li>{@link #health health()} answers liveness and readiness probes.
+ *   <li>{@link #isLeader isLeader()} returns whether this member leads at this moment.
+ *   <li>{@link #health health()} returns the result for liveness and readiness probes.
  *   <li>{@link #close close()} hands over the leadership and stops this member.
  * </ul>
  *
@@ -92,7 +92,7 @@ import java.util.function.Supplier;
 public interface Election extends AutoCloseable {
 
   /**
-   * Returns a builder that configures and starts a member.
+   * Returns a builder for a member with a configured id, such as a persistent member.
    *
    * @param id the member's id, unique in the cluster; not null
    * @return a new builder
@@ -139,19 +139,13 @@ public interface Election extends AutoCloseable {
    *
    * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
    * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. In one
-   * value, commas, spaces or line breaks separate the entries, and a comma may follow the last of
-   * several. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
+   * value, commas, spaces or line breaks separate the entries, and a list with several entries may end with a comma. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
    * Semicolons, empty entries and unpaired quotes are refused.
    *
-   * <p>A list that looks truncated is refused too, because a member whose list had lost the others
-   * would form a cluster of its own. That applies to a comma after the only entry, a gap in the
-   * indexes, and a list that is given both as one value and, differently, by indexes. {@link
-   * java.util.Properties} keeps only the last of repeated keys, and the library cannot see the
-   * others. So do not write one line for each member, and end a line that continues with a
-   * backslash.
+   * <p>A list that looks truncated is refused too, because a member whose list contains only that member would form a cluster of its own. A list looks truncated if a comma follows its only entry, if its indexes have a gap, or if it is given both as one value and by indexed keys, with different entries. {@link
+   * java.util.Properties} keeps only the last value of a repeated key, and the library cannot detect the lost values. Therefore do not repeat the key for each member. To continue a list on the next line, end the line with a backslash.
    *
-   * <p><b>Comments and paths.</b> A comment behind a value is refused. So is a semicolon or a
-   * placeholder such as {@code %i} in a path, unless that path already exists.
+   * <p><b>Comments and paths.</b> A comment after a value is refused. A path that contains a semicolon or a placeholder such as {@code %i} is refused too, unless that path already exists.
    *
    * <p>You can use the methods of the builder to change or add settings afterwards. {@link
    * ElectionBuilder#start()} reads the keys of the transport, such as {@code bind} and {@code
@@ -417,10 +411,8 @@ public interface Election extends AutoCloseable {
    *   <li>Different jobs do not wait for each other, and runs under the same name never overlap on
    *       a member, even after the job was closed and registered again.
    *   <li>If a tick passes while no leader is active, or while the previous run is still in
-   *       progress, the job runs late. Several missed ticks result in a single run. A new job or a
-   *       changed schedule runs no tick from before this call.
-   *   <li>A hand-over waits for the runs in progress. Jobs that are known to be short continue
-   *       meanwhile, and the next leader runs the ticks of the others. Runs are interrupted after
+   *       progress, the job runs late. Several missed ticks result in a single run. If the job is new or its schedule has changed, ticks from before this call are not run, except for a new job with {@link Schedule#atLeastOnceWithin}.
+   *   <li>A hand-over waits for the runs in progress. Meanwhile, this member keeps running the jobs that are known to be short, and leaves the ticks of the other jobs to the next leader. Runs are interrupted after
    *       nine tenths of the {@linkplain ElectionBuilder#taskGrace task grace period}, which
    *       defaults to 15 s for scheduled jobs.
    *   <li>If the lease is lost, the run is interrupted immediately.
@@ -429,13 +421,11 @@ public interface Election extends AutoCloseable {
    *   <li>If a run throws, the exception is logged at ERROR and counted in {@link #tasks()}, and
    *       the schedule continues. If the function of the schedule throws, it is called again after
    *       a delay.
-   *   <li>A run is <em>stuck</em> if it takes 20 s, longer than its period, and five times as long
-   *       as the job's earlier runs. The member warns once, and names the job in {@link #health()}.
+   *   <li>A run is <em>stuck</em> once it has taken at least 20 s, longer than the job's period, and five times as long as the job's earlier runs. The member then logs one warning, and reports the job in {@link #health()}.
    * </ul>
    *
    * <p>The members keep one record for each job in memory, which {@link #jobs()} returns. A
-   * majority holds the record of a tick before its run starts. So while a majority of the voters
-   * keeps its memory, a tick starts at most once, and no tick is lost without a warning. Use {@link
+   * majority holds the record of a tick before its run starts. Therefore, as long as a majority of the voters retains these records, a tick starts at most once, and no tick is lost without a warning. Use {@link
    * ScheduledRun#scheduledTime()} as an idempotency key if a duplicate run would do harm even after
    * a restart of all members. Members with a state directory also save their records, so that a
    * finished run is remembered after such a restart.
@@ -455,10 +445,8 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. Any
-   * member can answer, even one that has no jobs itself, because the leader sends its records to
-   * all members. They may be about a second old. A job that is no longer scheduled anywhere
-   * disappears at the latest a day after its next tick. Never blocks or throws, even after {@link
+   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. This method works on every member, even on a member that has no jobs itself, because the leader sends its records to all members. The records may be about a second old. A job that is no longer scheduled anywhere
+   * is removed no later than one day after its next tick. Never blocks or throws, even after {@link
    * #close()}.
    *
    * @return the jobs, sorted by name; unmodifiable
@@ -496,9 +484,7 @@ public interface Election extends AutoCloseable {
    * of an enclosing task interrupts the job immediately, so close the election before the
    * registration.
    *
-   * <p><b>With the name of a {@linkplain #schedule scheduled job},</b> the call is a run of that
-   * job by hand. It returns false if that job is running, or if its tick is due and about to start.
-   * Otherwise it has that job's grace period, delays its next run, and appears in {@link #jobs()}.
+   * <p><b>With the name of a {@linkplain #schedule scheduled job},</b> the call is a manual run of the scheduled job. The call returns false if the scheduled job is running, or if its tick is due and about to start. Otherwise the manual run has the grace period of the scheduled job, delays the next scheduled run, and appears in {@link #jobs()}.
    *
    * <p>Calls with other names may be concurrent. A nested call is part of the enclosing job, so it
    * runs even during a hand-over. The library never interrupts the thread on behalf of this job
@@ -543,7 +529,7 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns whether any tasks of this member have failed or are hanging. Never blocks or throws,
+   * Returns the status of this member's tasks, which includes whether any task has failed or hangs. Never blocks or throws,
    * even after {@link #close()}.
    *
    * @return the status of the tasks
@@ -654,8 +640,7 @@ public interface Election extends AutoCloseable {
 
   /**
    * Returns whether this member may currently lead. A member is ineligible if the application has
-   * passed false to {@link #eligible}, while one of its tasks hangs, and while the failure of a
-   * task keeps it ineligible. This method is a volatile read that never blocks or throws.
+   * passed false to {@link #eligible}, while one of its tasks hangs, and during the delay that {@link OnFailure#resign()} imposes after a task has failed. This method is a volatile read that never blocks or throws.
    *
    * @return whether this member is eligible, regardless of its priority; false after {@link
    *     #close()}

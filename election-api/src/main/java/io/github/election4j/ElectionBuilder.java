@@ -236,7 +236,11 @@ public final class ElectionBuilder {
     return this;
   }
 
-  /** Lets properties give the other settings of a replica whose list comes from a call. */
+  /**
+   * Removes the placeholder id and member that {@code builderFrom} sets if no property identifies
+   * the member. A program can then read its settings from properties, and pass the replica list by
+   * calling {@code replicas}.
+   */
   private void dropSubstitute() {
     if (!replicas.isGiven() && properties.filter(GivenProperties::namesNobody).isPresent()) {
       id = "";
@@ -359,8 +363,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the name of the cluster. Members reject messages from other groups, so a wrong address
-   * cannot mix up two clusters. Elections of different groups can share a process, an address and a
+   * Sets the name of the cluster. Members reject messages from other groups, so a wrong address cannot connect two clusters. Elections of different groups can share a process, an address and a
    * state directory.
    *
    * @param group the name, with the same syntax as a member id; default {@code default}
@@ -556,7 +559,7 @@ public final class ElectionBuilder {
 
   /**
    * Sets how long {@link Election#close()} may take in total. A replica whose vote the other
-   * members still need stays longer, by up to the duration of one failover, which is 7 s with the
+   * members still need may take longer, by up to the duration of one failover, which is 7 s with the
    * default timeouts.
    *
    * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
@@ -718,7 +721,7 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Runs tasks and listeners on platform threads instead of virtual threads. Use it for CPU-bound
+   * Runs tasks and listeners on platform threads instead of virtual threads. Use this option for CPU-bound
    * code and for code that pins its carrier thread (files, native code): a few such tasks can
    * starve all virtual threads of the process. Each running task and each listener then takes about
    * a megabyte of address space. With either kind of thread, the lease does not depend on the
@@ -732,13 +735,13 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Lets the Spring starter name its own properties in the member's log and health.
+   * Sets a function that rewrites the messages in the member's log and health. The Spring starter uses it so that the messages refer to the starter's own property names.
    *
-   * @param rewrite gets each text, and must return quickly
+   * @param rewrite receives each message and returns its replacement; must return quickly
    * @return this builder
    * @hidden
    */
-  @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a method may be @hidden.
+  @SuppressWarnings("InvalidBlockTag") // Error Prone rejects @hidden on a method.
   public ElectionBuilder wording(UnaryOperator<String> rewrite) {
     wording = requireNonNull(rewrite, "rewrite");
     return this;
@@ -793,7 +796,7 @@ public final class ElectionBuilder {
     return checked(new Providers()).get();
   }
 
-  /** Checks the description, and returns what starts the member. */
+  /** Validates the settings, and returns a supplier that starts the member. */
   Supplier<Election> checked(Providers providers) {
     Faults faults = new Faults();
     Optional<ElectionEngine> chosen = engine.or(() -> providers.engine(faults));
@@ -828,7 +831,10 @@ public final class ElectionBuilder {
     return new ElectionPlan(self, plan.founders(), plan.settings(), plan.seams(), plan.users());
   }
 
-  /** The plan of a replica names the first address that it will try. */
+  /**
+   * The validated settings. For a replica, {@code plan} has the first address that the replica will
+   * try to bind.
+   */
   private record Described(ElectionPlan plan, Optional<ReplicaChoice.Checked> replica) {}
 
   /** Returns the engine that will start the member, or empty if none is found. */
@@ -883,7 +889,10 @@ public final class ElectionBuilder {
             new ElectionPlan(self.orElseThrow(), founders, wanted, seams, users), replica));
   }
 
-  /** Checks the members of a cluster with disks, and returns this one. */
+  /**
+   * Validates the members of a cluster that does not consist of replicas, and returns the member
+   * that is being built.
+   */
   private Optional<Member> checkMembers(List<Member> listed, FounderRules rules, Faults faults) {
     Optional<Member> self =
         joiningAddress
@@ -900,7 +909,10 @@ public final class ElectionBuilder {
     return self;
   }
 
-  /** Also refuses each setting that a replica would ignore. */
+  /**
+   * Validates the settings of a replica, and adds an error for each setting that a replica would
+   * ignore.
+   */
   private Optional<ReplicaChoice.Checked> checkReplica(FounderRules rules, Faults faults) {
     String none = "expected none with {replicas}: ";
     if (!id.isEmpty()) {

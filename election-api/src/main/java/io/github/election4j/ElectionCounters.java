@@ -89,13 +89,12 @@ public record ElectionCounters(
   public enum Defeat {
     /** The votes did not arrive in time: they were split, or too few voters are reachable. */
     TIMED_OUT,
-    /** Too many voters refused. */
+    /** Too many voters refused the vote request. */
     REFUSED,
     /** Another member won, or started a later term. */
     OVERTAKEN,
     /**
-     * The election was over before the candidate's own vote was on disk: this member's disk is
-     * slower than the others'.
+     * The election was over before the candidate's own vote was on disk: this member's disk is slower than the disks of the other members.
      */
     BEFORE_OWN_VOTE,
     /** The candidate was reset, suspended or closed, or failed; or its configuration changed. */
@@ -138,7 +137,7 @@ public record ElectionCounters(
   }
 
   /**
-   * The reason why a member could become the leader.
+   * The reason why a member became the leader.
    *
    * @since 0.1
    */
@@ -215,7 +214,7 @@ public record ElectionCounters(
    *
    * @param refusedRequests refused requests that no correct member sends: from a copied process, a
    *     wiped disk or an attacker, for example
-   * @param refusedReplies refused replies of the same kind: for {@link Refusal#OTHER_SPEAKER},
+   * @param refusedReplies refused replies that no correct member sends, with the reason {@link Refusal#OTHER_SPEAKER},
    *     {@link Refusal#OTHER_FOUNDERS}, {@link Refusal#OTHER_DISK}, {@link Refusal#EARLIER_START}
    *     or {@link Refusal#IMPLAUSIBLE}
    * @param evidence signs that a peer's process has ended, as seen by the transport
@@ -234,7 +233,7 @@ public record ElectionCounters(
       refusedRequests = copyOf("refusedRequests", refusedRequests);
       refusedReplies = copyOf("refusedReplies", refusedReplies);
       evidence = copyOf("evidence", evidence);
-      // Not by Map.copyOf, which does not keep the order.
+      // Map.copyOf would not preserve the order of the counters.
       transport =
           Collections.unmodifiableMap(new LinkedHashMap<>(requireNonNull(transport, "transport")));
     }
@@ -250,7 +249,7 @@ public record ElectionCounters(
     OTHER_SPEAKER,
     /** The configuration does not contain the sender. */
     NO_MEMBER,
-    /** The sender has a different state directory from the one that holds its vote. */
+    /** The sender has a different state directory from the directory in which its vote was stored. */
     OTHER_DISK,
     /** A later process with the sender's id is already known. */
     EARLIER_START,
@@ -260,7 +259,7 @@ public record ElectionCounters(
     OTHER_FOUNDERS,
     /** The content is impossible for a correct member. */
     IMPLAUSIBLE,
-    /** The heartbeat was a duplicate, or arrived after a later one. */
+    /** The heartbeat was a duplicate, or arrived after a newer heartbeat. */
     ALREADY_HEARD
   }
 
@@ -294,7 +293,7 @@ public record ElectionCounters(
 
   private static <K extends Enum<K>> Map<K, Long> copyOf(String name, Map<K, Long> counts) {
     requireNonNull(counts, name);
-    // Not by Map.copyOf, which does not keep the order of the kinds.
+    // Map.copyOf would not preserve the order of the enum constants.
     return counts.isEmpty() ? Map.of() : Collections.unmodifiableMap(new EnumMap<>(counts));
   }
 }

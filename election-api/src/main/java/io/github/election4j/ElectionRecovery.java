@@ -74,7 +74,7 @@ public final class ElectionRecovery {
    * @param era the new era of terms, 1 to {@link #LAST_ERA}. An era has 2^40 terms; a cluster
    *     starts in era 0, and each recovery starts the next era. Choose an era in which the lost
    *     cluster never had a leader; otherwise an old fencing token may be higher than the new
-   *     tokens. Use the same era on all survivors
+   *     tokens. Use the same era on all surviving members
    * @return the recovered state
    * @throws ConfigurationException if the members or the era violate a rule; the exception lists
    *     all errors, and nothing was changed
@@ -155,7 +155,7 @@ public final class ElectionRecovery {
     return engine.orElseThrow().recover(plan);
   }
 
-  /** Throws all faults together. */
+  /** Validates the arguments, and throws one {@link ConfigurationException} with all errors. */
   private static RecoveryPlan plan(
       Path stateDirectory,
       List<Member> members,
@@ -172,7 +172,8 @@ public final class ElectionRecovery {
       faults.add("era", era.getAsInt(), "expected 1 to " + LAST_ERA);
     }
     faults.throwIfAny();
-    // A lost member may have stretched its lease without the survivor, and without any setting.
+    // Even with the default settings, a lost member may have lengthened its lease to this maximum
+    // without the surviving member's knowledge.
     Duration ceiling = ElectionSettings.Timing.WIDE.minElectionTimeout();
     Duration lease = longestLease.compareTo(ceiling) < 0 ? ceiling : longestLease;
     return new RecoveryPlan(stateDirectory, wanted, lease, era);

@@ -60,7 +60,7 @@ public record ElectionSettings(
    *     minElectionTimeout}, so that one lost heartbeat does not cause an election
    * @param minElectionTimeout the shortest time without a heartbeat after which a follower starts
    *     an election; until then the leader counts as alive
-   * @param maxElectionTimeout the longest such time; more than {@code minElectionTimeout}, because
+   * @param maxElectionTimeout the longest time without a heartbeat after which a follower starts an election; more than {@code minElectionTimeout}, because
    *     each wait is chosen at random between the two (Raft 5.2)
    * @param rpcTimeout how long one request may take; at most {@code minElectionTimeout}
    * @since 0.1
@@ -72,8 +72,7 @@ public record ElectionSettings(
       Duration rpcTimeout) {
 
     /**
-     * The preset for members in one data centre, on machines that are not overloaded. Heartbeats
-     * every 50 ms, elections after 150 to 300 ms, as in the Raft paper (5.6, 9.3). A leader
+     * The preset for members in one data centre, on machines that are not overloaded. The heartbeat interval is 50 ms, and the election timeout is 150 to 300 ms, as in the Raft paper (5.6, 9.3). A leader
      * tolerates a delay of about 70 ms. With {@link ElectionBuilder#stretchUpTo(Duration)} the
      * timeouts grow when longer delays occur.
      */
@@ -86,7 +85,7 @@ public record ElectionSettings(
 
     /**
      * The preset for members on shared machines, or with long disk or garbage collection pauses.
-     * Heartbeats every 150 ms, elections after 500 to 1,000 ms. A leader tolerates a delay of about
+     * The heartbeat interval is 150 ms, and the election timeout is 500 to 1,000 ms. A leader tolerates a delay of about
      * 250 ms.
      */
     public static final Timing SHARED =
@@ -97,7 +96,7 @@ public record ElectionSettings(
             Duration.ofMillis(500));
 
     /**
-     * The preset for members in several regions. Heartbeats every 500 ms, elections after 2 to 4 s,
+     * The preset for members in several regions. The heartbeat interval is 500 ms, and the election timeout is 2 to 4 s,
      * which is at least ten round trips of 200 ms. A leader tolerates a delay of about 1.1 s.
      */
     public static final Timing WIDE =
@@ -197,7 +196,7 @@ public record ElectionSettings(
    *     the lease is not released; 0 to 1 hour, at most two thirds of {@code closeTimeout}, so that
    *     tasks get the whole grace period when the member is closed
    * @param closeTimeout how long {@link Election#close()} may take in total; 1 ms to 90 minutes. A
-   *     replica whose vote the other members still need stays longer, by up to the duration of one
+   *     replica whose vote the other members still need may take longer, by up to the duration of one
    *     failover, which is 7 s by default
    * @param onShutdown whether a shutdown hook closes the member when the JVM shuts down
    * @param allowAdmin which callers may send admin commands
@@ -229,7 +228,7 @@ public record ElectionSettings(
   }
 
   /**
-   * Returns a copy of these settings with another group.
+   * Returns a copy of these settings with the given group.
    *
    * @param newGroup the name of the cluster
    * @return changed settings
@@ -239,7 +238,7 @@ public record ElectionSettings(
   }
 
   /**
-   * Returns a copy of these settings with another timing.
+   * Returns a copy of these settings with the given timing.
    *
    * @param newTiming heartbeats and timeouts
    * @return changed settings
@@ -249,7 +248,7 @@ public record ElectionSettings(
   }
 
   /**
-   * Returns a copy of these settings with another lease.
+   * Returns a copy of these settings with the given lease settings.
    *
    * @param newLease the new lease
    * @return changed settings
@@ -259,7 +258,7 @@ public record ElectionSettings(
   }
 
   /**
-   * Returns a copy of these settings with another minimum quorum.
+   * Returns a copy of these settings with the given minimum quorum.
    *
    * @param newMinimumQuorum the fewest voters that make a quorum
    * @return changed settings
@@ -269,7 +268,7 @@ public record ElectionSettings(
   }
 
   /**
-   * Returns a copy of these settings with other rules for the hand-over.
+   * Returns a copy of these settings with the given hand-over settings.
    *
    * @param newHandOver how a member stops leading
    * @return changed settings

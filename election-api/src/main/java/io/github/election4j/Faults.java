@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects faults, so that all of them are reported at once. */
+/** Collects configuration errors, so that one exception reports all of them. */
 final class Faults {
 
   static final Duration SHORTEST = Duration.ofMillis(1);
@@ -34,7 +34,7 @@ final class Faults {
     found.addAll(faults);
   }
 
-  /** Adds a fault if the duration is out of bounds; returns whether it is within them. */
+  /** Adds an error if the duration is out of bounds, and returns whether the duration is valid. */
   boolean requireBounds(String setting, Duration value, Duration least) {
     return requireBounds(setting, value, least, LONGEST);
   }
@@ -51,7 +51,7 @@ final class Faults {
     return value.compareTo(least) >= 0 && value.compareTo(LONGEST) <= 0;
   }
 
-  /** Adds a fault if a path is blank, because the JDK would use the working directory. */
+  /** Adds an error if the path is blank, because the JDK would use the working directory. */
   void requireNamed(String setting, Path directory) {
     if (directory.toString().isBlank()) {
       add(
@@ -80,7 +80,7 @@ final class Faults {
     };
   }
 
-  /** A duration in the form of the command line: {@code 150ms}, {@code 0.5ms} or {@code 2s}. */
+  /** Formats a duration as on the command line: {@code 150ms}, {@code 0.5ms} or {@code 2s}. */
   static String show(Duration duration) {
     if (duration.toNanosPart() == 0 && !duration.isZero()) {
       return duration.toSeconds() + "s";

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The rules for the list of members at the start of a member. */
+/** Validates the list of members with which a member is started. */
 final class FounderRules {
 
   private static final int FEWEST_EXPECTED = 2;
@@ -24,8 +24,8 @@ final class FounderRules {
   private final Providers providers;
 
   /**
-   * Reports to {@code faults}. Without a transport it does not check addresses; the missing
-   * transport is a fault already.
+   * Creates rules that add their errors to {@code faults}. If {@code transport} is empty, addresses
+   * are not validated; the missing transport has already been reported as an error.
    */
   FounderRules(Faults faults, Optional<TransportProvider> transport, Providers providers) {
     this.faults = faults;
@@ -33,7 +33,7 @@ final class FounderRules {
     this.providers = providers;
   }
 
-  /** Checks the founders of a cluster. The member itself must be one of them. */
+  /** Validates the initial members of a cluster, which must include this member. */
   void checkFounders(String ownId, List<Member> founders, int minimumQuorum) {
     if (ownId.isEmpty() && founders.isEmpty()) {
       faults.add(
@@ -65,7 +65,10 @@ final class FounderRules {
     }
   }
 
-  /** Two members with one destination would be one process that answers for both. */
+  /**
+   * Adds an error if the addresses of two members resolve to the same destination, because a single
+   * process would then receive the requests for both members.
+   */
   private void checkPlaces(TransportProvider provider, List<Member> founders) {
     Map<String, Set<String>> places =
         providers.destinations(provider, founders.stream().map(Member::address).toList());
@@ -85,9 +88,9 @@ final class FounderRules {
     }
   }
 
-  /** Checks a member that lists only itself and finds the other founders. */
+  /** Validates a member that lists only itself and discovers the other initial members. */
   void checkExpecting(String ownId, List<Member> named, int count, int minimumQuorum) {
-    // A witness is valid here, because one of the founders that it finds can lead.
+    // This member may be a witness, because one of the discovered members can be the leader.
     checkFounders(
         ownId,
         named.stream()
@@ -107,7 +110,7 @@ final class FounderRules {
     }
   }
 
-  /** Checks a member that lists only itself and joins through the leader. */
+  /** Validates a member that lists only itself and joins a running cluster. */
   void checkJoining(Member self, boolean knowsOthers) {
     faults.addAll(MembershipRules.faults(self, this::addressFault));
     if (knowsOthers) {

@@ -15,16 +15,19 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * A source that cannot list its keys, so it is asked for each usual spelling. The first one with a
- * value counts: a framework resolves that by its own precedence, and another spelling may reach a
- * layer that is overridden.
+ * Looks up properties in a source that cannot list its keys, by trying each usual spelling of a
+ * key. The first spelling that has a value is used. A framework resolves that spelling by its own
+ * precedence rules, whereas another spelling might return a value that the user has overridden.
  */
 record FunctionLookup(Function<String, String> source) implements PropertyLookup {
 
-  /** A list has ended after this many absent indexes. A shorter gap is found. */
+  /**
+   * The search for list elements stops after this many consecutive absent indexes. A shorter gap in
+   * the indexes is detected.
+   */
   private static final int MAX_GAP = 16;
 
-  /** The bound on a list's indexes, for a source that returns a value for every key. */
+  /** Limits the search for list elements if a source returns a value for every key. */
   private static final int MAX_INDEX = 4 * WireLimits.MAX_MEMBERS;
 
   @Override
@@ -33,7 +36,8 @@ record FunctionLookup(Function<String, String> source) implements PropertyLookup
       List<Found> found = new ArrayList<>();
       Optional<String> text = lookUp(key).filter(value -> !value.isBlank());
       text.ifPresent(value -> found.add(new Text(key, value)));
-      // Micronaut answers each index of a text with the whole text.
+      // If a property is a plain string, Micronaut returns the whole string for key[0], key[1] and
+      // so on. Such a property must not be read as a list of elements.
       boolean mayHaveElements =
           text.isEmpty()
               ? isList || lookUp(key + "[0]").isPresent()
@@ -50,7 +54,9 @@ record FunctionLookup(Function<String, String> source) implements PropertyLookup
   }
 
   /**
-   * Behind a sole element it looks further, because a member that is left alone would lead alone.
+   * Collects the indexed elements of a list. While only one element has been found, the search
+   * skips a longer gap, because a member whose list contains only that member would become the
+   * leader of its own cluster.
    */
   private Optional<Elements> elements(String key, IntFunction<String> keyOfIndex) {
     Map<Integer, String> elements = new TreeMap<>();

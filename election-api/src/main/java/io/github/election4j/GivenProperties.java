@@ -29,12 +29,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The properties of {@code Election.builderFrom}, and the faults found in them. Each key that a
- * {@link PropertyLookup} finds takes effect or is refused by its name.
+ * The properties that were passed to {@code Election.builderFrom}, and the errors found in them.
+ * Each key that the {@link PropertyLookup} finds either takes effect or is reported in an error.
  */
 final class GivenProperties implements PropertySource {
 
-  /** Names that the builder or the command has, and that cannot be a property. */
+  /**
+   * Settings of the builder or the command that are not valid as property keys, each with the
+   * advice for its error message.
+   */
   private static final List<Map.Entry<String, String>> NO_KEYS =
       List.of(
           Map.entry("minElectionTimeout", "expected election-timeout as MIN..MAX"),
@@ -44,14 +47,17 @@ final class GivenProperties implements PropertySource {
           Map.entry("volatileVotes", "expected state, or a call of volatileVotes() on the builder"),
           Map.entry("groups", "expected group, and a builder for each group"));
 
-  /** Switches that other products have. They are refused if tls-cert contradicts them. */
+  /**
+   * Keys that enable TLS in other products. Such a key is an error if its value contradicts the
+   * presence or absence of {@code tls-cert}.
+   */
   private static final List<String> TLS_SWITCHES =
       List.of("tls", "tls-enabled", "ssl", "ssl-enabled");
 
-  /** Bounds the message if a map without the right prefix is given. */
+  /** Limits the length of the error message if a large map is passed without the right prefix. */
   private static final int MAX_UNKNOWN_KEYS = 20;
 
-  /** The value of a key, and its spelling in the source. A list has commas. */
+  /** A key as it is spelled in the source, and its value. List elements are joined by commas. */
   private record Given(String spelling, String value) {}
 
   private final PropertyLookup lookup;
@@ -67,7 +73,8 @@ final class GivenProperties implements PropertySource {
     GivenProperties properties = new GivenProperties(lookup);
     ElectionBuilder builder = ElectionProperties.builder(properties, UnaryOperator.identity());
     properties.read("group", PropertyValues::name).ifPresent(builder::group);
-    // After a fault the readers skip keys, which must not then count as unknown.
+    // After an error, the code above skips some keys. Read every known key, so that the skipped
+    // keys are not reported as unknown.
     Settings.ALL.forEach(setting -> properties.given(setting.key()));
     properties.refuseContradictions();
     return builder.from(properties);
@@ -97,7 +104,10 @@ final class GivenProperties implements PropertySource {
     }
   }
 
-  /** Collects the faults of one start, so that a builder can try again after a file was mended. */
+  /**
+   * Returns a copy that collects the errors of one attempt to start. The builder can therefore be
+   * started again after the user has corrected a file.
+   */
   GivenProperties copy() {
     GivenProperties copy = new GivenProperties(lookup);
     copy.byKey.putAll(byKey);
@@ -106,12 +116,18 @@ final class GivenProperties implements PropertySource {
     return copy;
   }
 
-  /** Whether no key says who this member is. The builder then has a substitute for it. */
+  /**
+   * Returns whether all keys that identify the member are absent. The builder then holds a
+   * placeholder id and member.
+   */
   boolean namesNobody() {
     return Stream.of("id", "member", "expect", "discover", "replicas").noneMatch(this::has);
   }
 
-  /** For a builder that has become a replica by a call. */
+  /**
+   * Removes the error about the missing id. Called when the program makes the member a replica by
+   * calling {@code replicas} on the builder.
+   */
   void requireNoId() {
     faults.removeIf(fault -> fault.setting().equals("id"));
   }
@@ -121,17 +137,16 @@ final class GivenProperties implements PropertySource {
   }
 
   /**
-   * The faults of the properties, and then those of the builder, with keys in place of its
-   * settings. Call it after {@link #applyTo}, because a transport may have keys of its own.
+   * Returns the errors in the properties, followed by the builder's errors, in which property keys replace the builder's names of the settings. Call this method after {@link #applyTo}, because a transport may have keys of its own.
    *
-   * @param hasStorage whether the builder has a place for the vote, which makes state optional
+   * @param hasStorage whether the builder needs no further storage for the vote, which makes the key {@code state} optional
    */
   List<Fault> faultsWith(List<Fault> ofBuilder, boolean hasStorage) {
     List<Fault> all = new ArrayList<>(unknownKeys());
     all.addAll(faults);
     all.removeIf(fault -> hasStorage && fault.setting().equals("state") && !has("state"));
     for (Fault fault : ofBuilder) {
-      // Without a storage, the fault of the key state says the same.
+      // If no storage is set, the error for the key "state" already reports that.
       if (hasStorage || !fault.setting().equals("storage")) {
         String value =
             Settings.keyOf(fault.setting())
@@ -144,7 +159,7 @@ final class GivenProperties implements PropertySource {
     return all;
   }
 
-  /** The value is not shown, because that of an unknown key may be a secret. */
+  /** Returns errors for the unknown keys. The errors omit the values, which may be secrets. */
   private List<Fault> unknownKeys() {
     List<String> keys = Settings.ALL.stream().map(Setting::key).toList();
     return lookup.unreadKeys().entrySet().stream()
@@ -165,7 +180,7 @@ final class GivenProperties implements PropertySource {
 
   private String nameOfSetting(String setting) {
     return Settings.keyOf(setting)
-        // Without the key, the member comes from a call of the builder.
+        // If the key is absent, the member was added by a builder call, so keep the builder's name.
         .filter(key -> has(key) || !SettingPart.isPartOfMember(setting))
         .map(key -> ElectionProperties.nameOf(setting, name(key)))
         .orElse(setting);
@@ -176,7 +191,10 @@ final class GivenProperties implements PropertySource {
     return given(key).map(Given::value);
   }
 
-  /** Frameworks map the command's variable ELECTION_MEMBERS to the plural. */
+  /**
+   * Returns the name of a key for error messages. The name is {@code members} if the user wrote the
+   * plural, because frameworks map the command's variable {@code ELECTION_MEMBERS} to that key.
+   */
   @Override
   public String name(String key) {
     boolean plural =
@@ -190,7 +208,7 @@ final class GivenProperties implements PropertySource {
   @Override
   public void refuse(String key, String found, String rule) {
 
-    // A value whose form is refused makes its parser fail too, with a message that would mislead.
+    // If checkForm has rejected the value, parsing fails too, but the parser's error would mislead.
     if (!refusedForms.contains(key)) {
       faults.add(new Fault(name(key), withSpelling(key, found), rule));
     }
@@ -218,7 +236,10 @@ final class GivenProperties implements PropertySource {
     return byKey.getOrDefault(key, Optional.empty());
   }
 
-  /** A blank value is absent. A key of a custom transport has no {@code setting}. */
+  /**
+   * Returns the values that are not blank under all names of a key. {@code setting} is empty for a
+   * key of a custom transport.
+   */
   private List<Found> find(String key, Optional<Setting> setting) {
 
     return Stream.concat(Stream.of(key), setting.stream().flatMap(row -> row.otherNames().stream()))
@@ -256,13 +277,15 @@ final class GivenProperties implements PropertySource {
                         "a list without [%d]".formatted(index),
                         "expected indexes from 0 without a gap"));
       }
-      // Frameworks return one value for several spellings, and a list also as a text.
+      // Only different values conflict, because frameworks return the same value for several
+      // spellings, and return a list both as elements and as one string.
       if (!Settings.valuesOf(key, joined(other)).equals(Settings.valuesOf(key, value))) {
         String kind = other instanceof Elements ? "the list " + other.key() + "[...]" : other.key();
         refuseForm(key, "given with " + kind, "expected one of the two keys");
       }
     }
-    // Properties have lost their escapes, so only the disk can show that a path is meant so.
+    // The escapes in a property were removed when it was loaded. A path with characters such as '#'
+    // or ';' is therefore accepted only if the path exists.
     if (!(isPath && WrittenText.exists(value))) {
       WrittenText.commentRule(value, isPath)
           .or(() -> isPath ? WrittenText.pathRule(value) : Optional.empty())

@@ -18,15 +18,21 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A copy of the keys of a map that have a prefix. It knows which of them nobody has read. */
+/**
+ * Looks up properties in a copy of those map entries whose keys have a given prefix. Records which
+ * keys were looked up, so that the remaining keys can be reported as unknown.
+ */
 final class MapLookup implements PropertyLookup {
 
-  /** The index of a list: {@code [0]} or {@code .0}, and {@code _0} or {@code _0_} in variables. */
+  /**
+   * Matches the list index at the end of a key: {@code [0]} or {@code .0}, or in environment
+   * variables {@code _0} or {@code _0_}.
+   */
   private static final Pattern INDEX = Pattern.compile("(?:\\[(\\d{1,9})]|[._](\\d{1,9})_{0,2})$");
 
   /**
-   * The variables that Kubernetes and Docker set for a service whose name has the prefix.
-   * Frameworks respell their underscores.
+   * Matches the environment variables that Kubernetes and Docker set for a service whose name
+   * begins with the prefix. Any separator matches, because frameworks replace the underscores.
    */
   private static final Pattern OF_A_SERVICE =
       Pattern.compile(
@@ -34,13 +40,16 @@ final class MapLookup implements PropertyLookup {
 
   private static final Pattern SERVICE_URL = Pattern.compile("(?:tcp|udp|sctp)://.*");
 
-  /** The command sets or reads these variables, and a program inherits them. */
+  /**
+   * Environment variables that the command sets or reads. They are skipped, because a program can
+   * inherit them from the command.
+   */
   private static final Set<String> OF_THE_COMMAND = Set.of("term", "javaoptions");
 
   /** A byte-order mark, as {@code Properties.load} reads it from a stream. */
   private static final String MARK_IN_LATIN_1 = "\u00ef\u00bb\u00bf";
 
-  /** {@code name} is {@code key} without the prefix and the index. */
+  /** One property. {@code name} is {@code key} without the prefix and the index. */
   private record Entry(String key, String name, Optional<Integer> index, String value) {}
 
   private final String prefix;
@@ -59,7 +68,7 @@ final class MapLookup implements PropertyLookup {
     sorted.forEach((key, value) -> add(WrittenText.strip(key.replace(MARK_IN_LATIN_1, "")), value));
   }
 
-  /** Flattens the maps and lists that a parser of YAML or JSON returns. */
+  /** Adds a property, and flattens the nested maps and lists that a YAML or JSON parser returns. */
   private void add(String key, Object value) {
     if (value instanceof Map<?, ?> nested) {
       nested.forEach((inner, its) -> add(key + "." + inner, its));
@@ -69,7 +78,8 @@ final class MapLookup implements PropertyLookup {
         add(key + "[" + index++ + "]", element == null ? "" : element);
       }
     } else if (value != null && key.startsWith(",")) {
-      // The line of a list whose previous line lacks its backslash. It is refused as unknown.
+      // A key that starts with a comma is the continuation of a list whose previous line lacks the
+      // backslash. Keep the key, so that it is reported as unknown.
       entries.add(new Entry(key, key, Optional.empty(), value.toString()));
     } else if (value != null) {
       withoutPrefix(key).ifPresent(name -> addText(key, name, value.toString()));
@@ -77,7 +87,8 @@ final class MapLookup implements PropertyLookup {
   }
 
   /**
-   * The prefix must end with a separator or before a capital, so {@code elections.count} lacks
+   * Returns the key without the prefix; empty if the key does not have the prefix. A separator or a
+   * capital letter must follow the prefix, so {@code elections.count} does not have the prefix
    * {@code election}.
    */
   private Optional<String> withoutPrefix(String key) {
@@ -125,7 +136,8 @@ final class MapLookup implements PropertyLookup {
         found.add(new Text(entry.key(), entry.value()));
         continue;
       }
-      // An index that is spelled in two ways is reported like a key that is.
+      // If an index occurs in two spellings, return the second value separately, so that a conflict
+      // is reported as for a key with two spellings.
       Map<Integer, String> list = lists.computeIfAbsent(entry.key(), key -> new TreeMap<>());
       if (list.putIfAbsent(entry.index().get(), entry.value()) != null) {
         found.add(new Text(entry.key(), entry.value()));

@@ -156,8 +156,9 @@ public record Member(String id, String address, int priority, boolean voter) {
   }
 
   /**
-   * Appends the next choice to each group in {@code ranked}, and then the later ones. A group takes
-   * the candidate that {@link #rankedFor} prefers among those whose share is not full, so that few
+   * Appends the next preferred member to the list of each group in {@code ranked}, and then
+   * recurses for the remaining candidates. Each group gets the candidate that {@link #rankedFor}
+   * prefers among the candidates that do not have their full share of groups yet, so that few
    * leaders move when a member or a group is added.
    */
   private static void distribute(
@@ -179,15 +180,18 @@ public record Member(String id, String address, int priority, boolean voter) {
       requireNonNull(ranked.get(group)).add(candidates.get(chosen).withPriority(count));
     }
     for (int index = 0; index < count; index++) {
-      // The first candidates get the larger shares. The rotation makes these differ for each index,
-      // which keeps the totals of the second choices even.
+      // If the groups cannot be divided evenly, the first candidates get one group more. Rotating
+      // the list puts different candidates first for each index, which balances the second choices.
       List<Member> rest = new ArrayList<>(candidates.subList(index + 1, count));
       rest.addAll(candidates.subList(0, index));
       distribute(shares.get(index), rest, ranked);
     }
   }
 
-  /** A number that looks random, but is the same on every JVM: SplitMix64 of both hash codes. */
+  /**
+   * Returns a pseudo-random number that is the same on every JVM: SplitMix64 of the hash codes of
+   * the group and the id.
+   */
   private static long weight(String group, String id) {
     long bits = ((long) group.hashCode() << 32) ^ id.hashCode();
     bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;

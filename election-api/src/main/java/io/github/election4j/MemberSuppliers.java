@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public final class MemberSuppliers {
 
-  /** The name service of the machine, through the JDK. */
+  /** Resolves names with {@link InetAddress}. */
   private static final ServiceHosts.NameService NAMES =
       new ServiceHosts.NameService() {
         @Override
@@ -33,7 +33,8 @@ public final class MemberSuppliers {
 
         @Override
         public String nameOf(InetAddress address) throws UnknownHostException {
-          // A new object, because the given address remembers the name of its forward lookup.
+          // Create a new InetAddress to force a reverse lookup. The given address would return the
+          // name from which it was resolved.
           return InetAddress.getByAddress(address.getAddress()).getHostName();
         }
       };
@@ -101,7 +102,10 @@ public final class MemberSuppliers {
             () -> hosts.ids().stream().map(id -> Member.of(id, id + "." + host + ":" + port)));
   }
 
-  /** The JDK resolves a blank name to this machine, and the cluster would shrink to one member. */
+  /**
+   * Rejects a blank host name, because the JDK would resolve it to this machine, and the cluster
+   * would shrink to one member.
+   */
   private static void requireHost(String host) {
     if (requireNonNull(host, "host").isBlank()) {
       throw new IllegalArgumentException(

@@ -82,7 +82,7 @@ public final class MembershipRules {
       faults.add(SettingPart.MEMBER_ID.subject(), member.id(), WireLimits.NAME_RULE);
     }
     String address = member.address();
-    // getBytes replaces text that UTF-8 cannot encode by '?', so canEncode checks for it.
+    // getBytes silently replaces unencodable characters with '?', so canEncode is needed as well.
     int bytes = address.getBytes(StandardCharsets.UTF_8).length;
     if (bytes == 0
         || bytes > WireLimits.MAX_ADDRESS_BYTES

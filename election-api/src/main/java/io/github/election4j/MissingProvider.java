@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A provider of this project that was not found, with advice. */
+/**
+ * An engine or transport of this library that was not found. Builds the installation advice for the
+ * error message.
+ */
 record MissingProvider(String artifact, String module, String type) {
 
   private static final Module API = MissingProvider.class.getModule();
@@ -40,19 +43,19 @@ record MissingProvider(String artifact, String module, String type) {
               "io.github.election4j.transport.inmemory",
               "io.github.election4j.transport.inmemory.InMemoryTransportProvider"));
 
-  /** The transport of that name, if this project has one. */
+  /** Returns the transport with the given name; empty if this library has no such transport. */
   static Optional<MissingProvider> transport(String name) {
     return Optional.ofNullable(TRANSPORTS.get(name));
   }
 
-  /** The usual transport. */
+  /** Returns the socket transport, which is recommended if the user has configured no name. */
   static MissingProvider anyTransport() {
     return SOCKET;
   }
 
   /**
-   * Whether a provider of this project cannot work, because the API exports its internal packages
-   * only to modules of its own layer.
+   * Returns whether a provider of this library is in a different module layer from the API. Such a
+   * provider cannot work, because the API exports its internal packages only within its own layer.
    */
   static boolean isInOtherLayer(Class<?> provider) {
     Module module = provider.getModule();
@@ -63,14 +66,14 @@ record MissingProvider(String artifact, String module, String type) {
             .anyMatch(own -> own.module.equals(module.getName()));
   }
 
-  /** Tells the user how to install a transport that is not part of this project. */
+  /** Returns advice on how to install a third-party transport. */
   static String adviceForOthers() {
     return "its module must provide TransportProvider, or on the class path META-INF/services must"
         + " name it; "
         + MERGE_SERVICES;
   }
 
-  /** Tells the user how to install the provider. */
+  /** Returns advice on how to install this provider. */
   String advice() {
     if (API.isNamed() && !ModuleLayer.boot().equals(API.getLayer())) {
       return "resolve the artifact %s (module %s) in the same module layer as election-api; the library's modules cannot be split among layers"
@@ -83,7 +86,7 @@ record MissingProvider(String artifact, String module, String type) {
             .formatted(artifact, module, module);
   }
 
-  /** Whether a class loader that is searched for services has the class. */
+  /** Returns whether a class loader that is searched for services can load the provider. */
   private boolean isLoadable() {
     return Stream.of(
             Optional.ofNullable(Thread.currentThread().getContextClassLoader()),

@@ -30,12 +30,18 @@ import java.util.Map;
  */
 public final class NamedCounters {
 
-  /** One number in both spellings. {@code isTime} means that {@code value} is in nanoseconds. */
+  /**
+   * A counter with its keys in {@link #byName()} and {@link #byPath()}. If {@code isTime} is true,
+   * {@code value} is in nanoseconds.
+   */
   private record Entry(String name, String path, long value, boolean isTime) {}
 
   private final List<Entry> own;
 
-  /** Kept apart and listed last, because a custom transport may use any names and numbers. */
+  /**
+   * The transport's counters. They are stored separately and listed last, because a custom
+   * transport may use any names and values.
+   */
   private final Map<String, Long> transport;
 
   private NamedCounters(List<Entry> own, Map<String, Long> transport) {
@@ -154,7 +160,7 @@ public final class NamedCounters {
     return Collections.unmodifiableMap(byPath);
   }
 
-  /** Returns the text of {@link #byName()}. */
+  /** Returns the string form of {@link #byName()}. */
   @Override
   public String toString() {
     return byName().toString();

@@ -51,7 +51,7 @@ public record PeerStatus(
    *
    * @param latest the time of the latest answer
    * @param smoothed a moving average in which each new answer has a weight of one eighth
-   * @param worst the longest time in the last minute; zero if no answer came
+   * @param worst the longest time in the last minute; zero if the peer did not reply in that minute
    * @since 0.1
    */
   public record RoundTrip(Duration latest, Duration smoothed, Duration worst) {
@@ -88,7 +88,7 @@ public record PeerStatus(
   public enum Kind {
     /** The peer's address refuses connections. */
     REFUSED,
-    /** No answer came in time. */
+    /** The peer did not reply in time. */
     TIMED_OUT,
     /** The host name in the peer's address cannot be resolved. */
     UNKNOWN_NAME,
@@ -102,7 +102,7 @@ public record PeerStatus(
     FOUNDERS_DIFFER,
     /** Two processes have the same member id, and the earlier process still sends messages. */
     STALE_INCARNATION,
-    /** The peer or this member has a different state directory from the one that holds its vote. */
+    /** The peer or this member has a different state directory from the directory in which its vote was stored. */
     OTHER_DISK,
     /** One of the two members does not have the other in its configuration. */
     NOT_A_MEMBER,

@@ -7,23 +7,29 @@ package io.github.election4j;
 import java.util.List;
 import java.util.Map;
 
-/** Finds what a source of properties has for a name, however its key is spelled there. */
+/** Looks up a property by name, regardless of how its key is spelled in the source. */
 interface PropertyLookup {
 
   /** One key of the source, with one value or with a list. */
   sealed interface Found {
-    /** The key as the source spells it. */
+    /** Returns the key as it is spelled in the source. */
     String key();
   }
 
   record Text(String key, String value) implements Found {}
 
-  /** {@code byIndex} is sorted, and may have gaps. */
+  /** A list that was given by indexed keys. {@code byIndex} is sorted, and may have gaps. */
   record Elements(String key, Map<Integer, String> byIndex) implements Found {}
 
-  /** All spellings of {@code name} that have a value. {@code isList} asks for indexes too. */
+  /**
+   * Returns the spellings of {@code name} that have a value. If {@code isList} is true, indexed
+   * keys such as {@code name[0]} are always searched too.
+   */
   List<Found> find(String name, boolean isList);
 
-  /** The keys that no call of {@link #find} has matched, each with its name without the prefix. */
+  /**
+   * Returns the keys that no call of {@link #find} has matched, each mapped to the key without the
+   * prefix.
+   */
   Map<String, String> unreadKeys();
 }

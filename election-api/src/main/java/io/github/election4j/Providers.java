@@ -24,21 +24,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the installed engine, transports and observers. Each provider is created separately, so a
- * broken one does not hide the others. Broken providers are named in the fault. It looks for each
- * kind once, and asks about each address once, for all members that start side by side.
+ * Finds the installed engine, transports and monitoring plug-ins. Each provider is created
+ * separately, so a broken provider does not hide the others. Error messages list the broken
+ * providers. Results are cached, so that members that are started together load each service and
+ * validate each address only once.
  */
 final class Providers {
 
-  /** Gives up a loader after this many failures. */
+  /** The search of a {@code ServiceLoader} stops after this many failures. */
   private static final int MAX_FAILURES = 100;
 
   private final Map<Class<?>, Found<?>> found = new HashMap<>();
 
-  /** By the transport and the address. */
+  /** Caches the results of {@link #addressFault}, keyed by the transport and the address. */
   private final Map<List<Object>, Optional<String>> addressFaults = new HashMap<>();
 
-  /** By the transport and all addresses. */
+  /** Caches the resolved destinations, keyed by the transport and the list of addresses. */
   private final Map<List<Object>, Map<String, Set<String>>> destinations = new HashMap<>();
 
   Optional<ElectionEngine> engine(Faults faults) {
@@ -56,9 +57,9 @@ final class Providers {
   }
 
   /**
-   * Chooses the transport with the given name; without a name, the only one installed. The
-   * transport {@code inmemory} gives way to another, because its jar is also installed for {@code
-   * ManualElection}.
+   * Returns the transport with the given name or, if no name is given, the only installed
+   * transport. If {@code inmemory} and one other transport are installed, the other transport is
+   * chosen, because users also install the in-memory jar to get {@code ManualElection}.
    */
   Optional<TransportProvider> transport(Optional<String> name, Faults faults) {
     Found<TransportProvider> found = find(TransportProvider.class, TransportProvider::name);
@@ -80,8 +81,9 @@ final class Providers {
   }
 
   /**
-   * All observers. A broken one stays in the list and throws its fault when it is asked to observe.
-   * The engine logs that and continues.
+   * Returns all monitoring plug-ins. A plug-in that could not be created is represented by a
+   * provider that throws the error when the engine calls it. The engine logs the error and
+   * continues.
    */
   List<ElectionObserverProvider> observers() {
     Found<ElectionObserverProvider> found =
@@ -91,8 +93,9 @@ final class Providers {
   }
 
   /**
-   * The fault that a transport finds in an address. Transports are foreign code: an exception in
-   * the check becomes one more fault and does not end the report.
+   * Returns the error that the transport finds in an address, if any. A transport may be
+   * third-party code, so an exception from the transport is returned as an error too, and the
+   * validation continues.
    */
   Optional<String> addressFault(TransportProvider transport, String address) {
     return addressFaults.computeIfAbsent(
@@ -107,7 +110,10 @@ final class Providers {
         });
   }
 
-  /** Where addresses lead. A transport that cannot resolve them does not prevent the start. */
+  /**
+   * Returns the destinations to which the addresses resolve. If the transport throws, the result is
+   * empty, so that the member can still start.
+   */
   Map<String, Set<String>> destinations(TransportProvider transport, List<String> addresses) {
     return destinations.computeIfAbsent(
         List.of(transport, addresses),
@@ -146,7 +152,7 @@ final class Providers {
                     .formatted(MissingProvider.anyTransport().advice()));
   }
 
-  @SuppressWarnings("unchecked") // A service maps to its own providers.
+  @SuppressWarnings("unchecked") // The map holds a Found<S> for each Class<S>.
   private <S> Found<S> find(Class<S> service, Function<S, String> nameOf) {
     return (Found<S>) found.computeIfAbsent(service, ignored -> load(service, nameOf));
   }
@@ -154,8 +160,8 @@ final class Providers {
   private static <S> Found<S> load(Class<S> service, Function<S, String> nameOf) {
     Found<S> found = new Found<>(new ArrayList<>(), new ArrayList<>());
     Set<Class<?>> seen = new HashSet<>();
-    // The context loader finds providers in an application container. The layer of this module
-    // finds them if an application made a layer without a context loader.
+    // The context class loader finds the providers in an application container. This module's layer
+    // finds the providers if an application has created a layer but set no context class loader.
     collect(ServiceLoader.load(service), nameOf, seen, found);
     ModuleLayer layer = Providers.class.getModule().getLayer();
     if (layer != null) {
@@ -203,7 +209,10 @@ final class Providers {
     }
   }
 
-  /** The loader's error names the provider, and only its cause has the reason. */
+  /**
+   * Describes an error with its cause. The message of a {@code ServiceConfigurationError}
+   * identifies the provider, but only the cause contains the reason.
+   */
   private static String withCause(Throwable broken) {
     return broken.getCause() == null
         ? broken.toString()
@@ -215,7 +224,7 @@ final class Providers {
     return module.isNamed() ? "module " + module.getName() : "class path, " + type.getName();
   }
 
-  /** A provider that was created without a fault. */
+  /** A provider that was created successfully. */
   private record Candidate<S>(S instance, String name, String origin) {
 
     @Override

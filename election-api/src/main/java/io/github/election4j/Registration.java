@@ -5,15 +5,14 @@
 package io.github.election4j;
 
 /**
- * A task, a listener or a supplier registered with an {@link Election}. Closing it ends the
- * registration.
+ * A handle for a task, job, listener or supplier that is registered with an {@link Election}. Closing the handle ends the registration.
  *
  * @since 0.1
  */
 public interface Registration extends AutoCloseable {
 
   /**
-   * Ends the registration. Returns at once, without waiting for code that runs at that moment.
+   * Ends the registration. Returns immediately, even if the registered code is still running.
    * Idempotent; never throws. May be called from any thread, from the registered code itself, and
    * after the election was closed.
    */

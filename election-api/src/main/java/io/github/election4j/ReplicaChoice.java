@@ -22,13 +22,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The settings of a replica in a builder, and the search for its own address. */
+/** Holds the replica settings of a builder, validates them, and finds the replica's address. */
 final class ReplicaChoice {
 
-  /** The longest DNS name, so that the name of any node fits. */
+  /** The maximum length of a DNS name, so that the name of any node can be used as a zone. */
   private static final int MAX_ZONE_LENGTH = 253;
 
-  /** The groups of one process have the same settings, and would each repeat the warning. */
+  /**
+   * The last warning that was logged. The groups of one process have the same settings, and would
+   * otherwise each log the same warning.
+   */
   private static final AtomicReference<String> LAST_WARNING = new AtomicReference<>("");
 
   Optional<String> text = Optional.empty();
@@ -38,10 +41,10 @@ final class ReplicaChoice {
   OptionalInt minimumFounders = OptionalInt.empty();
   Optional<String> zone = Optional.empty();
 
-  /** A valid list, and the addresses at which this process may be. */
+  /** A validated replica list, and the addresses that this replica may use. */
   record Checked(ReplicaList list, List<Member> candidates) {
 
-    /** Starts at the first candidate that can be bound. */
+    /** Starts the member at the first candidate address that can be bound. */
     Election start(Function<Member, Election> starter) {
       List<Member> ordered = OwnAddresses.boundFirst(candidates);
       for (int i = 0; ; i++) {
@@ -69,7 +72,7 @@ final class ReplicaChoice {
     return text.isPresent() || supplier.isPresent();
   }
 
-  /** Reports the settings that only a replica can use. */
+  /** Adds an error for each replica setting that was set on a member that is not a replica. */
   void requireUnused(Faults faults) {
     String expected = "expected only together with {replicas}";
     address.ifPresent(given -> faults.add("replicaAddress", given, expected));
@@ -78,7 +81,10 @@ final class ReplicaChoice {
     zone.ifPresent(given -> faults.add("replicaZone", given, expected));
   }
 
-  /** Empty if there are errors. Blocks for lookups; if the address is given, for 2 s at most. */
+  /**
+   * Validates the replica settings, and returns empty if there are errors. Blocks for name lookups,
+   * which take at most 2 s if the replica's address is set.
+   */
   Optional<Checked> check(Function<String, Optional<String>> addressFault, Faults faults) {
     int before = faults.all().size();
     Optional<ReplicaList> list = list(faults);
@@ -112,7 +118,10 @@ final class ReplicaChoice {
         : Optional.of(new Checked(coverCache(checked), candidates));
   }
 
-  /** A replica that is given an IPv6 address would never find it among the IPv4 ones of a name. */
+  /**
+   * Makes the list prefer IPv6 addresses if the replica's address is set to an IPv6 address. The
+   * replica would otherwise never find itself among the IPv4 addresses of a DNS name.
+   */
   private ReplicaList inOwnFamily(ReplicaList list, List<Member> candidates) {
     return address.isPresent()
             && candidates.stream().anyMatch(self -> self.address().startsWith("["))
@@ -120,7 +129,10 @@ final class ReplicaChoice {
         : list;
   }
 
-  /** Reports a list that cannot be right, and returns one whose lookups fail if it becomes so. */
+  /**
+   * Adds an error if the list violates the {@link ReplicaListRules}. Returns a list whose lookups
+   * fail if they reveal a violation later.
+   */
   private ReplicaList applyRules(ReplicaList list, List<Member> candidates, Faults faults) {
     if (text.isEmpty()) {
       return list;
@@ -133,7 +145,10 @@ final class ReplicaChoice {
     return list.checkedBy(listed -> rules.laterFault(listed, onLoopback));
   }
 
-  /** Raises a staleness that the JVM's cache alone exceeds. The answer for localhost is fixed. */
+  /**
+   * Raises the staleness of a DNS name to the JVM's address cache time, with a warning, if the
+   * staleness is lower. {@code localhost} is exempt, because its address never changes.
+   */
   private static ReplicaList coverCache(ReplicaList list) {
     Duration cache = AddressCache.ofThisJvm().stated().orElse(Duration.ZERO);
     if (!list.isDnsName()
@@ -218,7 +233,10 @@ final class ReplicaChoice {
     }
   }
 
-  /** A list that changes need not name this process yet. */
+  /**
+   * Returns the member at the configured address. A fixed list must contain that address; otherwise
+   * the result is empty. Other lists may not contain this process yet.
+   */
   private List<Member> given(ReplicaList list, String own) {
     Member self = ReplicaList.memberAt(list.spell(own));
     return list.isFixed()
@@ -234,7 +252,11 @@ final class ReplicaChoice {
     }
   }
 
-  /** A pod's own host name resolves to its address, so most starts need not wait for a request. */
+  /**
+   * Returns the address of this pod from the API server. If the host name equals the pod's name, as
+   * it usually does, the result is empty and no request is made, because the host name already
+   * resolves to the pod's address.
+   */
   private static List<Member> lookUpOwnPod(ReplicaList list) {
     PodSource.OwnPod own = list.ownPod().orElseThrow();
     if (own.name().equals(HostLookups.hostName())) {

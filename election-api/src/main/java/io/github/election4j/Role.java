@@ -10,23 +10,29 @@ package io.github.election4j;
  * @since 0.1
  */
 public enum Role {
-  /** Follows a leader, or waits for one (Raft 5.2). */
+  /** The member follows a leader, or waits for a leader to be elected (Raft 5.2). */
   FOLLOWER,
-  /** Asks whether it would be elected, before it starts a new term (thesis 9.6). */
+  /**
+   * The member requests pre-votes, to find out whether it could win an election before it starts a
+   * new term (thesis 9.6).
+   */
   PRE_CANDIDATE,
-  /** Asks for votes in a new term (Raft 5.2). */
+  /** The member requests votes in a new term (Raft 5.2). */
   CANDIDATE,
-  /** Has been elected. {@link Election#isLeader()} returns whether the leader is also active. */
+  /**
+   * The member has been elected. {@link Election#isLeader()} returns whether the leader is also
+   * active.
+   */
   LEADER,
   /**
-   * Follows the leader without a vote: an observer, or a process that is not a member, or was
-   * removed.
+   * The member follows the leader but has no vote. It is configured as an observer, has not been
+   * added to the cluster, or was removed from the cluster.
    */
   OBSERVER,
-  /** The member is closed and takes no part in elections. A final role. */
+  /** The member is closed and takes no part in elections. This role is final. */
   CLOSED,
   /**
-   * Stopped because it could not continue safely: see {@link ElectionStatus#failure()}. This role
+   * The member has stopped because it could not continue safely: see {@link ElectionStatus#failure()}. This role
    * is final, and does not change even after {@link Election#close()}. Fix the reported cause and
    * restart the member.
    */

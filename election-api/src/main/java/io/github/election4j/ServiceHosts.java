@@ -23,7 +23,7 @@ final class ServiceHosts {
 
     List<InetAddress> addressesOf(String host) throws UnknownHostException;
 
-    /** The reverse DNS name of an address; the address as text if it has none. */
+    /** Returns the reverse DNS name of an address, or the address as a string if it has no name. */
     String nameOf(InetAddress address) throws UnknownHostException;
   }
 
@@ -38,7 +38,7 @@ final class ServiceHosts {
     this.names = names;
   }
 
-  /** Blocks during the lookups. */
+  /** Returns the ids of the hosts. Blocks during the DNS lookups. */
   List<String> ids() throws UnknownHostException {
     List<InetAddress> addresses = names.addressesOf(service);
     List<String> ids = new ArrayList<>();
@@ -68,7 +68,10 @@ final class ServiceHosts {
     return ids;
   }
 
-  /** The ids to try by forward lookup. A StatefulSet numbers its pods from 0. */
+  /**
+   * Returns the ids to try by forward lookup for the addresses that a reverse lookup did not
+   * identify: the previous ids, and ids that are numbered from 0 like the pods of a StatefulSet.
+   */
   private Set<String> candidates(List<String> found, int hosts) {
     Set<String> candidates = new LinkedHashSet<>(known);
     Set<String> prefixes = new LinkedHashSet<>();
@@ -86,8 +89,9 @@ final class ServiceHosts {
   }
 
   /**
-   * Empty if the address may be skipped. A missing name, or one of this service, may come from a
-   * failing name server, which must not shrink the cluster.
+   * Returns the error for an unidentified address, or empty if the address may be skipped. The
+   * address is not skipped if it has no reverse DNS name, or has a name within this service,
+   * because the cause may be a failing name server, which must not shrink the cluster.
    */
   private Optional<String> fault(String address, String name, boolean noneFound) {
     if (name.equals(address)) {

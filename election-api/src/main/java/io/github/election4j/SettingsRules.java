@@ -9,10 +9,15 @@ import io.github.election4j.wire.WireLimits;
 import java.time.Duration;
 import java.util.List;
 
-/** The rules for settings that do not depend on the members. {@code settings.md} documents them. */
+/**
+ * Validates the settings that do not depend on the members. The rules are in {@code settings.md}.
+ */
 final class SettingsRules {
 
-  /** One and a half times the longest task grace, so that each valid grace has a valid timeout. */
+  /**
+   * One and a half times the maximum task grace period, so that a valid close timeout exists for
+   * every valid grace period.
+   */
   private static final Duration MAX_CLOSE_TIMEOUT = Duration.ofMinutes(90);
 
   private final ElectionSettings settings;
@@ -40,14 +45,14 @@ final class SettingsRules {
   }
 
   private void checkTiming() {
-    // Without &&, so that every value out of bounds is reported.
+    // Check each value separately, so that every value that is out of bounds is reported.
     boolean heartbeat =
         faults.requireBounds("heartbeatInterval", timing.heartbeatInterval(), Faults.SHORTEST);
     boolean lower = faults.requireBounds("minElectionTimeout", shortest, Faults.SHORTEST);
     boolean upper =
         faults.requireBounds("maxElectionTimeout", timing.maxElectionTimeout(), Faults.SHORTEST);
     boolean rpc = faults.requireBounds("rpcTimeout", timing.rpcTimeout(), Faults.SHORTEST);
-    // The relations between invalid values would only repeat the fault.
+    // Comparing values that are out of bounds would only add errors with the same cause.
     if (!(heartbeat && lower && upper && rpc)) {
       return;
     }
@@ -77,7 +82,7 @@ final class SettingsRules {
   private void checkLease() {
     ElectionSettings.Lease lease = settings.lease();
     double drift = lease.maxClockDrift();
-    // In this form the condition also refuses NaN.
+    // Written as a positive condition, so that NaN is rejected too.
     boolean driftFine = drift >= 0 && drift < 0.5;
     if (!driftFine) {
       faults.add(
@@ -123,7 +128,10 @@ final class SettingsRules {
     }
   }
 
-  /** As {@code multipliedBy(2)}, without {@code BigDecimal}, see {@link TimingChoice}. */
+  /**
+   * Doubles a duration. {@code multipliedBy(2)} would load {@code BigDecimal}, which slows the
+   * start; see {@link TimingChoice}.
+   */
   private static Duration twice(Duration time) {
     return time.plus(time);
   }

@@ -18,15 +18,18 @@ import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Starts many members at once. */
+/** Starts many members in parallel, for {@link Election#startAll}. */
 final class SideBySide {
 
-  /** Each start waits for the disk. Starts that wait together share a forced write. */
+  /**
+   * The number of members that start in parallel. Each start waits for the disk, and concurrent
+   * starts share an fsync.
+   */
   private static final int AT_ONCE = 64;
 
   private SideBySide() {}
 
-  /** Returns when all have started. If one cannot start, none is left open. */
+  /** Blocks until all members have started. If any member cannot start, closes the others. */
   static List<Election> start(Collection<ElectionBuilder> builders) {
     Providers providers = new Providers();
     List<Supplier<Election>> checked =
@@ -35,10 +38,12 @@ final class SideBySide {
     if (checked.size() == 1) {
       return List.of(checked.get(0).get());
     }
-    // So many platform threads would keep the processors from members that lead already.
+    // Use virtual threads, because this many platform threads would take CPU time away from members
+    // that are already leaders.
     ExecutorService threads =
         Executors.newFixedThreadPool(AT_ONCE, Thread.ofVirtual().name("election-start").factory());
-    // Replicas that choose their addresses at the same time could take several from one list.
+    // Replicas that choose their own address start sequentially. In parallel, the replicas of this
+    // process could bind several different addresses of the same list.
     Executor starter =
         builders.stream().anyMatch(ElectionBuilder::choosesAddress) ? Runnable::run : threads;
     List<CompletableFuture<Election>> starts =
@@ -64,7 +69,10 @@ final class SideBySide {
     return List.copyOf(started);
   }
 
-  /** Engines of one class are asked together, because a limit holds for the whole process. */
+  /**
+   * Throws if the members would exceed the limit on open elections. The members are counted per
+   * engine class, not per engine instance, because the limit applies to the whole process.
+   */
   private static void requireRoom(Collection<ElectionBuilder> builders, Providers providers) {
     builders.stream()
         .map(builder -> builder.chosenEngine(providers).orElseThrow())

@@ -12,21 +12,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The times set in a builder, and computed values for the others. If a user raises a single time,
- * the others must grow with it: otherwise it would break their rules, or make their quick failover
- * meaningless.
+ * Holds the timing values that were set in a builder, and computes the remaining values. If the
+ * user raises a single value, the other values must grow with it. Otherwise the result would be
+ * invalid, or the short timeouts that remain would be pointless.
  *
- * <p>If the shortest election timeout is not set, it grows by the largest factor of any time that
- * was raised. All other times that are not set scale with the shortest election timeout.
+ * <p>If the minimum election timeout is not set, it grows by the largest factor by which any value
+ * was raised. All other values that are not set scale with the minimum election timeout.
  */
 final class TimingChoice {
 
   /**
-   * The times of a member that sets none. The lease is as long as the shortest election timeout,
-   * and tolerates a delay of about 0.7 s, which is well above the pauses of a garbage collector.
-   * The heartbeat interval stays below the election timeout of {@link Timing#LOCAL}, so a follower
-   * with that preset does not time out. In {@code StretchScoreTest}, heartbeats every 200 ms lose
-   * more leaderships, and a wider range of timeouts only slows a failover.
+   * The default timing, which applies if the user sets no timing value. The lease duration equals
+   * the minimum election timeout, and tolerates a delay of about 0.7 s, which is well above the
+   * pauses of a garbage collector. The heartbeat interval is shorter than the election timeout of
+   * {@link Timing#LOCAL}, so a follower with that preset does not time out. In {@code
+   * StretchScoreTest}, a heartbeat interval of 200 ms causes more failovers, and a wider range of
+   * election timeouts only makes a failover slower.
    */
   private static final Timing STEADY =
       new Timing(
@@ -36,11 +37,12 @@ final class TimingChoice {
           Duration.ofSeconds(1));
 
   /**
-   * With the close timeout that follows, a replica stops within the 30 s that Kubernetes allows.
+   * The default grace period for scheduled jobs. With the close timeout that is derived from it, a
+   * replica stops within the 30 s that Kubernetes allows by default.
    */
   private static final Duration JOB_GRACE = Duration.ofSeconds(15);
 
-  /** The values to scale, if the user sets a single time. */
+  /** The timing from which the values that the user has not set are scaled. */
   private Timing base;
 
   private Duration baseLease;
@@ -58,7 +60,7 @@ final class TimingChoice {
 
   Optional<Duration> stretchUpTo = Optional.empty();
 
-  /** {@code isGiven} says whether the user has chosen {@code base}, or it is the default. */
+  /** {@code isGiven} is true if the user has passed {@code base}, and false for the defaults. */
   TimingChoice(ElectionSettings base, boolean isGiven) {
     baseIsGiven = isGiven;
     this.base = base.timing();
@@ -67,14 +69,17 @@ final class TimingChoice {
     handOverIsGiven = isGiven;
   }
 
-  /** Replaces the values to scale. The promise becomes the shortest election timeout. */
+  /** Replaces the base timing, and sets the base lease duration to its minimum election timeout. */
   void setBase(Timing given) {
     base = given;
     baseLease = given.minElectionTimeout();
     baseIsGiven = true;
   }
 
-  /** The ceiling of the shortest election timeout. A time that the user gives fixes all times. */
+  /**
+   * Returns the highest value to which the minimum election timeout may grow. If the user has set a
+   * timing value but not {@code stretchUpTo}, the timeouts do not grow.
+   */
   Duration ceiling() {
     return stretchUpTo.orElseGet(() -> (isGiven() ? timing() : Timing.WIDE).minElectionTimeout());
   }
@@ -83,20 +88,24 @@ final class TimingChoice {
     return baseIsGiven || isScaled();
   }
 
-  /** Under a ceiling that {@link #STEADY} exceeds, the times begin at {@link #base} instead. */
+  /**
+   * Returns whether {@link #STEADY} applies: the user has set no timing value, and the ceiling is
+   * at least the minimum election timeout of {@code STEADY}. With a lower ceiling, the timeouts
+   * start at {@link #base} instead.
+   */
   private boolean isSteady() {
     return !isGiven() && ceiling().compareTo(STEADY.minElectionTimeout()) >= 0;
   }
 
   /**
-   * The least valid {@code yieldAfter}. It does not follow {@link #STEADY}, because programs that
-   * set no time may already use a shorter one.
+   * Returns the smallest valid {@code yieldAfter}. The limit is not derived from {@link #STEADY},
+   * because existing programs with the default timing may use a shorter {@code yieldAfter}.
    */
   Duration minYieldAfter() {
     return (isSteady() ? base : timing()).maxElectionTimeout();
   }
 
-  /** Whether a time is set by which the others scale. */
+  /** Returns whether the user has set a value that causes the other values to be scaled. */
   private boolean isScaled() {
     return heartbeatInterval.isPresent()
         || minElectionTimeout.isPresent()
@@ -104,7 +113,7 @@ final class TimingChoice {
         || lease.isPresent();
   }
 
-  /** The resulting times, except for the lease. */
+  /** Returns the effective heartbeat interval and timeouts. */
   Timing timing() {
     if (isSteady()) {
       return STEADY;
@@ -120,7 +129,7 @@ final class TimingChoice {
         rpcTimeout.orElseGet(() -> scale.of(base.rpcTimeout())));
   }
 
-  /** The resulting promise. */
+  /** Returns the effective lease duration. */
   Duration lease() {
     if (isSteady()) {
       return STEADY.minElectionTimeout();
@@ -128,12 +137,15 @@ final class TimingChoice {
     return isScaled() ? lease.orElseGet(() -> scale().of(baseLease)) : baseLease;
   }
 
-  /** The resulting grace: shorter than the default if the close timeout is too short for it. */
+  /**
+   * Returns the effective task grace period. If it is not set, the default is lowered as far as the
+   * close timeout requires.
+   */
   Duration taskGrace() {
     return graceOr(baseHandOver.taskGrace());
   }
 
-  /** The same for scheduled jobs, whose default is longer. */
+  /** Like {@link #taskGrace()}, but for scheduled jobs, whose default grace period is longer. */
   Duration jobGrace() {
     return handOverIsGiven ? taskGrace() : graceOr(JOB_GRACE);
   }
@@ -148,7 +160,10 @@ final class TimingChoice {
                 .orElse(usual));
   }
 
-  /** The resulting close timeout: longer than the default if the grace needs it. */
+  /**
+   * Returns the effective close timeout. If it is not set, the default is raised as far as the task
+   * grace period requires.
+   */
   Duration closeTimeout() {
     Duration usual = baseHandOver.closeTimeout();
     return closeTimeout.orElseGet(
@@ -160,7 +175,7 @@ final class TimingChoice {
                 .orElse(usual));
   }
 
-  /** The ratio of the shortest election timeout to that of the base. */
+  /** Returns the ratio of the effective minimum election timeout to the value in {@link #base}. */
   private Scale scale() {
     Scale given =
         scale(minElectionTimeout, base.minElectionTimeout())
@@ -177,7 +192,10 @@ final class TimingChoice {
         .orElse(given);
   }
 
-  /** A lease that is shorter in proportion needs more frequent heartbeats. */
+  /**
+   * Returns the scale for the heartbeat interval. If the lease was scaled by less than the election
+   * timeout, the lease's scale applies, because a shorter lease needs more frequent heartbeats.
+   */
   private Scale heartbeatScale(Scale scale) {
     return scale(lease, baseLease).filter(scale::isAtLeast).orElse(scale);
   }
@@ -186,14 +204,18 @@ final class TimingChoice {
     return given.filter(to -> isPlausible(to) && isPlausible(from)).map(to -> new Scale(to, from));
   }
 
-  /** A time out of bounds is a fault of its own and must not scale the others. */
+  /**
+   * Returns whether a value is within bounds. A value that is out of bounds is reported as an error
+   * elsewhere, and must not be used to scale the other values.
+   */
   private static boolean isPlausible(Duration time) {
     return Faults.isWithin(time, Faults.SHORTEST);
   }
 
   /**
-   * A ratio kept as two durations, so that scaling rounds only once. It multiplies nanoseconds,
-   * because the products of {@link Duration} load {@code BigDecimal}: 13 ms of each start.
+   * A ratio that is stored as two durations, so that scaling rounds only once. The arithmetic uses
+   * nanoseconds, because {@link Duration#multipliedBy} loads {@code BigDecimal}, which would add 13
+   * ms to the start of the process.
    */
   private record Scale(Duration to, Duration from) {
 

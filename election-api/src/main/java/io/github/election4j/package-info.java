@@ -34,13 +34,12 @@
  *       task whenever this member leads.
  *   <li>{@link Election#runJobIfLeader runJobIfLeader(name, job)} runs a job now if this member
  *       leads. A hand-over waits for the job, for at most the task grace period.
- *   <li>{@link Election#isLeader isLeader()} tells whether this member leads at this moment.
- *   <li>{@link Election#health health()} answers liveness and readiness probes.
+ *   <li>{@link Election#isLeader isLeader()} returns whether this member leads at this moment.
+ *   <li>{@link Election#health health()} returns the result for liveness and readiness probes.
  *   <li>{@link Election#close close()} hands over the leadership and stops this member.
  * </ul>
  *
- * <p>{@link ElectionBuilder} has the settings. {@link Leadership} tells a task whether it may
- * continue, and provides its fencing token.
+ * <p>{@link ElectionBuilder} has the settings. A task uses its {@link Leadership} to check whether it may continue, and to get its fencing token.
  *
  * <h2>Terminology</h2>
  *
