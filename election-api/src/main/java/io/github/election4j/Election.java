@@ -92,16 +92,6 @@ import java.util.function.Supplier;
 public interface Election extends AutoCloseable {
 
   /**
-   * Returns a builder for a member with a configured id, such as a persistent member.
-   *
-   * @param id the member's id, unique in the cluster; not null
-   * @return a new builder
-   */
-  static ElectionBuilder builder(String id) {
-    return new ElectionBuilder(id);
-  }
-
-  /**
    * Returns a builder for a replica, which is a member that needs neither a configured id nor a
    * disk. Call {@link ElectionBuilder#replicas(String)} on the builder.
    *
@@ -109,6 +99,16 @@ public interface Election extends AutoCloseable {
    */
   static ElectionBuilder builder() {
     return new ElectionBuilder("");
+  }
+
+  /**
+   * Returns a builder for a member with a configured id, such as a persistent member.
+   *
+   * @param id the member's id, unique in the cluster; not null
+   * @return a new builder
+   */
+  static ElectionBuilder builder(String id) {
+    return new ElectionBuilder(id);
   }
 
   /**
@@ -131,25 +131,13 @@ public interface Election extends AutoCloseable {
    *   <li>{@code state}, unless the builder is given another vote store.
    * </ul>
    *
-   * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix,
-   * and the name of a builder method is also accepted as a key. It is an error if two spellings of
-   * the same key have different values. Words such as {@code WIDE} may have any case, and switches
-   * are {@code true} or {@code false}. The environment variables that Kubernetes sets for a
-   * service, such as {@code ELECTION_PORT}, are skipped.
-   *
-   * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
-   * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. In one
-   * value, commas, spaces or line breaks separate the entries, and a list with several entries may end with a comma. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
-   * Semicolons, empty entries and unpaired quotes are refused.
-   *
-   * <p>A list that looks truncated is refused too, because a member whose list contains only that member would form a cluster of its own. A list looks truncated if a comma follows its only entry, if its indexes have a gap, or if it is given both as one value and by indexed keys, with different entries. {@link
-   * java.util.Properties} keeps only the last value of a repeated key, and the library cannot detect the lost values. Therefore do not repeat the key for each member. To continue a list on the next line, end the line with a backslash.
-   *
-   * <p><b>Comments and paths.</b> A comment after a value is refused. A path that contains a semicolon or a placeholder such as {@code %i} is refused too, unless that path already exists.
-   *
    * <p>You can use the methods of the builder to change or add settings afterwards. {@link
    * ElectionBuilder#start()} reads the keys of the transport, such as {@code bind} and {@code
    * tls-cert}, and reports all errors together, each with its key and value.
+   *
+   * <p>The {@linkplain io.github.election4j package documentation} has the rules for the spelling
+   * of keys, and for lists, comments and paths. In a properties file, do not repeat a key, because
+   * {@link java.util.Properties} keeps only the last value.
    *
    * @param properties the settings, for example {@link java.util.Properties} or the environment;
    *     the map is copied. A value may be a list, a nested map, or any other object, which is read
@@ -183,220 +171,6 @@ public interface Election extends AutoCloseable {
   static ElectionBuilder builderFrom(Function<String, String> properties) {
     return GivenProperties.builder(
         new FunctionLookup(Objects.requireNonNull(properties, "properties")));
-  }
-
-  /**
-   * Starts many members in parallel, typically one member for each group that this process takes
-   * part in. This method blocks like {@link ElectionBuilder#start()}, but members that use the same
-   * state directory share their fsyncs. All builders are validated first, and the members are then
-   * started on virtual threads. If any member cannot start, all the others are closed.
-   *
-   * @param builders one builder for each member
-   * @return the running members, in the order of the builders; close them with {@link #closeAll}
-   * @throws ConfigurationException if the settings of a builder are invalid
-   * @throws ElectionException if a member cannot start, or if the process would have more than
-   *     65,535 open elections; in the latter case no member was started
-   */
-  static List<Election> startAll(Collection<ElectionBuilder> builders) {
-    return SideBySide.start(builders);
-  }
-
-  /**
-   * Closes many members in parallel, each as by {@link #close()}. Blocks until all members are
-   * closed, for at most the longest of their close timeouts.
-   *
-   * @param elections the elections to close
-   */
-  static void closeAll(Collection<? extends Election> elections) {
-    elections.forEach(Election::beginClose);
-    elections.forEach(Election::close);
-  }
-
-  /**
-   * Removes the records of groups that are no longer needed from a state directory, and frees their
-   * disk space. Other elections of this process may keep using the directory meanwhile. Blocks for
-   * a few fsyncs, regardless of the number of groups. The removal is atomic: after a crash, either
-   * all of the records are gone or none of them.
-   *
-   * <p>Close a group on all members before you retire it on any member, and retire it on all
-   * members before you reuse its name. A member on which the group was retired has forgotten its
-   * votes. Members that still have their records therefore treat it like a member that has lost its
-   * disk, and do not count its vote.
-   *
-   * <p><b>Fencing tokens.</b> If the name of a retired group is reused, the terms start again at 1.
-   * A resource that remembers the highest fencing token then rejects the new leader, and would
-   * accept a late request from the old leader. Prefer a new group name. Otherwise, reset the token
-   * in the resource after the old leader's work has ended.
-   *
-   * <p>Records in an application's own {@linkplain ElectionBuilder#voteStore vote store} are not
-   * affected. Delete such a record yourself, completely and under the same rules.
-   *
-   * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
-   * @param groups the groups to retire; groups without a record are ignored, so the call can safely
-   *     be repeated
-   * @return the groups whose records were removed, sorted; unmodifiable
-   * @throws ElectionException if one of the groups is open, another process is using the directory,
-   *     or the directory holds no state; in these cases nothing is removed. Also thrown if the disk
-   *     fails, in which case the records may be gone, and the other elections in the directory fail
-   *     at their next write
-   */
-  static List<String> retire(Path stateDirectory, Collection<String> groups) {
-    Set<String> distinct = Set.copyOf(Objects.requireNonNull(groups, "groups"));
-    return engineFor(stateDirectory).retire(stateDirectory, distinct);
-  }
-
-  /**
-   * Returns the groups that have a record in a state directory, whether or not they are open.
-   * Blocks for disk I/O. A group that is not in the result starts as a new election.
-   *
-   * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
-   * @return the groups, sorted; empty if the directory holds no state; unmodifiable
-   * @throws ElectionException if another process is using the directory, or the directory cannot be
-   *     read
-   */
-  static List<String> groupsOnRecord(Path stateDirectory) {
-    return engineFor(stateDirectory).groupsOnRecord(stateDirectory);
-  }
-
-  private static ElectionEngine engineFor(Path stateDirectory) {
-    Faults faults = new Faults();
-    faults.requireNamed("stateDirectory", Objects.requireNonNull(stateDirectory, "stateDirectory"));
-    Optional<ElectionEngine> engine = new Providers().engine(faults);
-    faults.throwIfAny();
-    return engine.orElseThrow();
-  }
-
-  /**
-   * Returns whether this member is the active leader at this moment. Each call checks the lease
-   * against the monotonic clock. This method is a volatile read that never blocks or throws, even
-   * after {@link #close()}.
-   *
-   * <p>The result may be out of date by the time the caller acts on it. Run work that must not
-   * happen twice in a {@linkplain #whileLeader task}, and use {@link Leadership#term()} as its
-   * fencing token.
-   *
-   * @return true while this member is the leader and holds a valid lease
-   */
-  boolean isLeader();
-
-  /**
-   * Returns the elected leader, as known to this member. The leader may not be active yet. This
-   * method is a volatile read that never blocks or throws, even after {@link #close()}.
-   *
-   * @return the leader, possibly this member; empty if none is known
-   */
-  Optional<Leader> leader();
-
-  /**
-   * Returns a snapshot of this member's state and its view of the cluster. All components except
-   * the counters describe the same instant. This method is a volatile read that never blocks or
-   * throws, even after {@link #close()}.
-   *
-   * @return the status
-   */
-  ElectionStatus status();
-
-  /**
-   * Returns whether this member is live and ready, for liveness and readiness probes. Never blocks
-   * or throws, even after {@link #close()}.
-   *
-   * @return the health, with the reason; {@link ElectionHealth} lists the cases
-   */
-  ElectionHealth health();
-
-  /**
-   * Returns the heartbeat interval and timeouts that this member currently uses. They are longer
-   * than the configured values while this member, or the leader that it follows, has {@linkplain
-   * ElectionBuilder#stretchUpTo(Duration) lengthened} them in response to delays. This method is a
-   * volatile read that never blocks or throws, even after {@link #close()}.
-   *
-   * @return the timing in effect
-   */
-  default ElectionSettings.Timing timing() {
-    return ElectionSettings.Timing.LOCAL;
-  }
-
-  /**
-   * Blocks until this member knows a leader. Returns immediately if a leader is already known.
-   *
-   * @param timeout the maximum time to wait
-   * @return the leader, as returned by {@link #leader()}
-   * @throws InterruptedException if interrupted before or while waiting
-   * @throws TimeoutException if no leader was known in time; the message describes the state of
-   *     this member
-   * @throws IllegalStateException if this member is closed or has failed, before or during the call
-   */
-  Leader awaitLeader(Duration timeout) throws InterruptedException, TimeoutException;
-
-  /**
-   * Runs a task whenever this member is the active leader, once per leadership. The task starts
-   * when the leadership begins, or immediately if this member is already the active leader. This
-   * method does not block.
-   *
-   * <p>Each run of the task has its own virtual thread. Runs of the same registration never
-   * overlap: if a run continues after the leadership was lost, the next run starts only when the
-   * earlier run has ended. Tasks of different registrations run in parallel.
-   *
-   * <p>When the leadership is lost, {@link Leadership#isValid()} first becomes false, then the task
-   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. A hand-over
-   * waits for all tasks to end, for at most the task grace period, before it releases the lease.
-   * Use {@link #runJobIfLeader} for work that a hand-over should not interrupt.
-   *
-   * <p>If the task returns or throws on its own, the member remains the leader, and the task does
-   * not run again in the same term. To recover from exceptions, register the task with a
-   * {@linkplain #whileLeader(LeadershipTask, OnFailure) failure policy}.
-   *
-   * <p>Each run has the context class loader and the inheritable thread locals that the calling
-   * thread has during this call.
-   *
-   * @param task the work of the leader
-   * @return the registration. Closing it prevents further runs and interrupts the current run,
-   *     without waiting for that run to end. A run that closes its own registration is not
-   *     interrupted
-   * @throws IllegalStateException if this member is closed or has failed
-   */
-  Registration whileLeader(LeadershipTask task);
-
-  /**
-   * Runs a task whenever this member is the active leader, like {@link
-   * #whileLeader(LeadershipTask)}, and applies a policy to failed runs. A run fails if it throws an
-   * exception while the leadership lasts and the registration is open. Each failure is logged with
-   * its stack trace and counted in {@link #tasks()}. An exception thrown after the leadership or
-   * the registration has ended does not count as a failure, because the interrupt itself can cause
-   * I/O operations to throw.
-   *
-   * @param task the work of the leader
-   * @param onFailure whether to run the task again or to give up the leadership
-   * @return the registration. Closing it also cancels the delay that follows a failure
-   * @throws IllegalStateException if this member is closed or has failed
-   */
-  default Registration whileLeader(LeadershipTask task, OnFailure onFailure) {
-    throw new UnsupportedOperationException(
-        "this engine does not support OnFailure; use the current version of election-core");
-  }
-
-  /**
-   * Runs a task on the calling thread if this member is the active leader, and otherwise returns
-   * immediately. Calls may be concurrent and nested. Blocks only while the task runs.
-   *
-   * <p>The run is treated like any other task: a hand-over and {@link #close()} wait for it for at
-   * most the task grace period, and {@link #resign} and {@code close()} behave as they do when
-   * called from a task. When the leadership ends, the library interrupts the calling thread, but
-   * never after this method has returned. This method clears the library's interrupt, and returns
-   * true if the task ends with the resulting {@link InterruptedException}. An interrupt from
-   * another source is preserved, unless it arrives after the library's interrupt.
-   *
-   * @param task the work of the leader
-   * @return whether the task was run; always false after {@link #close()}
-   * @throws Exception if the task throws; the exception is also logged, and counted in {@link
-   *     #tasks()} or {@link #runsCutShort()}
-   * @deprecated Use {@link #runJobIfLeader}. With this method, a hand-over interrupts the task
-   *     immediately, and the result does not indicate whether the task has finished.
-   */
-  @Deprecated
-  default boolean runIfLeader(LeadershipTask task) throws Exception {
-    throw new UnsupportedOperationException(
-        "this engine does not support runIfLeader; use the current version of election-core");
   }
 
   /**
@@ -445,14 +219,50 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. This method works on every member, even on a member that has no jobs itself, because the leader sends its records to all members. The records may be about a second old. A job that is no longer scheduled anywhere
-   * is removed no later than one day after its next tick. Never blocks or throws, even after {@link
-   * #close()}.
+   * Runs a task whenever this member is the active leader, once per leadership. The task starts
+   * when the leadership begins, or immediately if this member is already the active leader. This
+   * method does not block.
    *
-   * @return the jobs, sorted by name; unmodifiable
+   * <p>Each run of the task has its own virtual thread. Runs of the same registration never
+   * overlap: if a run continues after the leadership was lost, the next run starts only when the
+   * earlier run has ended. Tasks of different registrations run in parallel.
+   *
+   * <p>When the leadership is lost, {@link Leadership#isValid()} first becomes false, then the task
+   * is interrupted, and finally {@link ElectionEvent.LeadershipLost} is delivered. A hand-over
+   * waits for all tasks to end, for at most the task grace period, before it releases the lease.
+   * Use {@link #runJobIfLeader} for work that a hand-over should not interrupt.
+   *
+   * <p>If the task returns or throws on its own, the member remains the leader, and the task does
+   * not run again in the same term. To recover from exceptions, register the task with a
+   * {@linkplain #whileLeader(LeadershipTask, OnFailure) failure policy}.
+   *
+   * <p>Each run has the context class loader and the inheritable thread locals that the calling
+   * thread has during this call.
+   *
+   * @param task the work of the leader
+   * @return the registration. Closing it prevents further runs and interrupts the current run,
+   *     without waiting for that run to end. A run that closes its own registration is not
+   *     interrupted
+   * @throws IllegalStateException if this member is closed or has failed
    */
-  default List<JobStatus> jobs() {
-    return List.of();
+  Registration whileLeader(LeadershipTask task);
+
+  /**
+   * Runs a task whenever this member is the active leader, like {@link
+   * #whileLeader(LeadershipTask)}, and applies a policy to failed runs. A run fails if it throws an
+   * exception while the leadership lasts and the registration is open. Each failure is logged with
+   * its stack trace and counted in {@link #tasks()}. An exception thrown after the leadership or
+   * the registration has ended does not count as a failure, because the interrupt itself can cause
+   * I/O operations to throw.
+   *
+   * @param task the work of the leader
+   * @param onFailure whether to run the task again or to give up the leadership
+   * @return the registration. Closing it also cancels the delay that follows a failure
+   * @throws IllegalStateException if this member is closed or has failed
+   */
+  default Registration whileLeader(LeadershipTask task, OnFailure onFailure) {
+    throw new UnsupportedOperationException(
+        "this engine does not support OnFailure; use the current version of election-core");
   }
 
   /**
@@ -508,24 +318,104 @@ public interface Election extends AutoCloseable {
   }
 
   /**
-   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} were interrupted by
-   * the end of a leadership since the member started. Never blocks or throws, even after {@link
-   * #close()}.
+   * Returns whether this member is the active leader at this moment. Each call checks the lease
+   * against the monotonic clock. This method is a volatile read that never blocks or throws, even
+   * after {@link #close()}.
    *
-   * @return the number of interrupted runs
+   * <p>The result may be out of date by the time the caller acts on it. Run work that must not
+   * happen twice in a {@linkplain #whileLeader task}, and use {@link Leadership#term()} as its
+   * fencing token.
+   *
+   * @return true while this member is the leader and holds a valid lease
    */
-  default long runsCutShort() {
-    return 0;
+  boolean isLeader();
+
+  /**
+   * Returns whether this member is live and ready, for liveness and readiness probes. Never blocks
+   * or throws, even after {@link #close()}.
+   *
+   * @return the health, with the reason; {@link ElectionHealth} lists the cases
+   */
+  ElectionHealth health();
+
+  /**
+   * Blocks until this member has stopped, without a timeout, and throws an exception if the member
+   * has failed. Call this method at the end of {@code main}, because the library's threads do not
+   * keep the JVM running. A failed member never leads or votes again, so its process should exit
+   * and be restarted.
+   *
+   * @throws ElectionException if this member has failed, before or during the call; the message
+   *     gives the reason
+   * @throws InterruptedException if interrupted before or while waiting
+   */
+  default void awaitStop() throws InterruptedException {
+    throw new UnsupportedOperationException(
+        "this engine does not support awaitStop; use the current version of election-core");
   }
 
   /**
-   * Returns all counters of this member as name-value pairs, for export to a metrics system. Never
-   * blocks or throws, even after {@link #close()}.
+   * Stops this member, after a hand-over if it is the leader. This method interrupts the tasks,
+   * delivers the remaining events up to {@link ElectionEvent.Stopped} to the listeners, and closes
+   * the transport and the vote store. When it returns, this member is not the leader, and its
+   * address and state directory are free.
    *
-   * @return the counters at this moment
+   * <p>This method blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout}.
+   * A replica whose vote the other members still need may block longer, by up to the duration of
+   * one failover. Tasks and listeners that are still running at the end of this time are
+   * interrupted, logged and abandoned.
+   *
+   * <p>The method also waits until the messages about the shutdown have been logged. A blocked
+   * logger adds at most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and
+   * does not delay the hand-over.
+   *
+   * <p>This method is idempotent and never throws. A second call waits for the first call, within
+   * the same time limit. It may be called at any time, even while the member is starting or
+   * campaigning. When called from a listener, it does not wait for that listener to return. When
+   * called from a task, it does not block at all, and the member stops once the task has returned.
+   * If the calling thread is interrupted, the method continues within its time limit and restores
+   * the interrupt status.
    */
-  default NamedCounters namedCounters() {
-    return NamedCounters.of(status().counters(), tasks(), runsCutShort());
+  @Override
+  void close();
+
+  /**
+   * Returns the elected leader, as known to this member. The leader may not be active yet. This
+   * method is a volatile read that never blocks or throws, even after {@link #close()}.
+   *
+   * @return the leader, possibly this member; empty if none is known
+   */
+  Optional<Leader> leader();
+
+  /**
+   * Blocks until this member knows a leader. Returns immediately if a leader is already known.
+   *
+   * @param timeout the maximum time to wait
+   * @return the leader, as returned by {@link #leader()}
+   * @throws InterruptedException if interrupted before or while waiting
+   * @throws TimeoutException if no leader was known in time; the message describes the state of
+   *     this member
+   * @throws IllegalStateException if this member is closed or has failed, before or during the call
+   */
+  Leader awaitLeader(Duration timeout) throws InterruptedException, TimeoutException;
+
+  /**
+   * Returns a snapshot of this member's state and its view of the cluster. All components except
+   * the counters describe the same instant. This method is a volatile read that never blocks or
+   * throws, even after {@link #close()}.
+   *
+   * @return the status
+   */
+  ElectionStatus status();
+
+  /**
+   * Returns the scheduled jobs of the cluster, with their next ticks and their latest runs. This method works on every member, even on a member that has no jobs itself, because the leader sends its records to all members. The records may be about a second old. A job that is no longer scheduled anywhere
+   * is removed no later than one day after its next tick. Never blocks or throws, even after {@link
+   * #close()}.
+   *
+   * @return the jobs, sorted by name; unmodifiable
+   */
+  default List<JobStatus> jobs() {
+    return List.of();
   }
 
   /**
@@ -537,6 +427,19 @@ public interface Election extends AutoCloseable {
   default TaskStatus tasks() {
     return TaskStatus.NONE;
   }
+
+  /**
+   * Adds a listener for all subsequent events. The listener receives the events on its own virtual
+   * thread, one at a time and in the order in which they happened. This method does not block. If a
+   * listener must not miss the first event, add it to the {@linkplain ElectionBuilder#listener
+   * builder} instead.
+   *
+   * @param listener receives later events
+   * @return the registration. Closing it removes the listener, so that no further event is
+   *     delivered, but does not wait for a delivery in progress
+   * @throws IllegalStateException if this member is closed or has failed
+   */
+  Registration addListener(ElectionListener listener);
 
   /**
    * Runs a task in one term only: in the current term if this member is the active leader, and
@@ -551,17 +454,33 @@ public interface Election extends AutoCloseable {
   Registration whileLeaderOnce(LeadershipTask task);
 
   /**
-   * Adds a listener for all subsequent events. The listener receives the events on its own virtual
-   * thread, one at a time and in the order in which they happened. This method does not block. If a
-   * listener must not miss the first event, add it to the {@linkplain ElectionBuilder#listener
-   * builder} instead.
+   * Sets whether this member may become the leader. For example, pass true once the application has
+   * started, and false when its shutdown begins. An ineligible member still votes and follows the
+   * leader, but does not campaign and is not chosen as the successor in a hand-over. If the leader
+   * becomes ineligible, it hands over as {@link #resign} does, and its tasks have the task grace
+   * period to finish. While no member is eligible, there is no leader.
    *
-   * @param listener receives later events
-   * @return the registration. Closing it removes the listener, so that no further event is
-   *     delivered, but does not wait for a delivery in progress
-   * @throws IllegalStateException if this member is closed or has failed
+   * <p>This method waits neither for the hand-over nor for an election. It does nothing after
+   * {@link #close()}.
+   *
+   * @param eligible whether this member may lead; initially the value of {@link
+   *     ElectionBuilder#eligible}
    */
-  Registration addListener(ElectionListener listener);
+  default void eligible(boolean eligible) {
+    throw new UnsupportedOperationException(
+        "this engine does not support eligible; use the current version of election-core");
+  }
+
+  /**
+   * Returns whether this member may currently lead. A member is ineligible if the application has
+   * passed false to {@link #eligible}, while one of its tasks hangs, and during the delay that {@link OnFailure#resign()} imposes after a task has failed. This method is a volatile read that never blocks or throws.
+   *
+   * @return whether this member is eligible, regardless of its priority; false after {@link
+   *     #close()}
+   */
+  default boolean isEligible() {
+    return true;
+  }
 
   /**
    * Gives up the leadership, hands over to the best successor, and blocks until the next leader is
@@ -621,44 +540,37 @@ public interface Election extends AutoCloseable {
       throws InterruptedException, TimeoutException;
 
   /**
-   * Sets whether this member may become the leader. For example, pass true once the application has
-   * started, and false when its shutdown begins. An ineligible member still votes and follows the
-   * leader, but does not campaign and is not chosen as the successor in a hand-over. If the leader
-   * becomes ineligible, it hands over as {@link #resign} does, and its tasks have the task grace
-   * period to finish. While no member is eligible, there is no leader.
+   * Returns all counters of this member as name-value pairs, for export to a metrics system. Never
+   * blocks or throws, even after {@link #close()}.
    *
-   * <p>This method waits neither for the hand-over nor for an election. It does nothing after
-   * {@link #close()}.
-   *
-   * @param eligible whether this member may lead; initially the value of {@link
-   *     ElectionBuilder#eligible}
+   * @return the counters at this moment
    */
-  default void eligible(boolean eligible) {
-    throw new UnsupportedOperationException(
-        "this engine does not support eligible; use the current version of election-core");
+  default NamedCounters namedCounters() {
+    return NamedCounters.of(status().counters(), tasks(), runsCutShort());
   }
 
   /**
-   * Returns whether this member may currently lead. A member is ineligible if the application has
-   * passed false to {@link #eligible}, while one of its tasks hangs, and during the delay that {@link OnFailure#resign()} imposes after a task has failed. This method is a volatile read that never blocks or throws.
+   * Returns how many calls to {@link #runJobIfLeader} and {@link #runIfLeader} were interrupted by
+   * the end of a leadership since the member started. Never blocks or throws, even after {@link
+   * #close()}.
    *
-   * @return whether this member is eligible, regardless of its priority; false after {@link
-   *     #close()}
+   * @return the number of interrupted runs
    */
-  default boolean isEligible() {
-    return true;
+  default long runsCutShort() {
+    return 0;
   }
 
   /**
-   * Makes this member forget the leader and wait for an election, as it does after a start. The
-   * member keeps its term, its vote, its lease commitments and its list of members. If this member
-   * is the leader, it stops leading without a hand-over, so the other members have to wait until
-   * its lease has expired; prefer {@link #resign}. This method does not wait for the election, and
-   * blocks at most for one write to disk.
+   * Returns the heartbeat interval and timeouts that this member currently uses. They are longer
+   * than the configured values while this member, or the leader that it follows, has {@linkplain
+   * ElectionBuilder#stretchUpTo(Duration) lengthened} them in response to delays. This method is a
+   * volatile read that never blocks or throws, even after {@link #close()}.
    *
-   * @throws IllegalStateException if this member is closed or has failed
+   * @return the timing in effect
    */
-  void reset();
+  default ElectionSettings.Timing timing() {
+    return ElectionSettings.Timing.LOCAL;
+  }
 
   /**
    * Changes the membership of the cluster, one voter at a time. A quorum confirms each step before
@@ -690,6 +602,22 @@ public interface Election extends AutoCloseable {
       throws InterruptedException, TimeoutException;
 
   /**
+   * Changes the members, one voter at a time.
+   *
+   * @param members the complete new list of members
+   * @param timeout the maximum time to wait
+   * @return the members in effect
+   * @throws InterruptedException if interrupted before or while waiting
+   * @throws TimeoutException if the change was not finished in time
+   * @deprecated Use {@link #updateMembers(List, Duration)}.
+   */
+  @Deprecated
+  default Collection<Member> updateMembers(Collection<Member> members, Duration timeout)
+      throws InterruptedException, TimeoutException {
+    return updateMembers(List.copyOf(members), timeout);
+  }
+
+  /**
    * Keeps the membership in sync with the list that a supplier returns, for example from service
    * discovery. Call this method on every member; only the leader calls the supplier. When two
    * consecutive results are equal, the leader changes the membership as {@link #updateMembers}
@@ -709,6 +637,128 @@ public interface Election extends AutoCloseable {
    * @throws IllegalStateException if this member is closed or has failed
    */
   Registration syncMembers(Supplier<List<Member>> members, Duration every);
+
+  /**
+   * Makes this member forget the leader and wait for an election, as it does after a start. The
+   * member keeps its term, its vote, its lease commitments and its list of members. If this member
+   * is the leader, it stops leading without a hand-over, so the other members have to wait until
+   * its lease has expired; prefer {@link #resign}. This method does not wait for the election, and
+   * blocks at most for one write to disk.
+   *
+   * @throws IllegalStateException if this member is closed or has failed
+   */
+  void reset();
+
+  /**
+   * Starts many members in parallel, typically one member for each group that this process takes
+   * part in. This method blocks like {@link ElectionBuilder#start()}, but members that use the same
+   * state directory share their fsyncs. All builders are validated first, and the members are then
+   * started on virtual threads. If any member cannot start, all the others are closed.
+   *
+   * @param builders one builder for each member
+   * @return the running members, in the order of the builders; close them with {@link #closeAll}
+   * @throws ConfigurationException if the settings of a builder are invalid
+   * @throws ElectionException if a member cannot start, or if the process would have more than
+   *     65,535 open elections; in the latter case no member was started
+   */
+  static List<Election> startAll(Collection<ElectionBuilder> builders) {
+    return SideBySide.start(builders);
+  }
+
+  /**
+   * Closes many members in parallel, each as by {@link #close()}. Blocks until all members are
+   * closed, for at most the longest of their close timeouts.
+   *
+   * @param elections the elections to close
+   */
+  static void closeAll(Collection<? extends Election> elections) {
+    elections.forEach(Election::beginClose);
+    elections.forEach(Election::close);
+  }
+
+  /**
+   * Begins to close this member, and returns without waiting. Call {@code close()} to wait until
+   * the member has stopped. An implementation may leave all the work to {@code close()}.
+   */
+  default void beginClose() {}
+
+  /**
+   * Returns the groups that have a record in a state directory, whether or not they are open.
+   * Blocks for disk I/O. A group that is not in the result starts as a new election.
+   *
+   * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
+   * @return the groups, sorted; empty if the directory holds no state; unmodifiable
+   * @throws ElectionException if another process is using the directory, or the directory cannot be
+   *     read
+   */
+  static List<String> groupsOnRecord(Path stateDirectory) {
+    return engineFor(stateDirectory).groupsOnRecord(stateDirectory);
+  }
+
+  /**
+   * Removes the records of groups that are no longer needed from a state directory, and frees their
+   * disk space. Other elections of this process may keep using the directory meanwhile. Blocks for
+   * a few fsyncs, regardless of the number of groups. The removal is atomic: after a crash, either
+   * all of the records are gone or none of them.
+   *
+   * <p>Close a group on all members before you retire it on any member, and retire it on all
+   * members before you reuse its name. A member on which the group was retired has forgotten its
+   * votes. Members that still have their records therefore treat it like a member that has lost its
+   * disk, and do not count its vote.
+   *
+   * <p><b>Fencing tokens.</b> If the name of a retired group is reused, the terms start again at 1.
+   * A resource that remembers the highest fencing token then rejects the new leader, and would
+   * accept a late request from the old leader. Prefer a new group name. Otherwise, reset the token
+   * in the resource after the old leader's work has ended.
+   *
+   * <p>Records in an application's own {@linkplain ElectionBuilder#voteStore vote store} are not
+   * affected. Delete such a record yourself, completely and under the same rules.
+   *
+   * @param stateDirectory as given to {@link ElectionBuilder#stateDirectory}
+   * @param groups the groups to retire; groups without a record are ignored, so the call can safely
+   *     be repeated
+   * @return the groups whose records were removed, sorted; unmodifiable
+   * @throws ElectionException if one of the groups is open, another process is using the directory,
+   *     or the directory holds no state; in these cases nothing is removed. Also thrown if the disk
+   *     fails, in which case the records may be gone, and the other elections in the directory fail
+   *     at their next write
+   */
+  static List<String> retire(Path stateDirectory, Collection<String> groups) {
+    Set<String> distinct = Set.copyOf(Objects.requireNonNull(groups, "groups"));
+    return engineFor(stateDirectory).retire(stateDirectory, distinct);
+  }
+
+  private static ElectionEngine engineFor(Path stateDirectory) {
+    Faults faults = new Faults();
+    faults.requireNamed("stateDirectory", Objects.requireNonNull(stateDirectory, "stateDirectory"));
+    Optional<ElectionEngine> engine = new Providers().engine(faults);
+    faults.throwIfAny();
+    return engine.orElseThrow();
+  }
+
+  /**
+   * Runs a task on the calling thread if this member is the active leader, and otherwise returns
+   * immediately. Calls may be concurrent and nested. Blocks only while the task runs.
+   *
+   * <p>The run is treated like any other task: a hand-over and {@link #close()} wait for it for at
+   * most the task grace period, and {@link #resign} and {@code close()} behave as they do when
+   * called from a task. When the leadership ends, the library interrupts the calling thread, but
+   * never after this method has returned. This method clears the library's interrupt, and returns
+   * true if the task ends with the resulting {@link InterruptedException}. An interrupt from
+   * another source is preserved, unless it arrives after the library's interrupt.
+   *
+   * @param task the work of the leader
+   * @return whether the task was run; always false after {@link #close()}
+   * @throws Exception if the task throws; the exception is also logged, and counted in {@link
+   *     #tasks()} or {@link #runsCutShort()}
+   * @deprecated Use {@link #runJobIfLeader}. With this method, a hand-over interrupts the task
+   *     immediately, and the result does not indicate whether the task has finished.
+   */
+  @Deprecated
+  default boolean runIfLeader(LeadershipTask task) throws Exception {
+    throw new UnsupportedOperationException(
+        "this engine does not support runIfLeader; use the current version of election-core");
+  }
 
   /**
    * Runs a task in one term only.
@@ -734,66 +784,4 @@ public interface Election extends AutoCloseable {
   default Registration follow(Supplier<? extends Collection<Member>> members, Duration every) {
     return syncMembers(() -> List.copyOf(members.get()), every);
   }
-
-  /**
-   * Changes the members, one voter at a time.
-   *
-   * @param members the complete new list of members
-   * @param timeout the maximum time to wait
-   * @return the members in effect
-   * @throws InterruptedException if interrupted before or while waiting
-   * @throws TimeoutException if the change was not finished in time
-   * @deprecated Use {@link #updateMembers(List, Duration)}.
-   */
-  @Deprecated
-  default Collection<Member> updateMembers(Collection<Member> members, Duration timeout)
-      throws InterruptedException, TimeoutException {
-    return updateMembers(List.copyOf(members), timeout);
-  }
-
-  /**
-   * Blocks until this member has stopped, without a timeout, and throws an exception if the member
-   * has failed. Call this method at the end of {@code main}, because the library's threads do not
-   * keep the JVM running. A failed member never leads or votes again, so its process should exit
-   * and be restarted.
-   *
-   * @throws ElectionException if this member has failed, before or during the call; the message
-   *     gives the reason
-   * @throws InterruptedException if interrupted before or while waiting
-   */
-  default void awaitStop() throws InterruptedException {
-    throw new UnsupportedOperationException(
-        "this engine does not support awaitStop; use the current version of election-core");
-  }
-
-  /**
-   * Stops this member, after a hand-over if it is the leader. This method interrupts the tasks,
-   * delivers the remaining events up to {@link ElectionEvent.Stopped} to the listeners, and closes
-   * the transport and the vote store. When it returns, this member is not the leader, and its
-   * address and state directory are free.
-   *
-   * <p>This method blocks for at most the {@linkplain ElectionBuilder#closeTimeout close timeout}.
-   * A replica whose vote the other members still need may block longer, by up to the duration of
-   * one failover. Tasks and listeners that are still running at the end of this time are
-   * interrupted, logged and abandoned.
-   *
-   * <p>The method also waits until the messages about the shutdown have been logged. A blocked
-   * logger adds at most 100 ms to the time limit, or 500 ms while the JVM is shutting down, and
-   * does not delay the hand-over.
-   *
-   * <p>This method is idempotent and never throws. A second call waits for the first call, within
-   * the same time limit. It may be called at any time, even while the member is starting or
-   * campaigning. When called from a listener, it does not wait for that listener to return. When
-   * called from a task, it does not block at all, and the member stops once the task has returned.
-   * If the calling thread is interrupted, the method continues within its time limit and restores
-   * the interrupt status.
-   */
-  @Override
-  void close();
-
-  /**
-   * Begins to close this member, and returns without waiting. Call {@code close()} to wait until
-   * the member has stopped. An implementation may leave all the work to {@code close()}.
-   */
-  default void beginClose() {}
 }

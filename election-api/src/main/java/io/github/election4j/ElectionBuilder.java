@@ -79,103 +79,6 @@ public final class ElectionBuilder {
     use(ElectionSettings.DEFAULTS, false);
   }
 
-  ElectionBuilder from(GivenProperties given) {
-    properties = Optional.of(given);
-    return this;
-  }
-
-  private void use(ElectionSettings settings, boolean isGiven) {
-    times = new TimingChoice(settings, isGiven);
-    group = settings.group();
-    maxClockDrift = settings.lease().maxClockDrift();
-    activation = settings.lease().activation();
-    refusedMeansDead = settings.lease().refusedMeansDead();
-    minimumQuorum = settings.minimumQuorum();
-    handOverOnShutdown = settings.handOver().onShutdown();
-    allowAdmin = settings.handOver().allowAdmin();
-    yieldAfter = Duration.ZERO;
-  }
-
-  /**
-   * Adds a voter with the default priority. Call this method once for each member, including the
-   * member that is being built.
-   *
-   * @param memberId the member's id: 1 to 128 of the characters {@code A-Z a-z 0-9 . _ : -},
-   *     beginning with a letter or a digit
-   * @param address the member's address, in the form that the transport expects, for example {@code
-   *     10.0.0.1:7400}
-   * @return this builder
-   */
-  public ElectionBuilder member(String memberId, String address) {
-    return member(
-        Member.of(requireNonNull(memberId, "memberId"), requireNonNull(address, "address")));
-  }
-
-  /**
-   * Adds a member: a voter, a witness or an observer.
-   *
-   * @param member the member's id, address, priority and kind
-   * @return this builder
-   */
-  public ElectionBuilder member(Member member) {
-    members.add(requireNonNull(member, "member"));
-    return this;
-  }
-
-  /**
-   * Adds several members.
-   *
-   * @param more the members to add
-   * @return this builder
-   */
-  public ElectionBuilder members(Collection<Member> more) {
-    requireNonNull(more, "more").forEach(this::member);
-    return this;
-  }
-
-  /**
-   * Makes this member join a running cluster instead of bootstrapping a new cluster. The member
-   * starts without a list of members and does not campaign. It receives the list from the leader
-   * once an operator has added it by calling {@link Election#updateMembers} on the leader.
-   *
-   * @param address the address of this member
-   * @return this builder
-   */
-  public ElectionBuilder joining(String address) {
-    joiningAddress = Optional.of(requireNonNull(address, "address"));
-    return this;
-  }
-
-  /**
-   * Bootstraps the cluster from members that discover each other, instead of from a fixed list.
-   * Each member calls the supplier until the result contains at least {@code count} members. The
-   * first {@code count} of those members, ordered by id, become the initial members, and any other
-   * member joins as with {@link #joining}. Pass only this member itself to {@link #member(String,
-   * String)}. A member that already has a stored record of a cluster does not call the supplier.
-   *
-   * <p>All members must use the same count, and their suppliers must eventually return the same
-   * members. No member becomes the leader until all initial members have the same list, and every
-   * other member in the supplier's result has confirmed that it belongs to no cluster. If any of
-   * them already belongs to a cluster, this member waits to be added to that cluster.
-   *
-   * <p>An initial member has the priority that the supplier assigns to it, unless the member sets a
-   * {@link #priority} other than the default. If the supplier assigns no priorities and several
-   * groups discover their members at the same address, each group takes its priorities from {@link
-   * Member#rankedFor}.
-   *
-   * @param count the number of initial members; at least 2
-   * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. It is called
-   *     about once a second on its own virtual thread, and may block. If it throws, or returns null
-   *     or a list that violates the {@link MembershipRules}, the error is logged and the supplier
-   *     is called again. It is never called after {@link Election#close()}
-   * @return this builder
-   */
-  public ElectionBuilder expectMembers(int count, Supplier<List<Member>> supplier) {
-    expected =
-        Optional.of(new ElectionPlan.ExpectedMembers(count, requireNonNull(supplier, "supplier")));
-    return this;
-  }
-
   /**
    * Makes this member a replica: one of any number of interchangeable processes that have neither
    * stable names nor disks, such as the pods of a Deployment. Use this method with {@link
@@ -237,20 +140,168 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Removes the placeholder id and member that {@code builderFrom} sets if no property identifies
-   * the member. A program can then read its settings from properties, and pass the replica list by
-   * calling {@code replicas}.
+   * Adds a voter with the default priority. Call this method once for each member, including the
+   * member that is being built.
+   *
+   * @param memberId the member's id: 1 to 128 of the characters {@code A-Z a-z 0-9 . _ : -},
+   *     beginning with a letter or a digit
+   * @param address the member's address, in the form that the transport expects, for example {@code
+   *     10.0.0.1:7400}
+   * @return this builder
    */
-  private void dropSubstitute() {
-    if (!replicas.isGiven() && properties.filter(GivenProperties::namesNobody).isPresent()) {
-      id = "";
-      members.removeFirst();
-      properties.orElseThrow().requireNoId();
-    }
+  public ElectionBuilder member(String memberId, String address) {
+    return member(
+        Member.of(requireNonNull(memberId, "memberId"), requireNonNull(address, "address")));
   }
 
-  boolean choosesAddress() {
-    return replicas.isGiven() && replicas.address.isEmpty();
+  /**
+   * Adds a member: a voter, a witness or an observer.
+   *
+   * @param member the member's id, address, priority and kind
+   * @return this builder
+   */
+  public ElectionBuilder member(Member member) {
+    members.add(requireNonNull(member, "member"));
+    return this;
+  }
+
+  /**
+   * Adds several members.
+   *
+   * @param more the members to add
+   * @return this builder
+   */
+  public ElectionBuilder members(Collection<Member> more) {
+    requireNonNull(more, "more").forEach(this::member);
+    return this;
+  }
+
+  /**
+   * Stores the term, the vote and the configuration in a directory. They are fsynced before each
+   * reply that depends on them. The directory belongs to this member permanently; never copy it or
+   * restore it from a backup. A member that has lost its directory cannot vote until it is removed
+   * from the cluster and added again, for example with {@code election members replace}. The member
+   * can keep its id.
+   *
+   * <p>A process that takes part in several groups uses the same directory and the same member id
+   * for all groups. The records of the groups then share fsyncs.
+   *
+   * @param directory on a local disk; created if it does not exist
+   * @return this builder
+   */
+  public ElectionBuilder stateDirectory(Path directory) {
+    storages.add(new Storage.Directory(requireNonNull(directory, "directory")));
+    return this;
+  }
+
+  /**
+   * Sets the name of the cluster. Members reject messages from other groups, so a wrong address cannot connect two clusters. Elections of different groups can share a process, an address and a
+   * state directory.
+   *
+   * @param group the name, with the same syntax as a member id; default {@code default}
+   * @return this builder
+   */
+  public ElectionBuilder group(String group) {
+    this.group = requireNonNull(group, "group");
+    return this;
+  }
+
+  /**
+   * Sets whether a shutdown hook closes the member when the JVM shuts down, for example on SIGTERM.
+   * Closing the member includes the hand-over. On Windows, Ctrl-C runs shutdown hooks, but {@code
+   * taskkill /f} and {@link Process#destroy} do not.
+   *
+   * @param enabled default false: the program closes the member itself
+   * @return this builder
+   */
+  public ElectionBuilder handOverOnShutdown(boolean enabled) {
+    handOverOnShutdown = enabled;
+    return this;
+  }
+
+  /**
+   * Sets the task grace period, which is how long a hand-over waits for tasks to end. If a task
+   * takes longer, the lease is not released, and the next leader waits until the lease has expired.
+   * A {@linkplain Election#runJobIfLeader job} is interrupted after nine tenths of the grace
+   * period; any other task is interrupted immediately.
+   *
+   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout
+   *     is not set, it is raised as necessary. The default is 1 s, or 15 s for {@linkplain
+   *     Election#schedule scheduled jobs}
+   * @return this builder
+   */
+  public ElectionBuilder taskGrace(Duration grace) {
+    times.taskGrace = Optional.of(requireNonNull(grace, "grace"));
+    return this;
+  }
+
+  /**
+   * Sets how long {@link Election#close()} may take in total. A replica whose vote the other
+   * members still need may take longer, by up to the duration of one failover, which is 7 s with the
+   * default timeouts.
+   *
+   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
+   *     the grace period is not set, it is lowered as necessary. The default is 2 s, or 22.5 s
+   *     while {@linkplain Election#schedule jobs are scheduled}
+   * @return this builder
+   */
+  public ElectionBuilder closeTimeout(Duration timeout) {
+    times.closeTimeout = Optional.of(requireNonNull(timeout, "timeout"));
+    return this;
+  }
+
+  /**
+   * Starts the member. Blocks until the member's stored state has been read and its address is
+   * bound, so the duration depends on the disk. This method does not wait for a leader: see {@link
+   * Election#awaitLeader}.
+   *
+   * @return the running member, which the caller must close
+   * @throws ConfigurationException if the settings are invalid; the exception lists all errors, and
+   *     nothing was started
+   * @throws ElectionException if the member cannot start: the address is in use, the state
+   *     directory belongs to another member, cannot be written or is in use, or the process has
+   *     65,535 open elections; nothing is left open
+   */
+  public Election start() {
+    return checked(new Providers()).get();
+  }
+
+  /**
+   * Adds a listener that receives all events, starting with the first event.
+   *
+   * @param listener called in order, on its own virtual thread
+   * @return this builder
+   */
+  public ElectionBuilder listener(ElectionListener listener) {
+    listeners.add(requireNonNull(listener, "listener"));
+    return this;
+  }
+
+  /**
+   * Sets whether this member may become the leader as soon as it has started. Pass false for a
+   * member that should vote immediately but lead only later, and call {@link Election#eligible}
+   * when the application is ready.
+   *
+   * @param atStart default true
+   * @return this builder
+   */
+  public ElectionBuilder eligible(boolean atStart) {
+    eligible = atStart;
+    return this;
+  }
+
+  /**
+   * Runs tasks and listeners on platform threads instead of virtual threads. Use this option for CPU-bound
+   * code and for code that pins its carrier thread (files, native code): a few such tasks can
+   * starve all virtual threads of the process. Each running task and each listener then takes about
+   * a megabyte of address space. With either kind of thread, the lease does not depend on the
+   * threads of tasks and listeners.
+   *
+   * @return this builder
+   */
+  public ElectionBuilder platformThreads() {
+    userThreads = ElectionPlan.UserThreads.PLATFORM;
+    return this;
   }
 
   /**
@@ -271,6 +322,20 @@ public final class ElectionBuilder {
    */
   public ElectionBuilder replicaAddress(String address) {
     replicas.address = Optional.of(requireNonNull(address, "address"));
+    return this;
+  }
+
+  /**
+   * Sets the failure domain of this replica, such as its zone or its node. The leader spreads the
+   * voters across the zones so that, where possible, a majority survives the loss of one zone. If
+   * no zones are set, the leader spreads the voters across address ranges. Applies only to
+   * replicas.
+   *
+   * @param zone the name of the zone; not blank, and at most 253 characters; none by default
+   * @return this builder
+   */
+  public ElectionBuilder replicaZone(String zone) {
+    replicas.zone = Optional.of(requireNonNull(zone, "zone"));
     return this;
   }
 
@@ -305,31 +370,45 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the failure domain of this replica, such as its zone or its node. The leader spreads the
-   * voters across the zones so that, where possible, a majority survives the loss of one zone. If
-   * no zones are set, the leader spreads the voters across address ranges. Applies only to
-   * replicas.
+   * Makes this member join a running cluster instead of bootstrapping a new cluster. The member
+   * starts without a list of members and does not campaign. It receives the list from the leader
+   * once an operator has added it by calling {@link Election#updateMembers} on the leader.
    *
-   * @param zone the name of the zone; not blank, and at most 253 characters; none by default
+   * @param address the address of this member
    * @return this builder
    */
-  public ElectionBuilder replicaZone(String zone) {
-    replicas.zone = Optional.of(requireNonNull(zone, "zone"));
+  public ElectionBuilder joining(String address) {
+    joiningAddress = Optional.of(requireNonNull(address, "address"));
     return this;
   }
 
   /**
-   * Sets whether a new cluster takes its first term from the wall clock, in hundredths of a second
-   * since 1970, instead of starting at 1. A cluster that is re-created then issues higher fencing
-   * tokens than its predecessor. Such terms need 64 bits. Enable this setting on all initial
-   * members or on none. It has no effect on an existing cluster. Replicas always take the first
-   * term from the clock.
+   * Bootstraps the cluster from members that discover each other, instead of from a fixed list.
+   * Each member calls the supplier until the result contains at least {@code count} members. The
+   * first {@code count} of those members, ordered by id, become the initial members, and any other
+   * member joins as with {@link #joining}. Pass only this member itself to {@link #member(String,
+   * String)}. A member that already has a stored record of a cluster does not call the supplier.
    *
-   * @param enabled default false
+   * <p>All members must use the same count, and their suppliers must eventually return the same
+   * members. No member becomes the leader until all initial members have the same list, and every
+   * other member in the supplier's result has confirmed that it belongs to no cluster. If any of
+   * them already belongs to a cluster, this member waits to be added to that cluster.
+   *
+   * <p>An initial member has the priority that the supplier assigns to it, unless the member sets a
+   * {@link #priority} other than the default. If the supplier assigns no priorities and several
+   * groups discover their members at the same address, each group takes its priorities from {@link
+   * Member#rankedFor}.
+   *
+   * @param count the number of initial members; at least 2
+   * @param supplier supplies the members, for example {@link MemberSuppliers#hosts}. It is called
+   *     about once a second on its own virtual thread, and may block. If it throws, or returns null
+   *     or a list that violates the {@link MembershipRules}, the error is logged and the supplier
+   *     is called again. It is never called after {@link Election#close()}
    * @return this builder
    */
-  public ElectionBuilder firstTermFromClock(boolean enabled) {
-    firstTermFromClock = enabled;
+  public ElectionBuilder expectMembers(int count, Supplier<List<Member>> supplier) {
+    expected =
+        Optional.of(new ElectionPlan.ExpectedMembers(count, requireNonNull(supplier, "supplier")));
     return this;
   }
 
@@ -350,27 +429,74 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets whether this member may become the leader as soon as it has started. Pass false for a
-   * member that should vote immediately but lead only later, and call {@link Election#eligible}
-   * when the application is ready.
+   * Makes the leader hand over to a voter of higher priority, so that the leadership returns to the
+   * preferred member after a failure. The preferred member must first respond without interruption
+   * for the given time, so that the leadership does not keep returning to a member that fails
+   * often. Even a leader that an operator has chosen hands over. Together with {@link
+   * Member#rankedFor}, this setting spreads the leaders of many groups across all members again.
    *
-   * @param atStart default true
+   * @param steady how long the preferred member must respond, for example 30 s; at least the
+   *     maximum election timeout. The default is 0, which disables these hand-overs
    * @return this builder
    */
-  public ElectionBuilder eligible(boolean atStart) {
-    eligible = atStart;
+  public ElectionBuilder yieldAfter(Duration steady) {
+    yieldAfter = requireNonNull(steady, "steady");
     return this;
   }
 
   /**
-   * Sets the name of the cluster. Members reject messages from other groups, so a wrong address cannot connect two clusters. Elections of different groups can share a process, an address and a
-   * state directory.
+   * Sets the minimum number of voters that are needed to elect or keep a leader. This setting
+   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum elects
+   * no leader.
    *
-   * @param group the name, with the same syntax as a member id; default {@code default}
+   * @param voters 1 to the number of voters; default 1; a majority of the voters is needed in any
+   *     case
    * @return this builder
    */
-  public ElectionBuilder group(String group) {
-    this.group = requireNonNull(group, "group");
+  public ElectionBuilder minimumQuorum(int voters) {
+    minimumQuorum = voters;
+    return this;
+  }
+
+  /**
+   * Sets whether a new cluster takes its first term from the wall clock, in hundredths of a second
+   * since 1970, instead of starting at 1. A cluster that is re-created then issues higher fencing
+   * tokens than its predecessor. Such terms need 64 bits. Enable this setting on all initial
+   * members or on none. It has no effect on an existing cluster. Replicas always take the first
+   * term from the clock.
+   *
+   * @param enabled default false
+   * @return this builder
+   */
+  public ElectionBuilder firstTermFromClock(boolean enabled) {
+    firstTermFromClock = enabled;
+    return this;
+  }
+
+  /**
+   * Keeps the term, the vote and the configuration in a store that the application provides.
+   *
+   * @param provider opens the store
+   * @return this builder
+   */
+  public ElectionBuilder voteStore(VoteStoreProvider provider) {
+    storages.add(new Storage.Custom(requireNonNull(provider, "provider")));
+    return this;
+  }
+
+  /**
+   * Keeps the term and the vote in memory only. Use this option for tests, and for work that may
+   * safely happen twice. For other processes without disks, use {@link #replicas(String)}.
+   *
+   * <p>A restarted member has forgotten its vote and its lease commitments, and can vote a second
+   * time in the same term. After a restart, a term can therefore have two leaders, and two leaders
+   * can be active at once. If all members were down at the same time, terms and fencing tokens
+   * start again from the beginning.
+   *
+   * @return this builder
+   */
+  public ElectionBuilder volatileVotes() {
+    storages.add(new Storage.Volatile());
     return this;
   }
 
@@ -528,80 +654,6 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Sets the minimum number of voters that are needed to elect or keep a leader. This setting
-   * protects a cluster whose membership changes: a cluster that has shrunk below the minimum elects
-   * no leader.
-   *
-   * @param voters 1 to the number of voters; default 1; a majority of the voters is needed in any
-   *     case
-   * @return this builder
-   */
-  public ElectionBuilder minimumQuorum(int voters) {
-    minimumQuorum = voters;
-    return this;
-  }
-
-  /**
-   * Sets the task grace period, which is how long a hand-over waits for tasks to end. If a task
-   * takes longer, the lease is not released, and the next leader waits until the lease has expired.
-   * A {@linkplain Election#runJobIfLeader job} is interrupted after nine tenths of the grace
-   * period; any other task is interrupted immediately.
-   *
-   * @param grace 0 to 60 minutes, and at most two thirds of the close timeout. If the close timeout
-   *     is not set, it is raised as necessary. The default is 1 s, or 15 s for {@linkplain
-   *     Election#schedule scheduled jobs}
-   * @return this builder
-   */
-  public ElectionBuilder taskGrace(Duration grace) {
-    times.taskGrace = Optional.of(requireNonNull(grace, "grace"));
-    return this;
-  }
-
-  /**
-   * Sets how long {@link Election#close()} may take in total. A replica whose vote the other
-   * members still need may take longer, by up to the duration of one failover, which is 7 s with the
-   * default timeouts.
-   *
-   * @param timeout at least one and a half times the task grace period, and at most 90 minutes. If
-   *     the grace period is not set, it is lowered as necessary. The default is 2 s, or 22.5 s
-   *     while {@linkplain Election#schedule jobs are scheduled}
-   * @return this builder
-   */
-  public ElectionBuilder closeTimeout(Duration timeout) {
-    times.closeTimeout = Optional.of(requireNonNull(timeout, "timeout"));
-    return this;
-  }
-
-  /**
-   * Sets whether a shutdown hook closes the member when the JVM shuts down, for example on SIGTERM.
-   * Closing the member includes the hand-over. On Windows, Ctrl-C runs shutdown hooks, but {@code
-   * taskkill /f} and {@link Process#destroy} do not.
-   *
-   * @param enabled default false: the program closes the member itself
-   * @return this builder
-   */
-  public ElectionBuilder handOverOnShutdown(boolean enabled) {
-    handOverOnShutdown = enabled;
-    return this;
-  }
-
-  /**
-   * Makes the leader hand over to a voter of higher priority, so that the leadership returns to the
-   * preferred member after a failure. The preferred member must first respond without interruption
-   * for the given time, so that the leadership does not keep returning to a member that fails
-   * often. Even a leader that an operator has chosen hands over. Together with {@link
-   * Member#rankedFor}, this setting spreads the leaders of many groups across all members again.
-   *
-   * @param steady how long the preferred member must respond, for example 30 s; at least the
-   *     maximum election timeout. The default is 0, which disables these hand-overs
-   * @return this builder
-   */
-  public ElectionBuilder yieldAfter(Duration steady) {
-    yieldAfter = requireNonNull(steady, "steady");
-    return this;
-  }
-
-  /**
    * Sets which callers may send admin commands (resign, transfer, reset, members).
    *
    * @param from the allowed callers; default {@link ElectionSettings.AllowAdmin#LOOPBACK}
@@ -609,6 +661,30 @@ public final class ElectionBuilder {
    */
   public ElectionBuilder allowAdmin(ElectionSettings.AllowAdmin from) {
     allowAdmin = requireNonNull(from, "from");
+    return this;
+  }
+
+  /**
+   * Selects an installed transport by name. This call is not needed if only one transport is
+   * installed, not counting {@code inmemory}.
+   *
+   * @param name for example {@code socket}
+   * @return this builder
+   */
+  public ElectionBuilder transport(String name) {
+    transportName = Optional.of(requireNonNull(name, "name"));
+    return this;
+  }
+
+  /**
+   * Sets the transport. The builder then does not search for a transport, and ignores a transport
+   * name that was set earlier.
+   *
+   * @param provider opens the transport
+   * @return this builder
+   */
+  public ElectionBuilder transport(TransportProvider provider) {
+    transport = Optional.of(requireNonNull(provider, "provider"));
     return this;
   }
 
@@ -638,113 +714,6 @@ public final class ElectionBuilder {
         minimumQuorum,
         new ElectionSettings.HandOver(
             times.taskGrace(), times.closeTimeout(), handOverOnShutdown, allowAdmin));
-  }
-
-  /**
-   * Selects an installed transport by name. This call is not needed if only one transport is
-   * installed, not counting {@code inmemory}.
-   *
-   * @param name for example {@code socket}
-   * @return this builder
-   */
-  public ElectionBuilder transport(String name) {
-    transportName = Optional.of(requireNonNull(name, "name"));
-    return this;
-  }
-
-  /**
-   * Sets the transport. The builder then does not search for a transport, and ignores a transport
-   * name that was set earlier.
-   *
-   * @param provider opens the transport
-   * @return this builder
-   */
-  public ElectionBuilder transport(TransportProvider provider) {
-    transport = Optional.of(requireNonNull(provider, "provider"));
-    return this;
-  }
-
-  /**
-   * Stores the term, the vote and the configuration in a directory. They are fsynced before each
-   * reply that depends on them. The directory belongs to this member permanently; never copy it or
-   * restore it from a backup. A member that has lost its directory cannot vote until it is removed
-   * from the cluster and added again, for example with {@code election members replace}. The member
-   * can keep its id.
-   *
-   * <p>A process that takes part in several groups uses the same directory and the same member id
-   * for all groups. The records of the groups then share fsyncs.
-   *
-   * @param directory on a local disk; created if it does not exist
-   * @return this builder
-   */
-  public ElectionBuilder stateDirectory(Path directory) {
-    storages.add(new Storage.Directory(requireNonNull(directory, "directory")));
-    return this;
-  }
-
-  /**
-   * Keeps the term and the vote in memory only. Use this option for tests, and for work that may
-   * safely happen twice. For other processes without disks, use {@link #replicas(String)}.
-   *
-   * <p>A restarted member has forgotten its vote and its lease commitments, and can vote a second
-   * time in the same term. After a restart, a term can therefore have two leaders, and two leaders
-   * can be active at once. If all members were down at the same time, terms and fencing tokens
-   * start again from the beginning.
-   *
-   * @return this builder
-   */
-  public ElectionBuilder volatileVotes() {
-    storages.add(new Storage.Volatile());
-    return this;
-  }
-
-  /**
-   * Keeps the term, the vote and the configuration in a store that the application provides.
-   *
-   * @param provider opens the store
-   * @return this builder
-   */
-  public ElectionBuilder voteStore(VoteStoreProvider provider) {
-    storages.add(new Storage.Custom(requireNonNull(provider, "provider")));
-    return this;
-  }
-
-  /**
-   * Adds a listener that receives all events, starting with the first event.
-   *
-   * @param listener called in order, on its own virtual thread
-   * @return this builder
-   */
-  public ElectionBuilder listener(ElectionListener listener) {
-    listeners.add(requireNonNull(listener, "listener"));
-    return this;
-  }
-
-  /**
-   * Runs tasks and listeners on platform threads instead of virtual threads. Use this option for CPU-bound
-   * code and for code that pins its carrier thread (files, native code): a few such tasks can
-   * starve all virtual threads of the process. Each running task and each listener then takes about
-   * a megabyte of address space. With either kind of thread, the lease does not depend on the
-   * threads of tasks and listeners.
-   *
-   * @return this builder
-   */
-  public ElectionBuilder platformThreads() {
-    userThreads = ElectionPlan.UserThreads.PLATFORM;
-    return this;
-  }
-
-  /**
-   * Sets a function that rewrites the messages in the member's log and health. The Spring starter uses it so that the messages refer to the starter's own property names.
-   *
-   * @param rewrite receives each message and returns its replacement; must return quickly
-   * @return this builder
-   * @hidden
-   */
-  @SuppressWarnings("InvalidBlockTag") // Error Prone rejects @hidden on a method.
-  public ElectionBuilder wording(UnaryOperator<String> rewrite) {
-    wording = requireNonNull(rewrite, "rewrite");
-    return this;
   }
 
   /**
@@ -781,19 +750,50 @@ public final class ElectionBuilder {
   }
 
   /**
-   * Starts the member. Blocks until the member's stored state has been read and its address is
-   * bound, so the duration depends on the disk. This method does not wait for a leader: see {@link
-   * Election#awaitLeader}.
+   * Sets a function that rewrites the messages in the member's log and health. The Spring starter uses it so that the messages refer to the starter's own property names.
    *
-   * @return the running member, which the caller must close
-   * @throws ConfigurationException if the settings are invalid; the exception lists all errors, and
-   *     nothing was started
-   * @throws ElectionException if the member cannot start: the address is in use, the state
-   *     directory belongs to another member, cannot be written or is in use, or the process has
-   *     65,535 open elections; nothing is left open
+   * @param rewrite receives each message and returns its replacement; must return quickly
+   * @return this builder
+   * @hidden
    */
-  public Election start() {
-    return checked(new Providers()).get();
+  @SuppressWarnings("InvalidBlockTag") // Error Prone rejects @hidden on a method.
+  public ElectionBuilder wording(UnaryOperator<String> rewrite) {
+    wording = requireNonNull(rewrite, "rewrite");
+    return this;
+  }
+
+  ElectionBuilder from(GivenProperties given) {
+    properties = Optional.of(given);
+    return this;
+  }
+
+  private void use(ElectionSettings settings, boolean isGiven) {
+    times = new TimingChoice(settings, isGiven);
+    group = settings.group();
+    maxClockDrift = settings.lease().maxClockDrift();
+    activation = settings.lease().activation();
+    refusedMeansDead = settings.lease().refusedMeansDead();
+    minimumQuorum = settings.minimumQuorum();
+    handOverOnShutdown = settings.handOver().onShutdown();
+    allowAdmin = settings.handOver().allowAdmin();
+    yieldAfter = Duration.ZERO;
+  }
+
+  /**
+   * Removes the placeholder id and member that {@code builderFrom} sets if no property identifies
+   * the member. A program can then read its settings from properties, and pass the replica list by
+   * calling {@code replicas}.
+   */
+  private void dropSubstitute() {
+    if (!replicas.isGiven() && properties.filter(GivenProperties::namesNobody).isPresent()) {
+      id = "";
+      members.removeFirst();
+      properties.orElseThrow().requireNoId();
+    }
+  }
+
+  boolean choosesAddress() {
+    return replicas.isGiven() && replicas.address.isEmpty();
   }
 
   /** Validates the settings, and returns a supplier that starts the member. */

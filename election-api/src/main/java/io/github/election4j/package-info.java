@@ -72,5 +72,26 @@
  * <p>No argument or result is null. A null argument immediately causes a {@link
  * java.lang.NullPointerException} with the name of the parameter. Records are immutable, and all
  * types except the builder are thread-safe.
+ *
+ * <h2>Syntax of properties</h2>
+ *
+ * <p>These rules apply to the keys and values that {@link Election#builderFrom(java.util.Map,
+ * String)} reads.
+ *
+ * <p><b>Spelling.</b> Case, hyphens, dots and underscores are ignored in keys and in the prefix,
+ * and the name of a builder method is also accepted as a key. It is an error if two spellings of
+ * the same key have different values. Words such as {@code WIDE} may have any case, and switches
+ * are {@code true} or {@code false}. The environment variables that Kubernetes sets for a
+ * service, such as {@code ELECTION_PORT}, are skipped.
+ *
+ * <p><b>Lists.</b> Write {@code member}, {@code replicas} and {@code tls-pin} as one value, as a
+ * YAML list, or with the indexed keys {@code member[0]}, {@code member[1]} and so on. In one
+ * value, commas, spaces or line breaks separate the entries, and a list with several entries may end with a comma. Quotes or square brackets may enclose the list, and quotes may enclose each entry.
+ * Semicolons, empty entries and unpaired quotes are refused.
+ *
+ * <p>A list that looks truncated is refused too, because a member whose list contains only that member would form a cluster of its own. A list looks truncated if a comma follows its only entry, if its indexes have a gap, or if it is given both as one value and by indexed keys, with different entries. {@link
+ * java.util.Properties} keeps only the last value of a repeated key, and the library cannot detect the lost values. Therefore do not repeat the key for each member. To continue a list on the next line, end the line with a backslash.
+ *
+ * <p><b>Comments and paths.</b> A comment after a value is refused. A path that contains a semicolon or a placeholder such as {@code %i} is refused too, unless that path already exists.
  */
 package io.github.election4j;
