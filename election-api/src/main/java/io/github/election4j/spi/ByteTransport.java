@@ -38,10 +38,10 @@ public interface ByteTransport extends TransportProvider {
   /**
    * Sends a request and waits for the reply. Each call has its own thread, which is usually a
    * virtual thread. The library interrupts that thread when the timeout has passed or the election
-   * closes. The method must also work without {@link #serve}, because the command only calls.
+   * closes. The method must also work without {@link #serve}, because the {@code election} command sends requests but serves none.
    *
    * @param address the receiver's address, as in the list of members. Resolve it in each call,
-   *     because a name can move to another machine
+   *     because a host name can move to another machine
    * @param request the bytes for the receiver's {@link Handler}
    * @param timeout how long the library waits for the reply; positive
    * @return the bytes that the handler has returned; null if no reply came
@@ -54,13 +54,11 @@ public interface ByteTransport extends TransportProvider {
    * arrive. The elections of a process that have the same address and the same {@linkplain #name
    * transport name} share one call of this method.
    *
-   * <p><b>Fail if another process already serves the address,</b> if the medium can detect that.
-   * Two processes with one address pose as the same member, so two leaders can be active.
+   * <p><b>Fail if another process already serves the address,</b> if the transport can detect this. Two processes with the same address act as the same member, so two leaders can be active.
    *
    * @param address this member's address
    * @param handler answers the requests. It may block, so give each request its own thread
-   * @return stops serving and frees the address, within a second; never null. The library closes it
-   *     once, with the last election at the address
+   * @return a handle whose {@code close} method stops serving and frees the address within a second; never null. The library closes the handle once, when the last election at the address closes
    * @throws Exception if the address cannot be served
    */
   AutoCloseable serve(String address, Handler handler) throws Exception;
@@ -84,8 +82,7 @@ public interface ByteTransport extends TransportProvider {
   }
 
   /**
-   * Answers requests. Implemented by the library. A call blocks until the reply is ready, which
-   * takes as long as a disk write for a member's request, and seconds for an admin command.
+   * Answers requests. Implemented by the library. A call blocks until the reply is ready. A member's request can take as long as a disk write, and an admin command can take seconds.
    *
    * @since 0.1
    */
@@ -93,8 +90,7 @@ public interface ByteTransport extends TransportProvider {
   interface Handler {
 
     /**
-     * Answers a request from an unproved caller. Such a caller can pose as any member, so the
-     * member logs one warning. It may give no admin command.
+     * Answers a request from an unauthenticated caller. Such a caller can pose as any member, so the receiving member logs one warning. The caller may not send admin commands.
      *
      * @param request the received bytes; not null
      * @return as {@link #handle(byte[], Caller)}
@@ -104,12 +100,12 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Answers a request. Never throws: a refusal is a reply too.
+     * Answers a request. This method never throws, because it returns a refusal as a reply.
      *
      * @param request the received bytes; not null
      * @param caller what the transport has verified about the sender; not null
      * @return the bytes to send back. An empty array, which need not be sent, means that the bytes
-     *     were no request or were oversized
+     *     were not a request or were oversized
      */
     byte[] handle(byte[] request, Caller caller);
   }
@@ -125,7 +121,7 @@ public interface ByteTransport extends TransportProvider {
     private final boolean loopback;
     private final boolean operator;
 
-    /** Accepts the ids that the caller may use. Empty if it has not proved to be a member. */
+    /** Accepts the ids that the caller may use. Empty if the caller is not authenticated as a member. */
     private final Optional<Predicate<String>> memberIds;
 
     private Caller(
@@ -137,7 +133,7 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Returns a caller that has proved nothing.
+     * Returns an unauthenticated caller.
      *
      * @param address where the request came from, for log messages; not null
      * @return the caller
@@ -147,7 +143,7 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Adds that the caller has a credential that all members share, so it may use any member id.
+     * Returns a copy of this caller that is authenticated by a credential that all members share. Such a caller may use any member id.
      *
      * @return a new caller
      */
@@ -156,9 +152,9 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Adds that the caller has proved one member id. Its requests with other ids are refused.
+     * Returns a copy of this caller that is authenticated as the given member. Requests from this caller that state another member id are refused.
      *
-     * @param id the proved id; not null
+     * @param id the authenticated member id; not null
      * @return a new caller
      */
     public Caller asMember(String id) {
@@ -166,7 +162,7 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Adds that the caller has an operator's credential. It may give admin commands to a member
+     * Returns a copy of this caller that is authenticated as an operator. Such a caller may send admin commands to a member
      * with {@code allow-admin tls}, whether or not this transport uses TLS.
      *
      * @return a new caller
@@ -176,8 +172,8 @@ public interface ByteTransport extends TransportProvider {
     }
 
     /**
-     * Adds that the caller is on this machine. It may then give admin commands by default, so do
-     * not use this method if a proxy, a broker or a browser can forward the requests of strangers.
+     * Returns a copy of this caller that is marked as running on this machine. Such a caller may send admin commands by default, so do
+     * not use this method if a proxy, a broker or a browser can forward requests from untrusted clients.
      *
      * @return a new caller
      */
@@ -192,7 +188,7 @@ public interface ByteTransport extends TransportProvider {
      * @return the origin of that request
      * @hidden
      */
-    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a method can be hidden.
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a method.
     public RequestHandler.Origin toOrigin(Optional<String> sender) {
       Set<String> proved = memberIds.flatMap(sender::filter).map(Set::of).orElse(Set.of());
       Speaker speaker =

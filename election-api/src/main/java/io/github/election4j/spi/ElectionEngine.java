@@ -19,11 +19,11 @@ import java.util.Set;
  * @since 0.1
  * @hidden
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a type.
 public interface ElectionEngine {
 
   /**
-   * Starts a member. Blocks until its record is read and its address is bound; does not wait for a
+   * Starts a member. Blocks until its vote record is read and its address is bound; does not wait for a
    * leader.
    *
    * @param plan the member to start, checked by the builder; not null
@@ -82,10 +82,10 @@ public interface ElectionEngine {
   Recovered recover(RecoveryPlan plan) throws ElectionException;
 
   /**
-   * Recovers several groups that share a state directory, as {@link #recover} does for one.
+   * Recovers several groups that share a state directory, as {@link #recover} does for a single group.
    *
    * @param plan the new members, checked by the caller; not null
-   * @param groups the groups to recover; empty for all in the directory; not null
+   * @param groups the groups to recover; empty for all groups in the directory; not null
    * @return the recovered states, ordered by group
    * @throws ElectionException as for {@link #recover}, or if the directory has no record of a group
    */
@@ -112,7 +112,7 @@ public interface ElectionEngine {
    *
    * @param stateDirectory checked by the caller; not null
    * @param groups the groups to retire; not null
-   * @return those of the groups that had a record, sorted
+   * @return the given groups that had a record, sorted
    * @throws ElectionException as for {@link Election#retire}, or if this engine cannot retire
    *     groups
    */

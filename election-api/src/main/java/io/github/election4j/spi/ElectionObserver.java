@@ -35,7 +35,7 @@ public interface ElectionObserver extends AutoCloseable {
 
   /**
    * Releases the plug-in's resources after the member was closed. This is the last call. A failed
-   * member can be observed until its program closes it. {@link
+   * member can be observed until the application closes the member. {@link
    * io.github.election4j.Election#close()} waits for this method within its time limit. The default
    * implementation does nothing.
    */

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * @since 0.1
  * @hidden
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a type.
 public record ElectionPlan(
     Member self, List<Member> founders, ElectionSettings settings, Seams seams, UserCode users) {
 
@@ -72,7 +72,7 @@ public record ElectionPlan(
   /**
    * The application's code and how to run it.
    *
-   * @param listeners receive every event from the first one
+   * @param listeners receive every event, starting with the member's first event
    * @param threads the kind of thread for listeners and tasks
    * @param expected how to find the initial members; empty if they are listed, or if the member
    *     joins
@@ -97,10 +97,10 @@ public record ElectionPlan(
   }
 
   /**
-   * How a member without a record finds the initial members of its cluster.
+   * How a member without a vote record finds the initial members of its cluster.
    *
    * @param count the number of initial members
-   * @param supplier returns the present members; may block
+   * @param supplier returns the current members; may block
    * @since 0.1
    * @hidden
    */

@@ -31,14 +31,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads the settings of a member from a {@link PropertySource}, to which it reports all errors.
+ * Reads the settings of a member from a {@link PropertySource}, and reports all errors to that source.
  * This class is for tools that have their own source, such as the {@code election} command;
  * applications call {@link Election#builderFrom(Function)}. No argument may be null.
  *
  * @since 0.1
  * @hidden
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a type.
 public final class ElectionProperties {
 
   private static final String MEMBER = "member";
@@ -49,7 +49,7 @@ public final class ElectionProperties {
   private ElectionProperties() {}
 
   /**
-   * Reads everything but the group and the properties of the transport.
+   * Reads all settings except the group and the properties of the transport.
    *
    * @param properties the source
    * @param rank gives the listed or discovered members their priorities
@@ -77,8 +77,8 @@ public final class ElectionProperties {
                     properties.has("expect") || properties.has("discover")
                         ? discovering(properties, id, rank)
                         : listed(properties, id, rank));
-    // Without a valid id or member, a substitute takes the other settings, so that they are
-    // checked.
+    // Without a valid id or member, a placeholder builder receives the other settings, so that they
+    // are still checked.
     ElectionBuilder builder =
         known.orElseGet(() -> Election.builder("somebody").member("somebody", "localhost:1"));
     if (!properties.has("state")) {
@@ -89,7 +89,7 @@ public final class ElectionProperties {
     return known.isPresent() ? builder : builder.minimumQuorum(1);
   }
 
-  /** The builder refuses the other settings that a replica would ignore, such as a priority. */
+  /** Reads the settings of a replica, and refuses the properties of a persistent member. The builder itself refuses the remaining settings that a replica would ignore, such as a priority. */
   private static ElectionBuilder replica(PropertySource properties) {
     refuseWithReplicas(properties, "id", "a replica's id is its address");
     for (String key : List.of(MEMBER, "expect", "discover")) {
@@ -101,7 +101,8 @@ public final class ElectionProperties {
     refuseWithReplicas(properties, "state", "a replica keeps its record in memory");
     String list = properties.value(REPLICAS).orElse("");
     if (properties.has("bind") && !properties.has("replica-address") && hasSeveralLocal(list)) {
-      // A replica takes the first address that it can bind, and with bind that is always the first.
+      // A replica uses the first listed address that it can bind. If bind is set, every replica on
+      // this machine would therefore choose the same address.
       properties.refuse(
           "bind",
           "given without " + properties.name("replica-address"),
@@ -201,7 +202,7 @@ public final class ElectionProperties {
     return Optional.of(members);
   }
 
-  /** Another transport checks the form of its addresses itself. */
+  /** Returns whether addresses must be {@code HOST:PORT}, as the socket transport requires. Other transports validate their own addresses. */
   private static boolean needsPorts(PropertySource properties) {
     return properties.value("transport").map(String::strip).orElse("socket").equals("socket");
   }
@@ -219,7 +220,7 @@ public final class ElectionProperties {
    * reaches its own host.
    *
    * @param properties receives the error
-   * @param members as {@link #members} has read them
+   * @param members the result of {@link #members}
    * @return false after an error
    */
   public static boolean checkReachable(PropertySource properties, List<Member> members) {
@@ -240,8 +241,7 @@ public final class ElectionProperties {
    * Returns the key of a setting, for example {@code rpc-timeout} for {@code rpcTimeout}.
    *
    * @param setting as in {@link Fault#setting()}
-   * @return {@code member} for a part of a member, such as its address; the same text for any other
-   *     description
+   * @return the key, which is {@code member} for a part of a member, such as its address; the unchanged argument if it is a description that matches no setting
    */
   public static String keyOf(String setting) {
     return Settings.keyOf(setting)
@@ -253,7 +253,7 @@ public final class ElectionProperties {
   }
 
   /**
-   * Returns how a message refers to a setting, which may be one part of a property.
+   * Returns the name of a setting for use in a message. The setting may be one part of a property.
    *
    * @param setting as in {@link Fault#setting()}
    * @param name the name of its property, as the user wrote it
@@ -263,7 +263,7 @@ public final class ElectionProperties {
     return SettingPart.named(setting).map(part -> part.describe(setting, name)).orElse(name);
   }
 
-  /** A founder knows all members. A joining member knows only itself. */
+  /** Creates the builder from the property {@code member}, which lists all members for an initial member, and only the member itself for a joining member. Returns empty after an error. */
   private static Optional<ElectionBuilder> listed(
       PropertySource properties, String id, UnaryOperator<List<Member>> rank) {
     boolean joining = properties.read("joining", SettingValues::flag).orElse(false);
@@ -311,7 +311,8 @@ public final class ElectionProperties {
           "expected one of the two: discovery finds the members");
       return Optional.empty();
     }
-    // After an invalid address a substitute lets the other settings be checked against the count.
+    // If the address is invalid, a placeholder is used, so that the other settings are still
+    // checked against the count.
     String name = place.map(InetSocketAddress::getHostString).orElse("x");
     int port = place.map(InetSocketAddress::getPort).orElse(1);
     boolean byAddress = IpAddress.isFourNumbers(id) || id.matches("\\p{XDigit}*:.*");
@@ -331,7 +332,7 @@ public final class ElectionProperties {
         return InetSocketAddress.createUnresolved(name, PropertyValues.port(text));
       }
     } catch (IllegalArgumentException noPort) {
-      // The exception below names the expected form.
+      // The exception below describes the expected form.
     }
     throw new IllegalArgumentException("NAME:PORT with a port from 1 to 65535, such as web:7400");
   }

@@ -8,7 +8,7 @@ import io.github.election4j.PeerStatus;
 import java.io.IOException;
 
 /**
- * Thrown if a different member than the expected one replies at an address. A transport that can
+ * Thrown if the member that replies at an address is not the expected member. A transport that can
  * detect the mismatch throws this exception from {@link Transport#call}; the caller's {@linkplain
  * PeerStatus status} then reports the problem.
  *

@@ -38,7 +38,7 @@ public interface NonBlockingTransport extends Transport {
    * that closes the transport. The transport holds no lock during that call, so a receiver may
    * send, or close the transport.
    *
-   * <p>May be called from any thread, also before {@link #serve}. The method ignores the interrupt
+   * <p>May be called from any thread, even before {@link #serve}. The method ignores the interrupt
    * status of the calling thread and leaves it set; an interrupt affects no other request.
    *
    * @param member the member to send the request to; its address is resolved again for each new
@@ -46,8 +46,7 @@ public interface NonBlockingTransport extends Transport {
    * @param request the request; not null
    * @param timeout how long to wait for the reply in total, including the time to connect;
    *     positive. A timeout may be reported some milliseconds late
-   * @param receiver takes the reply, or an IOException in the cases in which {@link Transport#call}
-   *     throws one; not null
+   * @param receiver takes the reply, or an IOException in the cases in which {@link Transport#call} would throw; not null
    * @throws IllegalArgumentException if the timeout is not positive
    */
   void send(Member member, Request request, Duration timeout, ReplyReceiver receiver);

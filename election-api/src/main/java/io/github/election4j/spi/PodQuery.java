@@ -15,11 +15,11 @@ import java.util.ServiceLoader;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The list {@code kubernetes:SELECTOR:PORT}, and the installed source that answers it. */
+/** The replica list {@code kubernetes:SELECTOR:PORT}, with the {@link PodSource} that lists its pods. */
 record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6)
     implements ReplicaSource {
 
-  /** With digits after the colon, "kubernetes" is a host name. */
+  /** Matches the prefix of a list of pods. If only a port follows the colon, as in {@code kubernetes:7400}, then "kubernetes" is a host name and the pattern does not match. */
   private static final Pattern PREFIX =
       Pattern.compile("kubernetes:(?!\\d+\\s*(,|$))", Pattern.CASE_INSENSITIVE);
 
@@ -28,7 +28,7 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
 
   private static final int MAX_PORT = 65_535;
 
-  /** Empty if the text is another kind of list. */
+  /** Parses {@code kubernetes:SELECTOR:PORT}. Returns empty for any other kind of replica list. */
   static Optional<ReplicaSource> parse(String text) {
     Matcher prefix = PREFIX.matcher(text);
     if (!prefix.lookingAt()) {
@@ -43,7 +43,7 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
     return Optional.of(new PodQuery(load(), parts.group(1).strip(), port, false));
   }
 
-  /** Searches the same loaders as for the other services: see the module's description. */
+  /** Finds the {@link PodSource} in the same class loaders as the other services, which the module's Javadoc describes. */
   private static PodSource load() {
     ModuleLayer layer = PodSource.class.getModule().getLayer();
     return ServiceLoader.load(PodSource.class)
@@ -86,7 +86,7 @@ record PodQuery(PodSource source, String selector, int port, boolean prefersIpv6
     }
   }
 
-  /** Safety: a pod without an address of the preferred family is listed at its other one. */
+  /** Lists each pod once, at its address of the preferred family (IPv4 or IPv6). Safety: no pod may be omitted, so a pod without such an address is listed at its address of the other family. */
   List<Pod> lookUp() {
     Map<String, Pod> byUid = new LinkedHashMap<>();
     try {

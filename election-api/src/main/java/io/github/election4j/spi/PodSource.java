@@ -59,7 +59,7 @@ public interface PodSource {
    * <p>A source that applies a timeout raises the timeout after a call that has timed out or was
    * interrupted, so that a slow request succeeds when it is retried.
    *
-   * @param selector a label selector, as {@code kubectl --selector} takes it
+   * @param selector a label selector, in the syntax of {@code kubectl --selector}
    * @param port the port to use in each address
    * @return one entry for each address of each pod
    * @throws java.nio.file.AccessDeniedException if the API server refuses the pod's token (status

@@ -58,7 +58,7 @@ public interface PropertySource {
   }
 
   /**
-   * Returns how a message refers to another property.
+   * Returns the name of a property for use in a message about another property.
    *
    * @param key the property
    * @return the property's name as the user writes it

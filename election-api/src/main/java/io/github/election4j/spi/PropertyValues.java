@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  */
 public final class PropertyValues {
 
-  /** An unexpanded variable in a path, such as {@code $HOME}. {@code WrittenText} refuses more. */
+  /** Matches an unexpanded variable in a path, such as {@code $HOME}. {@code WrittenText} refuses further kinds of placeholders in options files and properties. */
   private static final String VARIABLE = "\\$[{(A-Z_]|\\{\\{|^%[A-Za-z](?:/|$)";
 
   private static final String QUOTES = "\"'\u2018\u2019\u201a\u201b\u201c\u201d\u201e\u201f";
@@ -43,7 +43,7 @@ public final class PropertyValues {
 
   /**
    * Parses a positive duration of at most an hour: a number with one of the units {@code us},
-   * {@code ms}, {@code s}, {@code m} and {@code h}, such as {@code 50ms}, or the form of ISO 8601,
+   * {@code ms}, {@code s}, {@code m} and {@code h}, such as {@code 50ms}, or an ISO 8601 duration,
    * such as {@code PT20S}.
    *
    * @param text the value
@@ -141,7 +141,7 @@ public final class PropertyValues {
     return path(text, "the path of a file");
   }
 
-  /** Refuses quotes, ~ and variables, which a shell or a template would have replaced. */
+  /** Parses a path. Refuses quotes, ~ and variables, because a shell or a template engine should already have replaced them. */
   private static Path path(String text, String expected) {
     String how = "";
     if (!text.isEmpty()
@@ -215,7 +215,7 @@ public final class PropertyValues {
         port(text);
         return Member.of(id, text.substring(equals + 1));
       } catch (IllegalArgumentException noPort) {
-        // The exception below names the expected form.
+        // The exception below describes the expected form.
       }
     }
     throw new IllegalArgumentException(

@@ -11,18 +11,17 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * The input of {@link ElectionEngine#recover}. Its parts have been checked.
+ * The input of {@link ElectionEngine#recover}. The caller has validated its components.
  *
  * @param directory the state directory of a member that is not running
  * @param members the new members
  * @param longestLease the longest lease duration that any member of the lost cluster may have asked
  *     for
- * @param era the new era of terms if the record is incorrect, in which case only the owner's
- *     identity is read from the record; empty to start the era that follows the era of the record
+ * @param era normally empty, which starts the era after the era of the vote record. If the record is incorrect, this is the new era of terms, and only the member's identity is taken from the record
  * @since 0.1
  * @hidden
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a type.
 public record RecoveryPlan(
     Path directory, List<Member> members, Duration longestLease, OptionalInt era) {
 

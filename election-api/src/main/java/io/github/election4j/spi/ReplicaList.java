@@ -39,7 +39,7 @@ import java.util.function.Supplier;
  * @since 0.1
  * @hidden
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a type.
 public final class ReplicaList {
 
   private final ReplicaSource source;
@@ -60,8 +60,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Reads one {@code NAME:PORT}, which stands for all addresses of that DNS name, a fixed list of
-   * addresses that are separated by commas or blanks, or {@code kubernetes:SELECTOR:PORT}. Quotes
+   * Parses a replica list in one of three forms: a single {@code NAME:PORT}, which stands for all addresses of that DNS name; a fixed list of addresses that are separated by commas or white space; or {@code kubernetes:SELECTOR:PORT}. Quotes
    * or brackets may enclose the list, and a comma may follow the last of several addresses.
    * Performs no lookup.
    *
@@ -105,7 +104,7 @@ public final class ReplicaList {
   }
 
   /**
-   * Takes the addresses from a supplier.
+   * Creates a replica list that gets its addresses from a supplier.
    *
    * @param supplier returns the addresses of all running replicas; may block; not null
    * @return the source of addresses, with the staleness of a DNS name
@@ -161,8 +160,8 @@ public final class ReplicaList {
   /**
    * Looks up the pods. Blocks for the request to the API server.
    *
-   * @return each pod once, with the address that {@link #members} would have for it
-   * @throws UncheckedIOException if the API server gives no list
+   * @return each pod once, with the address that {@link #members} would return for it
+   * @throws UncheckedIOException if the pods cannot be listed
    * @throws java.util.NoSuchElementException unless this {@linkplain #isPods lists pods}
    */
   public List<PodSource.Pod> pods() {
@@ -184,13 +183,13 @@ public final class ReplicaList {
   }
 
   /**
-   * Returns an address as this list would spell it. For a DNS name and for pods, the result is an
+   * Returns an address in the notation that this list uses. For a DNS name and for pods, the result is an
    * IP address with a port; the host is looked up, and the argument may omit the port. For a fixed
    * list, the result is the single entry that differs from the argument at most in case, a trailing
    * dot, the notation of an IP address, or an omitted port.
    *
    * @param address an address or a host; not null
-   * @return the address; unchanged for a supplier, and if a fixed list has no such entry or several
+   * @return the address in that notation; the unchanged argument for a supplier, and for a fixed list in which no entry or several entries match
    * @throws UncheckedIOException if the host cannot be resolved
    */
   public String spell(String address) {
@@ -214,7 +213,7 @@ public final class ReplicaList {
    * lookups.
    *
    * @param listed a result of {@link #members}, or empty if the lookup has failed; not null
-   * @return in the given order; empty if there is none
+   * @return the local replicas, in the given order; empty if there are none
    * @throws UncheckedIOException if the host name is needed, and cannot be resolved
    */
   public List<Member> onThisMachine(List<Member> listed) {
@@ -266,8 +265,7 @@ public final class ReplicaList {
    * Returns how far the result of a lookup may lag behind the running processes.
    *
    * @return by default 0 for a fixed list, for pods and for {@code localhost}, and 70 s for a
-   *     supplier. For a DNS name it is 40 s more than the JVM's address cache, which counts as 30 s
-   *     at least
+   *     supplier. For a DNS name, it is 40 s plus the time for which the JVM caches addresses, which is assumed to be at least 30 s
    * @throws IllegalStateException if this is a DNS name, and the JDK caches addresses forever
    */
   public Duration staleness() {
@@ -300,7 +298,7 @@ public final class ReplicaList {
   /**
    * Returns a copy with another {@link #staleness()}.
    *
-   * @param longest not null
+   * @param longest the longest time by which a lookup may lag; not null
    * @return the changed source
    */
   public ReplicaList withStaleness(Duration longest) {

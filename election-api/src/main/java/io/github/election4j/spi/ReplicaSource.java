@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The kinds of a {@link ReplicaList}. The {@code toString()} of each kind appears in messages. */
+/** Provides the addresses of a {@link ReplicaList}, with one implementation for each kind of list. The result of {@code toString()} appears in messages. */
 sealed interface ReplicaSource
     permits ReplicaSource.Fixed, ReplicaSource.DnsName, ReplicaSource.Supplied, PodQuery {
 
-  /** Looks the addresses up. May block. */
+  /** Looks up the addresses. May block. */
   Collection<String> addresses();
 
   /** See {@link ReplicaList#entries}. */
@@ -32,17 +32,17 @@ sealed interface ReplicaSource
     return List.of();
   }
 
-  /** The port of all replicas, if the source has only their IP addresses. */
+  /** Returns the port that all replicas use, if the source looks up only their IP addresses. */
   default Optional<String> sharedPort() {
     return Optional.empty();
   }
 
-  /** How far an answer may lag. {@code given} is the user's setting. */
+  /** Returns how far the result of a lookup may lag behind the running processes. {@code given} is the user's setting. */
   default Duration staleness(Optional<Duration> given) {
     return given.orElse(Duration.ZERO);
   }
 
-  /** Empty if the source has no choice between the families of addresses. */
+  /** Returns a copy that prefers IPv6 addresses, or empty if this source does not choose between IPv4 and IPv6. */
   default Optional<ReplicaSource> preferringIpv6() {
     return Optional.empty();
   }
@@ -62,7 +62,7 @@ sealed interface ReplicaSource
 
   record DnsName(HostPort name, Class<? extends InetAddress> family) implements ReplicaSource {
 
-    /** Empty unless the text is one host name with a port. */
+    /** Parses a single host name with a port. Returns empty for any other string. */
     static Optional<ReplicaSource> parse(String text) {
       return HostPort.parse(text)
           .filter(name -> !name.hasBrackets() && !name.isNumeric())
@@ -117,7 +117,7 @@ sealed interface ReplicaSource
     }
 
     /**
-     * With localhost, a replica at ::1 and one at 127.0.0.1 would each see only itself, and lead.
+     * Returns empty for localhost, because a replica at ::1 and a replica at 127.0.0.1 would each find only itself, and both would become leaders.
      */
     @Override
     public Optional<ReplicaSource> preferringIpv6() {

@@ -39,7 +39,7 @@ public interface ReplyReceiver {
   void failed(IOException reason);
 
   /**
-   * Returns how often the sender would send this request again. By default the request is sent only
+   * Returns the interval at which the sender would repeat this request. By default the request is sent only
    * once.
    *
    * @return the interval; zero for a request that is sent once
@@ -50,7 +50,7 @@ public interface ReplyReceiver {
 
   /**
    * Receives a reply that stays valid: the transport repeats the request and the reply from now on.
-   * It calls {@link #repliedAgain} for each repetition.
+   * The transport calls {@link #repliedAgain} for each repetition.
    *
    * @param reply the reply; not null
    * @param end ends the repetition. Any thread may run this action, and the action does not block.

@@ -57,7 +57,7 @@ public interface RequestHandler {
    * @param request the envelope, already checked by the codec; not null
    * @param origin the source of the envelope; not null
    * @return the reply, on any thread. If the result fails with {@link
-   *     UnsupportedOperationException}, the transport reports the same to the caller. Any other
+   *     UnsupportedOperationException}, the transport reports that exception to the caller. Any other
    *     failure is a refusal
    */
   default CompletableFuture<Envelope> exchange(Envelope request, Origin origin) {
@@ -85,9 +85,9 @@ public interface RequestHandler {
    * election decide how to react. Each transport reports the signs that it can detect; a transport
    * that detects none never calls this method.
    *
-   * @param memberId the id that the peer gave, or the id under which the transport contacted the
+   * @param memberId the id that the peer stated, or the id under which the transport contacted the
    *     peer; not null
-   * @param evidence the sign; not null
+   * @param evidence the kind of evidence; not null
    */
   default void suspect(String memberId, Evidence evidence) {}
 
@@ -116,7 +116,7 @@ public interface RequestHandler {
    * <p>A timeout, a reset or an unreachable host is not a refusal. A transport that cannot check
    * these conditions never calls this method.
    *
-   * <p>Only the user knows whether a refusal proves that the process has ended: see {@link
+   * <p>A setting of the user determines whether a refusal proves that the process has ended: see {@link
    * io.github.election4j.ElectionSettings.Lease}.
    *
    * @param memberId the id of the peer; not null
@@ -150,7 +150,7 @@ public interface RequestHandler {
     /**
      * Returns whether the caller would send the same request repeatedly: see {@link ReplyReceiver}.
      *
-     * @return whether {@link #replyAgain} makes a difference
+     * @return whether {@link #replyAgain} behaves differently from {@link #reply}
      */
     default boolean isRepeated() {
       return false;

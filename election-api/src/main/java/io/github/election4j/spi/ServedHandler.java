@@ -30,23 +30,23 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class ServedHandler {
 
-  /** The most requests answered at a time, far more than members send. */
+  /** The maximum number of requests in progress, which is far more than members send at a time. */
   private static final int MAX_UNDER_WAY = 1_000;
 
-  /** How long {@link #close} waits: less than the second that closing a transport may take. */
+  /** How long {@link #close} waits for running calls. Closing a transport may take at most one second. */
   private static final long CLOSE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
   private static final RequestHandler NOT_YET = refusing("this member is still starting");
   private static final RequestHandler CLOSED = refusing("this member is closed");
 
-  /** Envelopes are larger than requests, and a leader sends one at a time. */
+  /** The maximum number of envelopes in progress. The limit is low, because envelopes are larger than requests, and a leader sends only one envelope at a time to each member. */
   private static final int MAX_ENVELOPES = 32;
 
   private final AtomicInteger envelopes = new AtomicInteger();
   private final AtomicReference<RequestHandler> handler = new AtomicReference<>(NOT_YET);
   private final Set<Handling> underWay = ConcurrentHashMap.newKeySet();
 
-  /** One call of the handler, until its end. */
+  /** A running call of the handler. The latch {@code end} is released when the call returns. */
   private record Handling(Thread thread, CountDownLatch end) {}
 
   /** Creates an instance that refuses all requests until {@link #serve} is called. */
@@ -72,7 +72,7 @@ public final class ServedHandler {
    * @param origin the source of the request; not null
    * @return the reply; never null
    * @throws RequestRefusedException if there is no reply: there is no handler yet, or this instance
-   *     was closed; a thousand requests are already in progress; or the handler refused, failed, or
+   *     was closed; 1,000 requests are already in progress; or the handler refused, failed, or
    *     returned null
    */
   public Reply handle(Request request, Origin origin) throws RequestRefusedException {

@@ -7,8 +7,7 @@ package io.github.election4j.spi;
 import java.util.Set;
 
 /**
- * The peer on the connection of a request, as far as the transport knows it. A transport only
- * reports what it knows about the peer. The engine decides what a speaker may send, by the same
+ * The peer on the connection of a request, as far as the transport can identify it. A transport only reports the identity of the peer. The engine decides what a speaker may send, by the same
  * rules for all transports.
  *
  * @since 0.1
@@ -24,7 +23,7 @@ public sealed interface Speaker {
   record Untold() implements Speaker {}
 
   /**
-   * A peer that has given no member id. It may send operator requests only.
+   * A peer that has stated no member id. It may send operator requests only.
    *
    * @since 0.1
    */
@@ -43,8 +42,7 @@ public sealed interface Speaker {
    * are not included.
    *
    * @param memberIds the proved member ids; empty for an operator; not null
-   * @param operator whether the peer is an authenticated operator and may send admin commands; a
-   *     member's certificate does not prove this
+   * @param operator whether the peer is an authenticated operator and may send admin commands; a member's certificate does not authenticate an operator
    * @since 0.1
    */
   record Proved(Set<String> memberIds, boolean operator) implements Speaker {

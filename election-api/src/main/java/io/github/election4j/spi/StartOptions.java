@@ -18,13 +18,13 @@ import java.util.function.UnaryOperator;
  * @since 0.1
  * @hidden
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type may be @hidden.
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not accept @hidden on a type.
 public final class StartOptions {
 
   /** The default options: the member is eligible, never yields, and has fixed timeouts. */
   public static final StartOptions DEFAULTS = new StartOptions(new Values());
 
-  /** Changed only by {@link #with}, before the final field that publishes them is set. */
+  /** The option values. Only {@link #with} modifies an instance, and it does so before the instance is published through a final field. */
   private static final class Values implements Cloneable {
     Duration yieldAfter = Duration.ZERO;
     Duration stretchUpTo = Duration.ZERO;
@@ -88,7 +88,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #eligible()}.
+   * Returns a copy of these options with a different value of {@link #eligible()}.
    *
    * @param atStart whether the member may lead from its start
    * @return changed options
@@ -98,9 +98,9 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #yieldAfter()}.
+   * Returns a copy of these options with a different value of {@link #yieldAfter()}.
    *
-   * @param steady not null
+   * @param steady how long a voter of higher priority must respond without interruption; not null
    * @return changed options
    */
   public StartOptions withYieldAfter(Duration steady) {
@@ -108,9 +108,9 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #stretchUpTo()}.
+   * Returns a copy of these options with a different value of {@link #stretchUpTo()}.
    *
-   * @param ceiling not null
+   * @param ceiling the highest value to which the minimum election timeout may grow; not null
    * @return changed options
    */
   public StartOptions withStretchUpTo(Duration ceiling) {
@@ -130,7 +130,7 @@ public final class StartOptions {
   /**
    * Returns a copy of these options for a replica.
    *
-   * @param list not null
+   * @param list the replica list; not null
    * @return changed options
    */
   public StartOptions withReplicas(ReplicaList list) {
@@ -148,7 +148,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #firstTermFromClock()}.
+   * Returns a copy of these options with a different value of {@link #firstTermFromClock()}.
    *
    * @param enabled whether a new cluster begins at a term from the wall clock
    * @return changed options
@@ -167,9 +167,9 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #minimumFounders()}.
+   * Returns a copy of these options with a different value of {@link #minimumFounders()}.
    *
-   * @param count checked by the caller
+   * @param count the minimum number of replicas, checked by the caller
    * @return changed options
    */
   public StartOptions withMinimumFounders(int count) {
@@ -186,9 +186,9 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #replicaZone()}.
+   * Returns a copy of these options with a different value of {@link #replicaZone()}.
    *
-   * @param zone checked by the caller; not null
+   * @param zone the failure domain, checked by the caller; not null
    * @return changed options
    */
   public StartOptions withReplicaZone(String zone) {
@@ -207,7 +207,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #choosesAddress()}.
+   * Returns a copy of these options with a different value of {@link #choosesAddress()}.
    *
    * @param enabled whether the address of the plan is only a first choice
    * @return changed options
@@ -228,9 +228,9 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy of these options with another {@link #jobGrace()}.
+   * Returns a copy of these options with a different value of {@link #jobGrace()}.
    *
-   * @param grace not null
+   * @param grace the grace period of scheduled jobs; not null
    * @return changed options
    */
   public StartOptions withJobGrace(Duration grace) {
@@ -238,7 +238,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns the function that rewrites the texts of the log and the health.
+   * Returns the function that rewrites log messages and health messages.
    *
    * @return the function; by default it changes nothing
    */
@@ -247,7 +247,7 @@ public final class StartOptions {
   }
 
   /**
-   * Returns a copy with another {@link #wording()}.
+   * Returns a copy with a different value of {@link #wording()}.
    *
    * @param rewrite the function
    * @return the copy

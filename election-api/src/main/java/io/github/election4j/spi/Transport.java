@@ -12,8 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Carries requests to other members and delivers their requests. Requests may be lost, delayed,
- * duplicated or reordered, and some get no answer. All methods are thread-safe.
+ * Carries requests to other members and delivers their requests. Requests may be lost, delayed, duplicated or reordered, and may get no reply. All methods are thread-safe.
  *
  * <p>A {@link ByteTransport} is easier to write. Implement this interface only for more speed or to
  * report {@linkplain Evidence evidence} of a crash. In that case, and in a wrapper around another
@@ -32,7 +31,7 @@ public interface Transport extends AutoCloseable {
    * Starts to deliver the requests of other members to a handler. Returns without blocking. Called
    * once: a second call, or a call after {@link #close()}, throws {@link IllegalStateException}.
    *
-   * @param handler answers requests and takes evidence; not null
+   * @param handler answers requests and receives evidence; not null
    */
   void serve(RequestHandler handler);
 
@@ -46,8 +45,7 @@ public interface Transport extends AutoCloseable {
    *     io.github.election4j.wire.WireLimits#MAX_MESSAGE_BYTES} refuses a larger request at once
    * @param timeout how long to wait in total, including the time to connect; positive
    * @return the reply; never null
-   * @throws IOException if no reply came: the timeout has passed (any IOException will do, it need
-   *     not be a {@link java.net.SocketTimeoutException} or an {@link
+   * @throws IOException if no reply came: the timeout has passed (any IOException is acceptable; it need not be a {@link java.net.SocketTimeoutException} or an {@link
    *     java.io.InterruptedIOException}); the peer is unreachable, refused, or sent something other
    *     than a reply to this request; or this transport is closed, before or during the call
    * @throws InterruptedException if the calling thread is interrupted before or while it waits; the
@@ -68,7 +66,7 @@ public interface Transport extends AutoCloseable {
   /**
    * Returns the counters of this transport since it was opened, for operators: for example
    * connections and refusals. Each counter has a fixed, short name of lower-case words joined by
-   * hyphens, and never decreases. Returns without blocking, also after {@link #close()}. The
+   * hyphens, and never decreases. Returns without blocking, even after {@link #close()}. The
    * default implementation has no counters.
    *
    * @return names and values, in display order; never null
