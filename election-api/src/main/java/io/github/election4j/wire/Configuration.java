@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * @param id the term of the leader that wrote the configuration, and its version
  * @param origin identifies the first configuration of the cluster, which makes it possible to
  *     detect initial members with different lists, and members of different clusters; {@link
- *     #UNKNOWN_ORIGIN} at a node that joins
+ *     #UNKNOWN_ORIGIN} for a joining member
  * @param members voters and observers, ordered by id; each id occurs once
  * @since 0.1
  */
@@ -28,7 +28,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   /** The origin of a configuration that does not belong to a cluster yet. */
   public static final long UNKNOWN_ORIGIN = 0;
 
-  /** The empty configuration of a joining node: it does not even contain the node itself. */
+  /** The empty configuration of a joining member, which does not even contain that member. */
   public static final Configuration NONE = new Configuration(ConfigurationId.NONE, List.of());
 
   /** Orders the members by id and refuses duplicates and oversized lists. */
@@ -196,7 +196,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
   }
 
   /**
-   * Returns the same cluster with other members and another id.
+   * Returns a configuration with the same origin, and with the given id and members.
    *
    * @param newId the id
    * @param newMembers the members
@@ -206,7 +206,7 @@ public record Configuration(ConfigurationId id, long origin, List<ConfigurationM
     return new Configuration(newId, origin, newMembers);
   }
 
-  /** A binary search, because the members are ordered; negative if there is no such member. */
+  /** Returns the index of a member, or -1 if there is no such member. Uses a binary search, because the members are sorted by id. */
   private int indexOf(String memberId) {
     int low = 0;
     int high = members.size() - 1;

@@ -10,14 +10,14 @@ package io.github.election4j.wire;
  * <p>Configurations are totally ordered by this pair, term first (Schultz et al., <em>Design and
  * Analysis of a Logless Dynamic Reconfiguration Protocol</em>, section 3).
  *
- * @param term the term of the leader that wrote the configuration; 0 for the first one, which no
+ * @param term the term of the leader that wrote the configuration; 0 for the first configuration, which no
  *     leader wrote
- * @param version counts the changes; 0 only for a node without a configuration
+ * @param version counts the changes; 0 only for a member without a configuration
  * @since 0.1
  */
 public record ConfigurationId(long term, long version) implements Comparable<ConfigurationId> {
 
-  /** The id of the empty configuration of a joining node: older than any other. */
+  /** The id of the empty configuration of a joining member. It is older than any other id. */
   public static final ConfigurationId NONE = new ConfigurationId(0, 0);
 
   /** The id of a cluster's first configuration. */

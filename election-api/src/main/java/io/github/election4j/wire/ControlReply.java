@@ -23,7 +23,7 @@ public sealed interface ControlReply extends Reply {
    * @param sender the member
    * @param role the member's role
    * @param term the member's term
-   * @param leader the id of the leader that the member knows
+   * @param leader the id of the leader, if known to the member
    * @param active whether the member leads with a valid lease
    * @param leaseRemainingNanos the remaining lease time in nanoseconds; 0 if the member holds no
    *     lease
@@ -53,7 +53,7 @@ public sealed interface ControlReply extends Reply {
    *
    * @param memberId the id of the answering member
    * @param diagnosis why the member has no leader, why the leader does not reach the member, or
-   *     which job its hand-over is waiting for, as human-readable text; empty if all is well
+   *     which job its hand-over is waiting for, as human-readable text; empty if there is nothing to report
    * @param peers the other members
    * @param counters the counters since the member started, by name; at most {@link
    *     WireLimits#MAX_COUNTERS}, in display order
@@ -82,7 +82,7 @@ public sealed interface ControlReply extends Reply {
             WireLimits.requireName("counter", name);
             WireLimits.requireRange("count", count, 0, Long.MAX_VALUE);
           });
-      // Not by Map.copyOf, which does not keep the order.
+      // Map.copyOf is not used, because it does not keep the order.
       counters = Collections.unmodifiableMap(new LinkedHashMap<>(counters));
     }
   }
@@ -92,7 +92,7 @@ public sealed interface ControlReply extends Reply {
    *
    * @param outcome whether the command was carried out, and if not, why
    * @param detail a human-readable sentence
-   * @param leader the leader that the member knows, for an admin command that only the leader
+   * @param leader the id of the leader, if known to the member, for an admin command that only the leader
    *     accepts
    * @since 0.1
    */

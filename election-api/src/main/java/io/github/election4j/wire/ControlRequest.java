@@ -59,7 +59,7 @@ public sealed interface ControlRequest extends Request {
   /**
    * Asks the leader to change the members.
    *
-   * @param members the wanted voters and observers; identities are ignored
+   * @param members the requested voters and observers; identities are ignored
    * @param basedOn the configuration that the new list is based on, so that two operators cannot
    *     undo each other's changes by accident; {@link ConfigurationId#NONE} to accept any current
    *     configuration

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A message between two members whose content a transport need not understand: a kind and bytes.
+ * A message between two members that consists of a kind and a body of bytes. The content is opaque to a transport.
  * The engine uses envelopes for everything that is not part of the election itself, such as the
  * records of scheduled jobs. Immutable.
  *
@@ -17,7 +17,7 @@ import java.util.Objects;
  */
 public final class Envelope {
 
-  /** The greatest length of a body, which is {@value} bytes. */
+  /** The maximum length of a body, which is {@value} bytes. */
   public static final int MAX_BODY_BYTES = 192 * 1_024;
 
   private static final int MAX_KIND = 0xFFFF;
@@ -30,7 +30,7 @@ public final class Envelope {
    * Creates an envelope.
    *
    * @param sender the id of the member that sends it; not null
-   * @param kind tells the receiver how to read the body; 0 to 65,535
+   * @param kind identifies the format of the body; 0 to 65,535
    * @param body at most {@link #MAX_BODY_BYTES} bytes, which are copied; not null
    * @throws IllegalArgumentException if an argument is out of bounds
    */

@@ -30,7 +30,7 @@ public sealed interface PeerReply extends Reply {
   /**
    * The answer to {@link PeerRequest.PreVoteRequest}.
    *
-   * @param header granted if the receiver of the reply would get the vote
+   * @param header granted if the requester would get the vote
    * @since 0.1
    */
   record PreVoteReply(ReplyHeader header) implements PeerReply {}

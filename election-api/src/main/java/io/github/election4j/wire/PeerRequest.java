@@ -47,8 +47,7 @@ public sealed interface PeerRequest extends Request {
    * @param configuration the sender's configuration
    * @param promiseNanos how long the receiver must not help any other member become active, in
    *     nanoseconds of its own clock
-   * @param release the release by the earlier leader after a hand-over, which cancels the promises
-   *     made to its term
+   * @param release after a hand-over, the previous leader's release, which cancels the promises made to that leader in its term
    * @since 0.1
    */
   record VoteRequest(
@@ -81,7 +80,7 @@ public sealed interface PeerRequest extends Request {
       Optional<Configuration> configuration)
       implements PeerRequest {
 
-    /** Checks the bounds, and that the id belongs to the configuration. */
+    /** Checks the bounds, and that {@code configurationId} is the id of the included configuration. */
     public Heartbeat {
       WireLimits.requirePromise("promise", promiseNanos);
       if (configuration.isPresent() && !configuration.get().id().equals(configurationId)) {
@@ -98,8 +97,7 @@ public sealed interface PeerRequest extends Request {
    *
    * @param header contains the term of the earlier leader
    * @param release the release that the successor sends to the voters
-   * @param unfinished the target of an unfinished membership change: a leader leaves the last step,
-   *     its own removal, to its successor
+   * @param unfinished the target members of an unfinished membership change. If the last step of a change removes the leader, the successor performs that step
    * @since 0.1
    */
   record TimeoutNow(
@@ -115,7 +113,7 @@ public sealed interface PeerRequest extends Request {
 
   /**
    * A leader's statement that it has permanently stopped being active in a term. The release
-   * cancels the promises made to that term.
+   * cancels the promises made to that leader in that term.
    *
    * @param leader the id of that leader
    * @param term the released term

@@ -8,29 +8,27 @@ import java.util.regex.Pattern;
 
 /**
  * Makes untrusted text safe for a log or a terminal. It replaces characters that could start a
- * line, move the cursor or change the direction of writing. Decoding already checks the texts of
- * messages. Use this class before you print any text from a peer, an operator or an unauthenticated
+ * line, move the cursor or change the direction of writing. Decoding already checks the strings in messages. Use this class before you print any text from a peer, an operator or an unauthenticated
  * client.
  *
  * @since 0.1
  */
 public final class PlainText {
 
-  /** Compiled on first use, which takes 5 ms. Most processes see only printable ASCII. */
+  /** Holds the patterns, so that they are compiled only on first use. Compiling takes 5 ms, and most processes handle only printable ASCII. */
   private static final class Patterns {
     static final Pattern NOT_IN_A_LINE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
     static final Pattern NOT_IN_LINES = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}&&[^\n\t]]");
 
     /**
-     * Accepts unassigned characters, because the sender may run a newer release of Java that knows
-     * them.
+     * Matches control characters. Unassigned characters do not match, because the sender may run a newer release of Java in which they are assigned.
      */
     static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     static final Pattern CONTROL_IN_LINES =
         Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\n\t]]");
 
-    /** What no shell splits or expands. At the start of a word, zsh expands a = too. */
+    /** Matches an argument that no shell splits or expands. A leading = is excluded, because zsh expands it. */
     static final Pattern PLAIN_ARGUMENT = Pattern.compile("(?!=)[\\w.,:=/@%+-]+");
   }
 
@@ -46,7 +44,7 @@ public final class PlainText {
     return isPrintableAscii(text) || !Patterns.CONTROL_IN_LINES.matcher(text).find();
   }
 
-  /** Most texts are plain ASCII, and each message has several. */
+  /** A fast path that avoids the patterns. Each message contains several strings, and most strings are plain ASCII. */
   private static boolean isPrintableAscii(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
@@ -60,7 +58,7 @@ public final class PlainText {
     return wrong.matcher(text).replaceAll("?");
   }
 
-  /** Replaces by a question mark each character that {@link #isLines} does not allow. */
+  /** Replaces each character that {@link #isLines} does not allow with a question mark. */
   static String toLines(String text) {
     return isPrintableAscii(text) ? text : without(Patterns.CONTROL_IN_LINES, text);
   }
@@ -76,10 +74,10 @@ public final class PlainText {
   }
 
   /**
-   * Returns the text with its line ends.
+   * Returns the text without control characters, but keeps its line ends and tabs.
    *
    * @param text the text to print; not null
-   * @return as from {@link #line}, but with line ends and tabs unchanged; never null
+   * @return the same as {@link #line}, but with line ends and tabs unchanged; never null
    */
   public static String lines(String text) {
     return isPrintableAscii(text) ? text : without(Patterns.NOT_IN_LINES, text);
@@ -90,7 +88,7 @@ public final class PlainText {
    * splits nor executes the text. The quoting follows the rules of a POSIX shell.
    *
    * @param text a path, an address or another value; not null
-   * @return as from {@link #line}, and in quotes if it needs them; never null
+   * @return the same as {@link #line}, but quoted if necessary; never null
    * @since 0.1
    */
   public static String argument(String text) {

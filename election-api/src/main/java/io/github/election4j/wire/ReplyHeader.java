@@ -9,11 +9,11 @@ import java.util.Optional;
 /**
  * The first part of every reply between members.
  *
- * @param sender the answering node
- * @param term the answering node's term after it processed the request
+ * @param sender the answering member
+ * @param term the answering member's term after it processed the request
  * @param round the round of the request
  * @param verdict granted, or the reason for the refusal
- * @param hints facts that the asking node may not know yet
+ * @param hints information that the requester may not have yet
  * @since 0.1
  */
 public record ReplyHeader(Sender sender, long term, long round, Verdict verdict, Hints hints) {
@@ -30,15 +30,14 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
   }
 
   /**
-   * Facts that the asking node may not know yet.
+   * Information in a reply that the requester may not have yet.
    *
-   * @param leader the leader that the answering node knows, so that a node with partial
-   *     connectivity learns of it
-   * @param configuration the answering node's configuration, if it is newer than the configuration
-   *     of the request, or if the two nodes have different initial members ({@link
+   * @param leader the leader known to the answering member, so that a requester with partial connectivity learns of that leader
+   * @param configuration the answering member's configuration, if it is newer than the configuration
+   *     of the request, or if the two members have different initial members ({@link
    *     Verdict#FOUNDERS_DIFFER}). With {@link Verdict#UNAVAILABLE}, previews 1 to 3 pass on the
-   *     member list of a third node, which is ignored
-   * @param incarnation the latest known incarnation of the asking member, if the request was
+   *     member list of a third member, which is ignored
+   * @param incarnation the latest known incarnation of the requester, if the request was
    *     refused because it comes from an earlier incarnation
    * @since 0.1
    */
@@ -60,8 +59,8 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
     /**
      * Creates hints without an incarnation.
      *
-     * @param leader the leader that the answering node knows
-     * @param configuration its configuration, if the asking node needs it
+     * @param leader the leader known to the answering member
+     * @param configuration the answering member's configuration, if the requester needs it
      * @deprecated Use the canonical constructor, which also takes the {@link #incarnation()}.
      */
     @Deprecated
@@ -71,10 +70,10 @@ public record ReplyHeader(Sender sender, long term, long round, Verdict verdict,
   }
 
   /**
-   * A leader that another member knows.
+   * The leader known to the member that sends a reply.
    *
    * @param term the leader's term
-   * @param id its member id
+   * @param id the leader's member id
    * @since 0.1
    */
   public record LeaderHint(long term, String id) {

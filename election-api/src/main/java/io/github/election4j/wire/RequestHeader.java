@@ -7,7 +7,7 @@ package io.github.election4j.wire;
 /**
  * The first part of every request between members.
  *
- * @param sender the asking node
+ * @param sender the member that sends the request
  * @param term the sender's current term
  * @param round the sender's number for this round of requests; it increases within an incarnation,
  *     and the reply repeats it

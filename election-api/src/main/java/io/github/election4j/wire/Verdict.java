@@ -5,7 +5,7 @@
 package io.github.election4j.wire;
 
 /**
- * The answer of a node to a request: granted, or the reason for the refusal. The codes are part of
+ * The answer of a member to a request: granted, or the reason for the refusal. The codes are part of
  * the wire format.
  *
  * @since 0.1
@@ -13,19 +13,19 @@ package io.github.election4j.wire;
 public enum Verdict {
   /** The request was granted or accepted. */
   GRANTED(0),
-  /** The request's term is below the answering node's (Raft 5.1). */
+  /** The request's term is lower than the answering member's term (Raft 5.1). */
   STALE_TERM(1),
-  /** The answering node still has a live leader, or is itself the leader (thesis 4.2.3 and 9.6). */
+  /** The answering member still has a live leader, or is itself the leader (thesis 4.2.3 and 9.6). */
   LEADER_ALIVE(2),
-  /** A node votes only in a term above its own, or again for the same candidate. */
+  /** The request's term is not higher than the voter's term. A voter grants a vote only in a higher term, unless it repeats its vote for the same candidate. */
   TERM_NOT_NEWER(3),
-  /** The request's configuration is older than the answering node's. */
+  /** The request's configuration is older than the answering member's configuration. */
   CONFIGURATION_OLDER(4),
-  /** The answering node's configuration does not contain the sender. */
+  /** The answering member's configuration does not contain the sender. */
   NOT_A_MEMBER(5),
   /** The sender is a member, but not a voter that may lead. */
   NOT_ELIGIBLE(6),
-  /** The answering node is not a voter. */
+  /** The answering member is not a voter. */
   NOT_A_VOTER(7),
   /**
    * The message comes from an earlier incarnation: the sender's process has been restarted since.
@@ -39,7 +39,7 @@ public enum Verdict {
   /** The two initial members have different first configurations. */
   FOUNDERS_DIFFER(10),
   /**
-   * The answering node does not take part: it is starting, closed or failed, or has just restarted;
+   * The answering member does not take part in the election: it is starting, closed or failed, or has just restarted;
    * it has found initial members with another list; or an earlier process with the sender's id may
    * still be alive.
    */

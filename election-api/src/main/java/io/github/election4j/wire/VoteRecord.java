@@ -10,7 +10,7 @@ import java.util.Optional;
  * The state that a member must still have after a crash. It is written as one record, so that a
  * vote and its configuration become durable together.
  *
- * @param ballot the term and the vote in it
+ * @param ballot the term, and the vote cast in that term
  * @param configuration the newest configuration installed
  * @param longestPromiseNanos at least the length of the longest promise that may still be valid, in
  *     nanoseconds; a later record may have a lower value. A restarted member has forgotten its
@@ -53,10 +53,10 @@ public record VoteRecord(
   }
 
   /**
-   * A term and the vote in it.
+   * A term, and the vote that the member has cast in that term.
    *
    * @param term the latest term that the member has seen
-   * @param vote the id of the candidate that got its vote in that term, if any
+   * @param vote the id of the candidate that the member voted for in that term, if any
    * @since 0.1
    */
   public record Ballot(long term, Optional<String> vote) {

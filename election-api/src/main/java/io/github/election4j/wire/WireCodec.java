@@ -12,14 +12,11 @@ import java.nio.charset.StandardCharsets;
  * Encodes and decodes the messages of one group. A transport needs only this class to carry them.
  * Immutable; all methods are thread-safe and none blocks.
  *
- * <p>The bytes begin with the magic {@code E4JM}, the protocol version and the kind of message (one
- * byte each) and the name of the group; then come the fields in the order of the record components.
- * Numbers are big-endian; a text is a length of two bytes, then UTF-8; an optional field follows a
- * flag of 0 or 1. A message has exactly one encoding. The bytes do not contain the total length: a
+ * <p>The bytes begin with the magic {@code E4JM}, the protocol version (one byte), the kind of message (one byte) and the name of the group. The fields follow in the order of the record components. Numbers are big-endian. A string is written as a two-byte length, followed by UTF-8. An optional field is preceded by a flag of 0 or 1. A message has exactly one encoding. The bytes do not contain the total length: a
  * transport over a byte stream must send the length first.
  *
  * <p>Decoding any bytes returns a message or throws a {@link WireFormatException}, never another
- * exception. It allocates at most a small multiple of the number of bytes.
+ * exception. Decoding allocates at most a small multiple of the size of its input.
  *
  * @since 0.1
  */
@@ -87,7 +84,7 @@ public final class WireCodec {
    *
    * @param bytes one whole envelope; not null, not changed, and not kept
    * @return the envelope
-   * @throws WireFormatException as {@link #decode(byte[])}, and if the bytes are another message
+   * @throws WireFormatException as {@link #decode(byte[])}, and if the message is not an envelope
    */
   public Envelope decodeEnvelope(byte[] bytes) throws WireFormatException {
     requireSize(bytes.length);

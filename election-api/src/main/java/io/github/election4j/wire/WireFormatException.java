@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Objects;
 
 /**
- * Thrown if bytes are not a valid message, or not one that this member accepts.
+ * Thrown if bytes are not a valid message, or are a message that this member does not accept.
  *
  * @since 0.1
  */
@@ -24,7 +24,7 @@ public final class WireFormatException extends IOException {
   public enum Fault {
     /** The bytes do not begin like a message. */
     BAD_MAGIC,
-    /** This node does not support the protocol version. */
+    /** This member does not support the protocol version. */
     UNKNOWN_VERSION,
     /** The kind of message is unknown. */
     UNKNOWN_KIND,
@@ -40,14 +40,14 @@ public final class WireFormatException extends IOException {
     BAD_VALUE
   }
 
-  /** The kind of fault; part of the serialized form. */
+  /** The kind of error; part of the serialized form. */
   private final Fault fault;
 
   /**
    * Creates an exception for the given kind of error.
    *
    * @param fault the kind of error
-   * @param detail the value found and the expected one
+   * @param detail the value that was found and the value that was expected
    */
   public WireFormatException(Fault fault, String detail) {
     super(fault + ": " + detail);

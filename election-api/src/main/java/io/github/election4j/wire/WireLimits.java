@@ -7,8 +7,7 @@ package io.github.election4j.wire;
 /**
  * The bounds of all values in messages and vote records.
  *
- * <p>Received values are checked against these bounds before they are used, so no peer can make a
- * node allocate memory without limit or adopt an absurd term.
+ * <p>Received values are checked against these bounds before they are used, so no peer can make a member allocate memory without limit or adopt an arbitrarily high term.
  *
  * @since 0.1
  */
@@ -31,7 +30,7 @@ public final class WireLimits {
   /** The maximum number of counters in a reply to an operator. */
   public static final int MAX_COUNTERS = 128;
 
-  /** The highest term; a node refuses any higher term. */
+  /** The highest term; a member refuses any higher term. */
   public static final long MAX_TERM = 1L << 62;
 
   /** The longest promise that a message may ask for, in nanoseconds (one hour). */
@@ -46,7 +45,7 @@ public final class WireLimits {
   /** The largest encoded vote record, in bytes. */
   public static final int MAX_RECORD_BYTES = 192 * 1_024;
 
-  /** The rule of {@link #isName} in words. */
+  /** A description of the rule of {@link #isName}, for error messages. */
   public static final String NAME_RULE =
       "expected 1 to "
           + MAX_NAME_BYTES
@@ -55,11 +54,11 @@ public final class WireLimits {
   private WireLimits() {}
 
   /**
-   * Returns whether a text is a valid name of a member or a group. Messages and records carry no
+   * Returns whether a string is a valid name of a member or a group. Messages and records carry no
    * other names. Names also appear in commands ({@code ID=HOST:PORT}), logs and certificates, so
    * characters with a special meaning there are not allowed.
    *
-   * @param name the text to check; not null
+   * @param name the string to check; not null
    * @return true if it follows {@link #NAME_RULE}
    */
   public static boolean isName(String name) {
@@ -111,7 +110,7 @@ public final class WireLimits {
     return text;
   }
 
-  /** Counts without encoding the text, because every decoded message needs this. */
+  /** Returns the length of a string in UTF-8. The string is not encoded, because this method runs for every decoded message. */
   private static int utf8Length(String what, String text) {
     int length = text.length();
     int bytes = length;
@@ -125,7 +124,7 @@ public final class WireLimits {
       } else if (!Character.isSurrogate(character)) {
         bytes += 2;
       } else if (isPairAt(text, i)) {
-        // Two characters become four bytes.
+        // A surrogate pair takes four bytes in UTF-8.
         bytes += 2;
         i++;
       } else {

@@ -58,18 +58,18 @@ final class WireReader {
     return (long) LONGS.get(bytes, advance(Long.BYTES));
   }
 
-  /** Reads a name. The constructor of the message checks its characters. */
   byte[] readBytes(int count) throws WireFormatException {
     int start = advance(count);
     return Arrays.copyOfRange(bytes, start, start + count);
   }
 
+  /** Reads a name. The constructor of the message checks its characters. */
   String readName(String what) throws WireFormatException {
     return readBounded(what, WireLimits.MAX_NAME_BYTES);
   }
 
   /**
-   * Reads a text for people, or an address. Refuses control characters, so that the text is safe to
+   * Reads human-readable text or an address. Refuses control characters, so that the text is safe to
    * print; correct members send none.
    */
   String readText(String what, int maxBytes) throws WireFormatException {
@@ -114,7 +114,7 @@ final class WireReader {
     return length;
   }
 
-  /** Skips a text if it equals the expected one; otherwise keeps the position. */
+  /** Skips the next string if it equals {@code expected}; otherwise leaves the position unchanged. */
   boolean skipText(byte[] expected) throws WireFormatException {
     int start = position;
     if (readShort() == expected.length && skipBytes(expected)) {
@@ -124,7 +124,7 @@ final class WireReader {
     return false;
   }
 
-  /** Skips bytes if they equal the expected ones; otherwise keeps the position. */
+  /** Skips the next bytes if they equal {@code expected}; otherwise leaves the position unchanged. */
   boolean skipBytes(byte[] expected) throws WireFormatException {
     for (int i = 0; i < expected.length; i++) {
       require(i + 1);
@@ -136,7 +136,7 @@ final class WireReader {
     return true;
   }
 
-  /** Throws if fewer bytes are left. */
+  /** Throws if fewer than {@code count} bytes are left. */
   void require(int count) throws WireFormatException {
     if (end - position < count) {
       throw new WireFormatException(
